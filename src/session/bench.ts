@@ -14,8 +14,9 @@ const WRITE_INTERVAL_MICROS = 150_000;
 const MAX_MILLIS = 180_000;
 
 /**
- * Returns how long Play takes to the ending of a protocol's first request, counted in frames. With `crashes`, the
- * count begins a second earlier, with a crash of the leader. Returns null if the protocol takes no requests.
+ * Returns the real time that Play takes to reach the ending of a protocol's first request, measured by counting
+ * simulated frames. With `crashes`, the count begins a second earlier, with a crash of the leader. Returns null if the
+ * protocol takes no requests.
  */
 export const countPlayMillis = async (
   protocol: Protocol,
@@ -31,7 +32,7 @@ export const countPlayMillis = async (
   let millis = 0;
   const playFrame = (): void => {
     if (session.store.getState().mode === 'paused') session.play();
-    // With a clock that stands still, no frame runs out of its budget.
+    // Pass a clock that always returns 0, so that no frame runs out of its time budget.
     session.playback.advanceFrame(FRAME_MILLIS, () => 0);
     millis += FRAME_MILLIS;
   };
@@ -46,7 +47,10 @@ export const countPlayMillis = async (
   return millis;
 };
 
-/** Opens free play after some writes. Returns a function that plays one more to its ending, and lists What happened as the page does. */
+/**
+ * Opens free play after some earlier writes. Returns a function that plays one more write to its ending, computing the
+ * rows of "What happened" as the page does.
+ */
 export const prepareWrite = async (
   protocol: Protocol,
   earlierWrites: number,

@@ -10,7 +10,7 @@ import type { Session } from '../store.ts';
 import { MAX_REPLAYED_EVENTS } from './add-client.ts';
 import { sendOperation } from './commands.ts';
 
-/** Whether a cluster that reconfigures itself can get another machine, outside its initial members. */
+/** Returns true if a protocol with reconfiguration can get another server, in addition to its initial members. */
 export const canAddServer = ({ protocol, scenario }: Run): boolean => {
   const first = protocol.freePlay?.firstMembers;
   return (
@@ -20,7 +20,10 @@ export const canAddServer = ({ protocol, scenario }: Run): boolean => {
   );
 };
 
-/** Replays a run with an idle server that is not a member. Returns null if that is too slow, or if its script no longer applies. */
+/**
+ * Replays a run with one more server, which is idle and not a member. Returns null if the run is too long to replay, or
+ * if its script no longer applies.
+ */
 const withSpareServer = (
   { eventCount, nowMicros, protocol, scenario }: Run,
   own: Session,

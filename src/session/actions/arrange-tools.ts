@@ -9,14 +9,17 @@ import { isRead, type NamedOperation, type OperationKind } from '../../sim/clien
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 
-/** The places of a protocol's operations in the toolbar. */
+/** Where a protocol's operations appear in the toolbar. */
 export interface ToolArrangement {
   readonly buttons: readonly NamedOperation[];
   /** The operations in the menu. */
   readonly others: readonly NamedOperation[];
-  /** The button that has the field for the user's own data. */
+  /** The operation whose button has a text field for the user's own data. */
   readonly field: NamedOperation | undefined;
-  /** Set if clients only observe, as with a failure detector, so that it takes a fault to show anything. */
+  /**
+   * True if the protocol's operations only observe, as with a failure detector, so that nothing happens until the user
+   * causes a fault.
+   */
   readonly startsWithFaults: boolean;
 }
 
@@ -29,7 +32,10 @@ const KINDS_WITH_DATA: readonly string[] = [
   'insertAt',
 ];
 
-/** Whether the user chooses the value. A protocol fixes one that has a meaning, such as an order to attack. */
+/**
+ * Returns true if the user types the operation's value. A protocol fixes a value that has a meaning, such as an order
+ * to attack.
+ */
 const takesData = ({ defaultWrite }: Protocol, named: NamedOperation): boolean =>
   (KINDS_WITH_DATA.includes(named.kind) || named.kind.endsWith('(value)')) &&
   !named.opensForm &&
@@ -39,7 +45,10 @@ const takesData = ({ defaultWrite }: Protocol, named: NamedOperation): boolean =
 export const isObservation = (named: NamedOperation): boolean =>
   isQuery(named) || named.kind === 'time()';
 
-/** A narrow toolbar keeps an object's first edit and its read. */
+/**
+ * Divides the operations on one data object between the toolbar's buttons and its menu. A narrow toolbar has buttons
+ * only for the first edit and the read.
+ */
 const arrangeObject = (
   protocol: Protocol,
   object: string,
@@ -54,7 +63,10 @@ const arrangeObject = (
 export const writeKindOf = (run: Run, object: string | undefined): OperationKind | undefined =>
   (object ? operationsOn(run.protocol, object)[0] : nextWrite(run))?.kind;
 
-/** Arranges the toolbar so that its first tool makes the protocol act. Queries come last. An `object` has only its own tools. */
+/**
+ * Arranges the toolbar so that its first button makes the protocol do something, and queries come last. If `object` is
+ * given, only the operations on that data object are shown.
+ */
 export const arrangeTools = (
   { protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>,
   isNarrow = false,
@@ -75,7 +87,10 @@ export const arrangeTools = (
   };
 };
 
-/** Returns the two requests that can conflict, one for each client. Empty if there are none, or there is only one client. */
+/**
+ * Returns two requests that can conflict, one for each client. Empty if the protocol has no such requests, or there is
+ * only one client.
+ */
 export const racingRequests = (run: Run, object: string | undefined): readonly NamedOperation[] => {
   const { protocol, scenario } = run;
   const kinds = protocol.freePlay?.race;

@@ -39,7 +39,10 @@ export const cardOperations = (run: Setup, object?: string): readonly CardOperat
   ];
 };
 
-/** Chooses among the servers that a client reaches: the one that serves the request there, or else its usual one. */
+/**
+ * Chooses the server for a client's request among those that it can reach: `wanted`, or else the server that should
+ * handle the request on that side, or else the client's usual one.
+ */
 const serverFor = (
   run: Run,
   client: NodeId,
@@ -60,7 +63,10 @@ const serverFor = (
   return choices.find((id) => id && reached.includes(id)) ?? null;
 };
 
-/** Sends a request from a client, with any data typed for it, to a server on its side. A selected server comes first. */
+/**
+ * Sends a request from a client, with any data typed for it, to a server on its side of any partition. A selected
+ * server is preferred.
+ */
 export const sendFrom = (own: Session, client: NodeId, named: NamedOperation): void => {
   const { run } = own.store.getState();
   if (run === null) return;

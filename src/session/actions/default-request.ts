@@ -6,13 +6,16 @@ import type { Run } from '../../sim/run/run.ts';
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
-/** Counts A to Z, and then AA, AB and so on. */
+/** Returns the letters at an index of the sequence A to Z, AA, AB and so on. */
 const lettersAt = (index: number): string =>
   index < 0
     ? ''
     : lettersAt(Math.floor(index / LETTERS.length) - 1) + LETTERS[index % LETTERS.length];
 
-/** Gives a request the first unused letter, if its protocol asks for letters. After a number, the run goes on counting. */
+/**
+ * Sets a request's value to the first unused letter, if its protocol uses letters as values. If the previous value was
+ * a number, the request is unchanged, so that the numbering continues.
+ */
 export const withLetter = (run: Parameters<typeof byHand>[0], operation: Operation): Operation => {
   const { kind } = operation;
   if (!isFreePlay(run.scenario) || kind !== run.protocol.freePlay?.lettered) return operation;
@@ -25,7 +28,10 @@ export const withLetter = (run: Parameters<typeof byHand>[0], operation: Operati
   return { ...operation, value: lettersAt(index) };
 };
 
-/** Moves a write to the protocol's next key. It stays on the user's own key, and in a partition, where writes should conflict. */
+/**
+ * Moves a write to the next of the protocol's keys. The key is kept if the user chose it, and during a partition, where
+ * writes should conflict.
+ */
 const withNextKey = (run: Run, operation: Operation): Operation => {
   const { protocol, scenario, world } = run;
   const keys = protocol.freePlay?.keys;
@@ -43,7 +49,10 @@ const withFirstKey = (run: Run, named: NamedOperation): NamedOperation => {
   return key ? { ...named, key } : named;
 };
 
-/** Returns the request that a tool offers. What if and commands use `operationFor`, because links and results name its values. */
+/**
+ * Returns the default request of a toolbar button. What if and the command line use `operationFor` instead, because
+ * existing links and results refer to its values.
+ */
 export const defaultRequest = (run: Run, named: NamedOperation, server: NodeId | null): Operation =>
   withLetter(run, withNextKey(run, operationFor(run, withFirstKey(run, named), server)));
 

@@ -13,14 +13,14 @@ const eventsSoFar = ({ scenario, nowMicros }: Run): readonly ProcessEvent[] =>
     atMicros <= nowMicros && intervention.kind === 'processEvent' ? [intervention] : [],
   );
 
-/** Counts a, b, … z, aa, ab. */
+/** Returns the name at an index of the sequence a, b, … z, aa, ab. */
 const nameAt = (index: number): string =>
   index < 0
     ? ''
     : nameAt(Math.floor(index / LETTERS.length) - 1) + LETTERS.charAt(index % LETTERS.length);
 
 const unusedName = (run: Run): string => {
-  // An initial state may name the receipts.
+  // Avoid the names in the servers' initial state, which may already name the events that receive messages.
   const reserved = JSON.stringify(run.scenario.disks ?? {}).split(/\W+/);
   const used = new Set([...eventsSoFar(run).map(({ name }) => name), ...reserved]);
   let index = 0;
@@ -41,7 +41,7 @@ export const nextLocalEvent = (run: Run, chosen: NodeId | null): ProcessEvent | 
   return node === undefined ? null : { kind: 'processEvent', node, name: unusedName(run) };
 };
 
-/** Lists that process's possible sends, starting with the one to its successor. */
+/** Lists the send events that a process can take next, starting with the send to its successor. */
 export const nextSends = (run: Run, chosen: NodeId | null): readonly ProcessEvent[] => {
   const event = nextLocalEvent(run, chosen);
   if (event === null) return [];

@@ -44,7 +44,10 @@ const obstacleOf = ({ world }: Run, client: NodeId, to: NodeId | null): string |
     : `${client} is still waiting for a reply. Try again once both clients are idle.`;
 };
 
-/** Sends a request from both clients at the same instant, as one undo step. The second takes the first one's key. */
+/**
+ * Sends a request from both clients at the same instant, as one undo step. The second request uses the same key as the
+ * first.
+ */
 export const sendRace = (own: Session, requests: readonly NamedOperation[]): void => {
   const run = own.playback.theRun();
   const { eventCount, nowMicros, operations, protocol, scenario } = run;
@@ -66,7 +69,7 @@ export const sendRace = (own: Session, requests: readonly NamedOperation[]): voi
         ? resolveRequest(own, run, named, to)
         : withLetter(next, operationFor(next, named, to));
     if (operation === null) return;
-    // A placed client asks its nearest server.
+    // If the nodes are placed in regions, name no server, so that the client uses its nearest.
     const request = { client, operation, ...(to !== null && !isPlaced(scenario) && { to }) };
     entries.push({ atMicros: nowMicros, intervention: { kind: 'operation', ...request } });
     if (racesApart(run)) avoided = to;

@@ -6,11 +6,11 @@ import type { Session } from '../store.ts';
 import { defaultRequest } from './default-request.ts';
 import { parseRequest } from './parse-request.ts';
 
-/** Keeps the text of an operation's field until it is sent, by a button, a key or a server's menu. */
+/** Stores the text typed in an operation's field, until a button, a key or a server's menu sends it. */
 export const typeRequest = (own: Session, named: NamedOperation, text: string): void =>
   own.store.setState(({ opening }) => ({ typedRequest: { opening, named, text, error: null } }));
 
-/** Returns the field to the value that it offers. */
+/** Clears the typed text, so that the field shows its default value again. */
 export const clearTypedRequest = (own: Session): void => {
   if (own.store.getState().typedRequest !== null) own.store.setState({ typedRequest: null });
 };
@@ -32,7 +32,10 @@ export const typedFor = (
     ? typedRequest
     : null;
 
-/** Returns the operation to send, with the data typed for it. If that is refused, says why at the field and returns null. */
+/**
+ * Returns the operation to send, with the data that the user typed for it. If that text is invalid, shows the reason at
+ * the field and returns null.
+ */
 export const resolveRequest = (
   own: Session,
   run: Run,

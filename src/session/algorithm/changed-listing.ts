@@ -1,7 +1,7 @@
 import { coreOf, type Line, type Listing, linesOf, partsOf } from '../../kit/algorithm/listing.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
-/** Returns whether a line has one of these blanks. */
+/** Returns true if a pseudocode line has one of these blanks (formulas that the user can retype). */
 export const hasBlank = ({ slots = [] }: Line, blanks: readonly string[]): boolean =>
   slots.some(({ blank }) => blanks.includes(blank));
 
@@ -23,7 +23,10 @@ export const changedListingOf = (listing: Listing, changes: Scenario['changes'])
     }),
   }));
 
-/** Returns the core of a listing and its changed parts. Comments explain the original, so a handler's give way to what each change replaces. */
+/**
+ * Returns the core of the pseudocode and its changed parts. The usual comments explain the original algorithm, so in
+ * handlers and procedures they are replaced by the original of each changed formula.
+ */
 export const listingOfChanges = (listing: Listing, changes: Scenario['changes'] = {}): Listing => {
   const changed = linesOf(listing).filter((line) => hasBlank(line, Object.keys(changes)));
   const commentOf = ({ slots = [], text }: Line): string | null =>

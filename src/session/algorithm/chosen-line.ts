@@ -2,11 +2,14 @@ import { createGlobalStore } from '../../runtime/stores.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
-/** The line that the user, a link or a story has chosen, and what the search for it has found. */
+/**
+ * The pseudocode line that the user, a link or a story has chosen, and the result of the search for a step that runs
+ * it.
+ */
 export interface ChosenLine {
   readonly lineId: string | null;
   readonly message: string;
-  /** A step of a story that runs the line, if this run does not. */
+  /** A step in a story that runs the line, if the open run has none. */
   readonly elsewhere: { readonly scenario: Scenario; readonly record: EventRecord } | null;
 }
 

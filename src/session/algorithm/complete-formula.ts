@@ -21,7 +21,10 @@ const WORDS = Object.entries({
   if: 'chooses: if a then b else c',
 }).map(([name, description]) => ({ name, description }));
 
-/** Lists the names that continue the text before the caret. A name may have several words, and a finished one gets no list. */
+/**
+ * Lists the names that complete the text before the caret. A name may have several words. If a name has been typed in
+ * full, the list is empty.
+ */
 export const completeFormula = (
   { variables }: Pick<Blank, 'variables'>,
   text: string,
@@ -42,7 +45,10 @@ export const completeFormula = (
   return [];
 };
 
-/** Puts a name in place of some characters. Returns the new text and what to select: the name's index `i`, or else its end. */
+/**
+ * Replaces a range of a formula with a name. Returns the new text and the range to select: the `i` of a name that
+ * contains `[i]`, or else an empty range after the name.
+ */
 export const insertName = (
   text: string,
   { end, start }: Span,

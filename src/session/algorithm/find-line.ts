@@ -8,9 +8,11 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import { nestedIn } from './line-states.ts';
 
-/** A run is searched this far ahead. A playground lasts an hour, but repeats itself. */
+/**
+ * How far ahead a run is searched for a step that runs a line. A playground scenario lasts an hour, but repeats itself.
+ */
 export const SEARCHED_MICROS = seconds(10);
-/** Larger clusters are slow to play and hard to read. */
+/** The largest cluster whose story is searched. Larger clusters are slow to play and hard to read. */
 const MOST_NODES = 30;
 
 /** Returns the variant of a listing that a scenario runs. */
@@ -18,8 +20,8 @@ export const listingFor = (listing: Listing, protocol: Protocol, scenario: Scena
   variantOf(listing, parametersOf(protocol, scenario));
 
 /**
- * Returns a test for the steps that run a line. A line without a note runs with the marked line that
- * encloses it or is nested in it, or else with its block.
+ * Returns a test for the steps that run a pseudocode line. Only lines with a note can be detected directly. Any other
+ * line counts as run together with a line with a note that it encloses or is nested in, or else with its block.
  */
 export const runsLine = (listing: Listing, lineId: string): ((record: EventRecord) => boolean) => {
   const isIt = ({ id }: Line): boolean => id === lineId;

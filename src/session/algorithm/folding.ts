@@ -11,16 +11,19 @@ import {
 import type { RuleId } from '../../sim/data/identifiers.ts';
 import { hasBlank } from './changed-listing.ts';
 
-/** What the run and the reader point to in a listing. */
+/** The places in the pseudocode that the run or the user is pointing to. */
 export interface Focus {
   readonly step: Execution | null;
   readonly chosen: Line | undefined;
   readonly rulesOff: readonly RuleId[];
-  /** The IDs of the blanks that are changed or being edited. */
+  /** The IDs of the blanks (editable formulas) that are changed or being edited. */
   readonly blanks?: readonly string[];
 }
 
-/** Returns the parts to unfold: those that the step ran, and those with the chosen line, a changed blank or a rule that is off. */
+/**
+ * Returns the optional parts of the pseudocode that must be expanded: those that the step ran, and those with the
+ * chosen line, a changed formula or a rule that is off.
+ */
 export const neededParts = (
   listing: Listing,
   { blanks = [], chosen, rulesOff, step }: Focus,
@@ -37,7 +40,10 @@ export const neededParts = (
 export const blocksOf = (listing: Listing, part: string | undefined): Listing =>
   listing.filter(({ heading }) => heading.parts[0] === part);
 
-/** Returns whether a block is open although it is not running: it shows a blank, or it is the first handler and nothing has run. */
+/**
+ * Returns true if a block is expanded by default, even when it is not running: it shows an editable formula, or it is
+ * the first handler and no step has run.
+ */
 export const startsOpen = (
   listing: Listing,
   block: Block,

@@ -2,21 +2,21 @@ import { createGlobalStore } from '../../runtime/stores.ts';
 import type { Blank } from '../../sim/changes/blank.ts';
 
 interface FormulaDrafts {
-  /** The blank that the user has worked on last. */
+  /** The blank (a formula in the pseudocode that can be retyped) that the user edited last. */
   readonly blank: Blank | null;
   readonly isOpen: boolean;
-  /** Formulas that are typed but not applied. They outlast the editor and its tab. */
+  /** The formulas that have been typed but not applied. They are kept when the editor or its tab closes. */
   readonly texts: ReadonlyMap<Blank, string>;
 }
 
-/** The page's editor of blanks. */
+/** The state of the page's formula editor. */
 export const useFormulaDrafts = createGlobalStore<FormulaDrafts>(() => ({
   blank: null,
   isOpen: false,
   texts: new Map(),
 }));
 
-/** Opens or closes the editor of a blank. Any other closes. */
+/** Opens or closes the editor of a blank. The editor of any other blank closes. */
 export const setEditorOpen = (blank: Blank, isOpen: boolean): void =>
   useFormulaDrafts.setState({ blank, isOpen });
 

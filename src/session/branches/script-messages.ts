@@ -10,10 +10,16 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Script } from './script.ts';
 import { scriptRows } from './script-edits.ts';
 
-/** The page waits for these replays, so later messages stay unnamed. */
+/**
+ * The maximum number of events that are replayed to label messages. The replay blocks the page, so later messages get
+ * no label.
+ */
 const MAX_EVENTS = 10_000;
 
-/** Playback reports any problem when it gets there. */
+/**
+ * Advances a run to a time, and returns whether it got there. An error is ignored, because playback reports it on
+ * reaching that point.
+ */
 const reaches = (run: Run, atMicros: Micros): boolean =>
   run.eventCount < MAX_EVENTS &&
   unlessRefused(() => run.advanceSome(atMicros, MAX_EVENTS - run.eventCount)) === true;
@@ -42,7 +48,7 @@ export const labelMessages = (
   return labels;
 };
 
-/** Lists the messages on which an entry could act, if it were at a time. */
+/** Lists the messages in flight at a time, on which a script entry could act if it were moved there. */
 export const listMessagesAt = (
   protocol: Protocol,
   scenario: Scenario,

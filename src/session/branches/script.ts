@@ -21,11 +21,13 @@ export interface ScriptEdit extends Script {
   readonly name: string;
 }
 
+/** Returns a copy of a scenario with another script. */
 export const withScript = (scenario: Scenario, script: readonly ScriptEntry[]): Scenario => ({
   ...scenario,
   script,
 });
 
+/** Returns the entries with one of them removed. */
 export const without = (
   entries: readonly ScriptEntry[],
   entry: ScriptEntry,

@@ -35,7 +35,7 @@ export const letTimeRun = (own: Session): void => {
   if (own.intervene({ kind: 'release' }) && isByHand) own.play();
 };
 
-/** Takes the next recorded move, or else that of the main button. */
+/** Plays the next recorded move or, if there is none, takes the move that the main button suggests. */
 export const takeNextMove = (own: Session): void => {
   const run = own.playback.theRun();
   if (nextStopMicros(run) !== null) {
@@ -47,7 +47,7 @@ export const takeNextMove = (own: Session): void => {
   else own.intervene(move.action);
 };
 
-/** Whether clients' messages wait at a run's position. */
+/** Returns true if clients' messages also wait to be delivered by hand, at the run's current position. */
 export const holdsClients = (run: Run): boolean =>
   'clients' in (findStandstill(run, run.eventCount)?.entry.intervention ?? {});
 
@@ -55,7 +55,10 @@ export const holdsClients = (run: Run): boolean =>
 export const holdClients = (own: Session, isOn: boolean): void =>
   void own.intervene({ kind: 'hold', byHand: true, ...(isOn && { clients: true }) });
 
-/** Returns the drops that have accompanied a crash, if that is the last move of a run. */
+/**
+ * If a run's last move is a crash, returns the actions that dropped the crashed server's messages. Otherwise returns
+ * none.
+ */
 export const listCrashDrops = (run: Run): readonly InterventionRecord[] => {
   const { interventions } = run;
   const move = interventions.filter(({ atMicros }) => atMicros === interventions.at(-1)?.atMicros);
@@ -64,7 +67,10 @@ export const listCrashDrops = (run: Run): readonly InterventionRecord[] => {
     : [];
 };
 
-/** Takes those drops back, as an undoable edit, so that the messages can arrive after the crash. */
+/**
+ * Removes the drops that accompanied the last crash, as an undoable edit, so that the messages can arrive after the
+ * crash.
+ */
 export const keepCrashedMessages = (own: Session): void => {
   const run = own.playback.theRun();
   const drops = listCrashDrops(run).map(({ entry }) => entry);

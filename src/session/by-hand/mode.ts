@@ -5,17 +5,23 @@ import type { Limits } from '../challenge/limits.ts';
 import type { SessionState } from '../state.ts';
 import { isStory } from '../story/story-state.ts';
 
-/** Whether the page's controls are those of By hand. A story keeps its own captions and buttons. */
+/**
+ * Returns true if the page shows the controls of By hand mode, in which the user delivers each message. A story keeps
+ * its own captions and buttons.
+ */
 export const isDrivenByHand = (run: Run | null): boolean =>
   run?.world.isByHand === true && !isStory(run.scenario);
 
-/** Returns why time cannot be stopped in a session, or null if it can. */
+/** Returns the reason why By hand mode is unavailable in a session, or null if it is available. */
 export const whyNotByHand = (limits: Limits | null, { companion }: SessionState): string | null => {
   if (limits !== null) return 'a challenge has its own moves';
   return companion === null ? null : 'the two clusters send different messages';
 };
 
-/** By hand, a crash also drops the messages that its node has sent, as in a textbook's figure, unless the caller has chosen among them. */
+/**
+ * In By hand mode, adds drops for the messages that a crashing node has sent, as in a textbook's figure. Nothing is
+ * added if the caller has already included actions on messages.
+ */
 export const withCrashDrops = (
   run: Run,
   actions: readonly Intervention[],

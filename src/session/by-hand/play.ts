@@ -5,21 +5,24 @@ import { DEFAULT_SPEED } from '../playback/player.ts';
 import type { SessionState } from '../state.ts';
 import { isDrivenByHand } from './mode.ts';
 
-/** Play shows each move for this long at the usual speed. */
+/** The real time for which Play shows each move, at the default speed. */
 const MOVE_MILLIS = 1_500;
 
-/** Creates Play for a run by hand, whose moves are too close together for the clock. `release` ends the standstill. */
+/**
+ * Implements Play for a run in By hand mode, whose moves are too close together in virtual time for the ordinary clock.
+ * `release` leaves that mode, and lets time run.
+ */
 export const createPlayByHand = (
   store: StoreApi<SessionState>,
   { clockLink, drive, isPlaying, player, theRun, travel }: Playback,
   release: () => void,
 ) => {
-  /** Takes over from the clock: shows the recorded moves one at a time, and rests after the last. */
+  /** Takes over from the clock, shows the recorded moves one at a time, and pauses after the last. */
   const replayMoves = (fromEvent: number): void => {
     if (!isPlaying()) return;
     const run = theRun();
     player.send({ type: 'pause' });
-    // The frame in which time stopped may have passed some moves.
+    // The frame that reached By hand mode may have passed some moves, so go back to the first of them.
     const first = run.interventions.find(
       ({ entry, index }) =>
         index >= fromEvent && index < run.eventCount && 'byHand' in entry.intervention,
@@ -40,7 +43,7 @@ export const createPlayByHand = (
     });
   };
 
-  /** The position of the latest frame that the clock has played. */
+  /** The event count after the latest frame of Play, or null while not playing. */
   let playedEvents: number | null = null;
   store.subscribe(({ run }) => {
     const fromEvent = playedEvents;
@@ -50,7 +53,10 @@ export const createPlayByHand = (
   });
 
   return {
-    /** Prepares for the Play button, which lets time run if no recorded move follows. */
+    /**
+     * Call this before the Play button takes effect. If no recorded move follows, it leaves By hand mode, so that time
+     * runs.
+     */
     beforePlay(): void {
       const run = theRun();
       if (isDrivenByHand(run) && !hasLaterAction(run)) release();

@@ -12,12 +12,15 @@ export interface AttemptState {
   readonly moves: readonly string[];
   /** The number of moves played. */
   readonly position: number;
-  /** The winning moves while they are replayed with the protection restored; otherwise null. */
+  /**
+   * The winning moves, while they are being replayed with the protection (the rule or setting that the challenge
+   * removed) restored. Otherwise null.
+   */
   readonly attack: readonly string[] | null;
-  /** The indices of the moves that the protection made impossible. */
+  /** The indices of the moves that the restored protection made impossible. */
   readonly skipped: readonly number[];
   readonly error: string | null;
-  /** The conditions at the moment that Play has reached, while it is ahead of the game. */
+  /** The status of the challenge's conditions at the moment that Play has reached, while Play is ahead of `game`. */
   readonly reached: readonly ConditionResult[] | undefined;
 }
 

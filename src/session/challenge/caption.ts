@@ -14,19 +14,23 @@ const narrate = ({ protocol }: Run, record: EventRecord): string => {
   return toSentence(subject + describeEvent(protocol, record).text);
 };
 
-/** Returns Play's caption, which lasts long enough to read, unless it may be an ending that `captionSince` would leave out. */
+/**
+ * Returns Play's caption, which stays long enough to be read. Returns null once the run has reached an ending, because
+ * a challenge does not show endings until the attempt is over.
+ */
 export const playCaptionOf = ({ playCaption, run }: SessionState): string | null =>
   run && !stopsOf(run).some((stop) => stop.ending && hasHappened(stop, run)) ? playCaption : null;
 
 /**
- * Returns the caption of what has happened since an event: free play's latest stop or a later reply, or else the latest
- * notable event. An ending says that nothing more will change, so it is left out until the attempt `isOver`.
+ * Returns the caption for what has happened since an event: the latest stop or a later reply to a client, or else the
+ * latest notable event. An ending says that nothing more will change, so it is left out until the attempt is over
+ * (`isOver`).
  */
 export const captionSince = (run: Run, fromEvent: number, isOver: boolean): string => {
   const stops = stopsOf(run)
     .flatMap((stop) => (stop.ending && !isOver ? (stop.lastStep ?? []) : stop))
     .filter((stop) => hasHappened(stop, run) && stop.event >= fromEvent);
-  // The violation is what the player was after, and the ending may tell only of the request.
+  // Prefer a violation, which is the player's goal. The ending may describe only the request.
   const result =
     stops.findLast(({ kind }) => kind === 'violated') ?? stops.findLast(({ ending }) => ending);
   const stop =

@@ -5,7 +5,7 @@ import type { Intervention } from '../../sim/scenario/intervention.ts';
 /** The moves that a challenge lets the stage offer at the moment shown. */
 export interface Limits {
   readonly allows: (action: Intervention) => boolean;
-  /** Returns whether a client has a part in the challenge. The stage leaves out the others. */
+  /** Returns true if a client takes part in the challenge. The stage hides the other clients. */
   readonly usesClient: (client: NodeId) => boolean;
   readonly allowsRequest: (client: NodeId, kind: OperationKind) => boolean;
   /** Returns the menu of a node, or of the link between two. */

@@ -43,7 +43,10 @@ const headingOf = (move: MoveKind | Intervention): string => {
   );
 };
 
-/** Names an allowance in a word or two: `Crash or drop`, `c1: put x=1`. */
+/**
+ * Returns a short title for an allowance (a set of moves that the challenge permits), such as `Crash or drop` or `c1:
+ * put x=1`.
+ */
 export const titleOf = ({ moves }: Allowance): string => {
   const clients = new Set(
     moves.map((move) => typeof move !== 'string' && move.kind === 'operation' && move.client),
@@ -75,7 +78,10 @@ export const labelOf = ({ protocol, world }: Run, action: Intervention): string 
   return `${verb} ${sent.from} → ${sent.to}: ${protocol.describeMessage(sent.message).label}`;
 };
 
-/** Up to this many servers, every partition has a side of one or two, so all can be listed. */
+/**
+ * The largest cluster whose partitions are all listed. Up to this size, every partition has a side of one or two
+ * servers.
+ */
 export const MAX_SERVERS_WITH_LISTED_SIDES = 5;
 
 const listSides = (servers: readonly NodeId[]): readonly (readonly NodeId[])[] => [

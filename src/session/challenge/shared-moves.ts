@@ -2,7 +2,10 @@ import { movesQuery } from '../../course/challenges/address.ts';
 import { replaceAddress } from '../routing/browser-history.ts';
 import type { Attempt, AttemptState } from './attempt.ts';
 
-/** Returns the moves that a link holds. A replay with the protection stands for the attack that it repeats. */
+/**
+ * Returns the moves to put in a link. While a win is being replayed with the protection restored, these are the
+ * original winning moves.
+ */
 export const playedMoves = ({ attack, game }: AttemptState): readonly string[] =>
   attack ?? game.moves;
 
@@ -13,11 +16,12 @@ export const keepMovesInAddress = ({ store }: Attempt): (() => void) => {
   const path = currentPath();
   const write = (): void => {
     const hash = path + movesQuery(playedMoves(store.getState()));
-    // Play can make a move while the next page is loading.
+    // Check that the challenge is still the page in the address, because Play can make a move while the next page is
+    // loading.
     if (path.startsWith('#/challenge') && currentPath() === path && location.hash !== hash)
       replaceAddress(hash);
   };
-  // A link whose moves were refused stays as it is.
+  // Write at once only if the address has no moves, so that a link whose moves were refused stays unchanged.
   if (location.hash === path) write();
   return store.subscribe(write);
 };

@@ -7,7 +7,9 @@ import { type ComparisonStep, NO_STOP, type RunStop, unionOf } from './steps.ts'
 
 const MAX_SENTENCES = 3;
 
-/** Tells a run's latest narrated events in an interval, or else the last message that it handled. */
+/**
+ * Returns a caption for a run's latest narrated events in an interval, or else for the last message that it handled.
+ */
 export const describeInterval = (run: Run, afterMicros: Micros, atMicros: Micros): RunStop => {
   const { events, protocol, records } = run;
   const steps = [
@@ -29,13 +31,16 @@ export const describeInterval = (run: Run, afterMicros: Micros, atMicros: Micros
   return { atMicros, text: sentences.join(' ') || NO_STOP };
 };
 
-/** Returns the stops of a run's account, or none if it is not told by one. The guide must be loaded. */
+/**
+ * Returns the stops of a run's account, which is the narration of a whole scripted run of a changed algorithm. Empty
+ * for any other run. The protocol's narrator must be loaded.
+ */
 export const accountOf = (run: Run): readonly Stop[] =>
   (hasAccount(run) && episodeAt(run)?.stops) || [];
 
 /**
- * Steps runs together by the stops of their accounts, from where they part to a given last step. Such a stop covers
- * several actions, so a run that lacks it tells the same interval.
+ * Returns the steps that show runs together at the stops of their accounts, from where they diverge to the step `last`.
+ * Such a stop covers several actions, so a run without a stop at that time gets a caption for the same interval.
  */
 export const stepsByAccount = (
   runs: readonly Run[],

@@ -17,19 +17,28 @@ import { dateEnding } from './last-stop.ts';
 import { lookAt, type RunPair } from './record-run.ts';
 import type { RunStop } from './steps.ts';
 
-/** A harm that stays in view waits this many message delays for the clients' replies. */
+/**
+ * How long, in message delays, the last step waits after a violation for the clients' replies. It waits only if the
+ * violation is still visible by then.
+ */
 const REPLY_DELAYS = 4;
 const MAX_CLAIMS = 2;
-/** A second claim is left out of a caption that it would make longer than this. */
+/**
+ * The maximum length of an ending's caption with two claims (its sentences about results). If it would be longer, the
+ * second is left out.
+ */
 const MAX_ENDING_CHARACTERS = 190;
 
-/** Returns the stage's callout for a property at a run's current moment, if it has one. */
+/** Returns the label that the stage shows for a property's violation at a run's current moment, if there is one. */
 export const calloutOf = (run: Run, property: string): MarkedHarm | undefined => {
   const marked = harmAt(run, { property });
   return marked?.id === property ? marked : undefined;
 };
 
-/** Returns when a harm is first shown, before anything repairs it. A reply that is already on its way arrives first. */
+/**
+ * Returns the first time at which to show a violation, before anything repairs it. If the violating step sent a reply
+ * to a client, this is when that reply arrives.
+ */
 const firstMicrosOf = (run: Run, harm: Harm): Micros => {
   const arrivals = (run.records.at(harm.atEvent ?? 0)?.sent ?? []).flatMap(
     ({ arrivesAtMicros, to }) => (isServerId(to) ? [] : (arrivesAtMicros ?? [])),
@@ -37,7 +46,10 @@ const firstMicrosOf = (run: Run, harm: Harm): Micros => {
   return Math.min(run.nowMicros, Math.max(harm.atMicros + 1, ...arrivals));
 };
 
-/** Returns when a harm is best seen: after the replies that follow it, if its evidence still stands then. */
+/**
+ * Returns the best time at which to show a violation: after the replies that follow it, provided that its evidence is
+ * unchanged by then.
+ */
 export const clearestMicrosOf = (run: Run, harm: Harm): Micros => {
   const firstMicros = firstMicrosOf(run, harm);
   const limitMicros = harm.atMicros + REPLY_DELAYS * delayOf(run.scenario);
@@ -55,7 +67,10 @@ export const clearestMicrosOf = (run: Run, harm: Harm): Micros => {
 const requestsOf = ({ eventCount, operations }: Run): readonly OperationRecord[] =>
   operationsAfter(operations, eventCount);
 
-/** Returns the last request that only the run without the rule acknowledges. Its card would flatter that run. */
+/**
+ * Returns the last request that succeeds only in the run without the rule. Its client's card would make that run look
+ * better than the correct one.
+ */
 const findFlattered = ([real, altered]: RunPair): OperationRecord | undefined =>
   requestsOf(altered).findLast(
     ({ id, outcome }) =>
@@ -69,7 +84,7 @@ const hasAllWords = (text: string, phrase: string): boolean => {
 
 const tellHarm = (harm: Harm, callout?: MarkedHarm, flattered?: OperationRecord): string => {
   const sentence = withoutAssumption(harm.sentence);
-  // A checker of the clients' reads already speaks of what they saw.
+  // A consistency checker's sentence already describes what the clients saw, so it needs no label.
   if (!callout?.isWorded || (harm.kind === 'history' && harm.id !== 'no-lost-writes'))
     return sentence;
   const { evidence, label } = callout;
@@ -86,7 +101,10 @@ const roleOf = ({ protocol, world }: Run, node: NodeId): string | null => {
   return status === 'up' ? descriptionOf(protocol, state).role : null;
 };
 
-/** If a harm is that two servers have one role, says who has it in the run with the rule. Both runs stand at the harm. */
+/**
+ * If the violation is that two servers have the same role, says which of them has that role in the run with the rule.
+ * Both runs must be at the time of the violation.
+ */
 const tellRivals = ([real, altered]: RunPair, callout?: MarkedHarm): string | undefined => {
   const evidence = callout?.evidence ?? [];
   const rivals = [...new Set(evidence.map(({ node }) => node))];
@@ -102,11 +120,15 @@ const tellRivals = ([real, altered]: RunPair, callout?: MarkedHarm): string | un
   return [`At the same moment, ${who} has the role “${role}”.`, wait ?? []].flat().join(' ');
 };
 
-/** Quotes what an ending says about the request that is harmed without the rule, or else about the latest ones. */
+/**
+ * Quotes what the ending of the run with the rule says about the request that is harmed without the rule, or else about
+ * the latest requests.
+ */
 const tellEnding = ({ ending }: Stop, harmed?: OperationRecord): string => {
   const { allClaims = [], claims = [] } = ending ?? {};
   const own = allClaims.filter(({ request }) => harmed && request?.id === harmed.id);
-  // Beside a harm, a condition such as “The logs have diverged” would sound like one.
+  // Prefer claims about requests. Beside a violation, a claim about the cluster, such as “The logs have diverged”,
+  // would sound like another violation.
   const fates = claims.filter(({ request }) => harmed && request);
   const isWaiting = own.some(({ request }) => request?.outcome === 'open');
   const reasons = claims.filter(({ request }) => isWaiting && !request);
@@ -121,7 +143,10 @@ const tellVerdict = (real: Run, harm: Harm): string => {
   return `“${propertyNameOf(harm)}” ${verdict?.holds ? 'holds' : 'is not violated'}.`;
 };
 
-/** Stops the run with the rule at the harm, if it fails later only because its story was cut short before a repair. */
+/**
+ * Returns a stop for the run with the rule at the time of the other run's violation, if it would violate the same
+ * property later. That happens only because its story was cut short before a repair.
+ */
 const stopBeforeLapse = (real: Run, harm: Harm, atMicros: Micros): RunStop | undefined => {
   const [verdict] = judgeRun(real, { properties: [harm.id], budgetSteps: BUDGET_STEPS });
   return verdict?.status === 'violated' && (verdict.atMicros ?? 0) > atMicros
@@ -129,15 +154,21 @@ const stopBeforeLapse = (real: Run, harm: Harm, atMicros: Micros): RunStop | und
     : undefined;
 };
 
-/** Where a comparison that ends on a harm leaves each run. */
+/**
+ * The last moments of a comparison that ends with a violation. `harmMicros` is the time at which the violation is
+ * shown.
+ */
 interface HarmMoment {
   readonly harmMicros: Micros;
-  /** The ending of the run with the rule, and its last stop. */
+  /** The ending of the run with the rule. `last` is that run's last stop. */
   readonly ending: Stop | undefined;
   readonly last: RunStop;
 }
 
-/** Tells a harm in plain words, beside what the run with the rule has done instead. Each caption ends with the property's name. */
+/**
+ * Returns the captions of a comparison's last step: what the run with the rule did, and the violation in the run
+ * without it. Each caption ends with the property's name.
+ */
 export const tellHarmStep = (
   runs: RunPair,
   harm: Harm,

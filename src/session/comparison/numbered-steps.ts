@@ -1,4 +1,4 @@
-/* Released links name a comparison's step by number. This file counts steps as their release did. */
+/* Links from earlier releases name a comparison's step by number. This file counts steps as those releases did. */
 
 import { lostWritesOf } from '../../check/durability/run-lost-writes.ts';
 import {
@@ -14,7 +14,7 @@ import type { Run } from '../../sim/run/run.ts';
 import { syncTimesOf } from './cluster-steps.ts';
 import { alignStops, matchActions, type RunStop, unionOf } from './steps.ts';
 
-/** A summary had no stop between actions that are this close. */
+/** In earlier releases, a summarised comparison had no stop between actions that were this close. */
 const BRIEF_MICROS = 50_000;
 
 /** Lists the phases after each action, without the retries and recoveries, which had no number. */
@@ -67,9 +67,10 @@ const summarise = (stops: readonly RunStop[], syncMicros: readonly Micros[]): re
   });
 
 /**
- * Returns the time in each cluster of the step with a number, from 1, or else of the last step.
+ * Returns each cluster's time at the step with the given number, counting from 1, or at the last step if there are
+ * fewer.
  * @param isSummary whether the story has a fault, and so went from each action straight to its result
- * @param busyMicros the link's time, if these are the table's busy runs
+ * @param busyMicros the link's time, if these are the comparison table's runs with a steady workload
  */
 export const findNumberedStep = async (
   runs: readonly Run[],

@@ -29,7 +29,10 @@ export const findParting = (one: Run, other: Run): Micros | null => {
     : Math.min(...[one, other].flatMap((run) => run.events.atMicrosOf(index) ?? []));
 };
 
-/** Returns where each run starts, and its actions from there on. The same actions are matched even at other times. */
+/**
+ * Returns, for each run, the times at which it waits for the others: its start, and then its actions. If the runs have
+ * the same kinds of action, these are matched even if their times differ.
+ */
 const syncTimesOf = (runs: readonly Run[], partingMicros: Micros, last: ComparisonStep) => {
   const endMicros = Math.min(...last.map(({ atMicros }) => atMicros));
   const actions = runs.map(({ interventions }, side) =>
@@ -45,7 +48,8 @@ const syncTimesOf = (runs: readonly Run[], partingMicros: Micros, last: Comparis
     ].join(),
   );
   const matched = new Set(kinds).size === 1 ? matchActions(own) : own.map(() => unionOf(own));
-  // Free play begins with a running cluster, so how it started is no part of the question.
+  // In free play, start at the first action. The cluster is already running by then, and how it started up is not what
+  // is being compared.
   const skipsStart = runs.every(
     ({ interventions, scenario }, side) =>
       isFreePlay(scenario) &&
@@ -58,7 +62,10 @@ const syncTimesOf = (runs: readonly Run[], partingMicros: Micros, last: Comparis
   ]);
 };
 
-/** Chooses the steps that differ, each once, and if `hasFaults` is set the fault that precedes them. */
+/**
+ * Chooses the steps in which the runs differ, each once. If `hasFaults` is set, the fault that precedes them is
+ * included too.
+ */
 const selectSteps = (
   rounds: readonly (readonly ComparisonStep[])[],
   hasFaults: boolean,
@@ -78,21 +85,27 @@ const selectSteps = (
     );
   });
 
-/** A longer comparison leaves out details. */
+/** The number of steps above which a comparison leaves out details. */
 const MAX_STEPS = 12;
 
-/** Whether the runs are in the same phase, with other servers or values. */
+/** Returns true if the runs are in the same phase at this step, and differ only in their servers or values. */
 const isDetail = (step: ComparisonStep): boolean =>
   step.every(({ key, role }) => role === 'phase' && key === step[0]?.key);
 
-/** A step that is shown. An author's caption and the key step are never left out. */
+/**
+ * A step that the comparison shows. A step with an author's caption (`isWritten`) and the key step, which leads to the
+ * different results, are never left out.
+ */
 interface ShownStep {
   readonly stops: ComparisonStep;
   readonly isKey: boolean;
   readonly isWritten: boolean;
 }
 
-/** Shortens a long comparison. It tells each phase or violation once, and then leaves out minor phases until it fits. */
+/**
+ * Shortens a long comparison. It keeps each phase or violation only once, and then drops minor phases until the
+ * comparison fits.
+ */
 const shorten = (shown: readonly ShownStep[]): readonly ShownStep[] => {
   // The start and the result are steps too.
   const spareCount = MAX_STEPS - 2;
@@ -116,7 +129,10 @@ const shorten = (shown: readonly ShownStep[]): readonly ShownStep[] => {
   return shown.filter((step) => !dropped.includes(step));
 };
 
-/** Gives the first run its author's captions. Each takes the place of the step that the runs have reached by then. */
+/**
+ * Maps steps to the author's captions that replace them in the first run. Each caption replaces the step that the runs
+ * have reached at its time.
+ */
 const placeCaptions = (steps: readonly ComparisonStep[], captions: readonly RunStop[]) => {
   const startOf = (step: ComparisonStep, index: number): Micros =>
     Math.max(
@@ -136,7 +152,10 @@ const placeCaptions = (steps: readonly ComparisonStep[], captions: readonly RunS
   return placed;
 };
 
-/** Makes a run wait rather than go back in time, or past its last stop. */
+/**
+ * Returns the steps followed by `last`. Where a step would take a run back in time or past its last stop, that run
+ * stays at its previous stop.
+ */
 const inOrder = (
   steps: readonly ComparisonStep[],
   last: ComparisonStep,
@@ -155,8 +174,9 @@ const inOrder = (
 };
 
 /**
- * Steps runs of one protocol from just before they part to a given last step, skipping what is the same in all.
- * `captions` are an author's stops in the first run. `difference` is the index of the step that matters most.
+ * Returns the steps that show runs of one protocol together, from just before they diverge to the step `last`, skipping
+ * what is the same in all. `captions` are an author's stops in the first run. `difference` in the result is the index
+ * of the step that matters most.
  */
 export const stepsFromParting = async (
   runs: readonly Run[],
@@ -174,7 +194,8 @@ export const stepsFromParting = async (
   });
   const tracks = await Promise.all(
     runs.map(async (run, side) => {
-      // Listing stops forecasts every action, which is wasted on runs that end where they part.
+      // Skip listing the stops of a run that ends where the runs diverge, because that would simulate ahead from every
+      // action for nothing.
       const isOver =
         (last[side]?.atMicros ?? 0) === partingMicros &&
         partingMicros === (start[side]?.atMicros ?? 0) + 1;

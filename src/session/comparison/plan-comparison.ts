@@ -15,12 +15,12 @@ import type { ComparisonStep } from './steps.ts';
 
 /** Two runs to step through, as plain data. */
 export interface PlanRequest {
-  /** Neither has an action after `untilMicros`. */
+  /** The two scenarios. Neither has an action after `untilMicros`. */
   readonly scenarios: readonly [Scenario, Scenario];
   readonly untilMicros: Micros;
-  /** The actions that follow a harm, or `search` to look for some. */
+  /** The follow-up actions to take after a violation, or `search` to look for some. */
   readonly sequel: Scenario['script'] | 'search';
-  /** The user's own requests, with which a search prefers to begin. */
+  /** The user's own later requests, which the search for follow-up actions tries first. */
   readonly laterRequests?: Scenario['script'];
 }
 
@@ -30,7 +30,7 @@ export interface ComparisonPlan {
   /** The index of the step that leads to the different results. */
   readonly difference: number | null;
   readonly partingMicros: Micros | null;
-  /** Whether the last step is the harm that a rule prevents. */
+  /** True if the last step shows the violation that a rule prevents. */
   readonly endsOnHarm: boolean;
   readonly sequel?: Sequel | undefined;
 }
@@ -38,7 +38,7 @@ export interface ComparisonPlan {
 /** A plan, or why one of its runs cannot be played. */
 export type PlanResult = ComparisonPlan | { readonly problem: string };
 
-/** The worker handler. It returns null for a protocol that only the page has. */
+/** The worker's handler for planning a comparison. It returns null for a protocol that only the page has loaded. */
 export type ComparisonApi = {
   readonly planComparison: (request: PlanRequest) => Promise<PlanResult | null>;
 };
@@ -97,7 +97,10 @@ const createPlan = async (
   };
 };
 
-/** Simulates two runs, and lists their steps from just before they part. They close with a rule's harm, or else with their endings. */
+/**
+ * Simulates two runs, and lists their steps from just before they diverge. The last step shows the violation that a
+ * missing rule causes, or else both runs' endings.
+ */
 export const planComparison = async (
   protocol: Protocol,
   request: PlanRequest,

@@ -6,7 +6,10 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { recordRun } from './record-run.ts';
 import { findConsequence } from './sequel.ts';
 
-/** Returns whether one of the user's writes is lost or missed by a read without a rule, at once or after repairs and reads. */
+/**
+ * Returns true if, without a safeguard's rule, one of the user's writes is lost or missed by a read, either at once or
+ * after further repairs and reads.
+ */
 export const reachesClient = async (
   protocol: Protocol,
   scenario: Scenario,
@@ -18,7 +21,7 @@ export const reachesClient = async (
   const { run: real } = await recordRun(protocol, sides[0].scenario, 0);
   const { run: altered } = await recordRun(protocol, sides[1].scenario, harmMicros);
   const finding = altered.broken.find(({ monitor }) => monitor.id === property);
-  // By the end of the search, a copy that only one server has discarded is back.
+  // Continue from the end of the search. By then, a value that only one server discarded has been restored.
   return findConsequence([real, altered], untilMicros, finding?.violation.nodes ?? [], {
     mayWrite: false,
   }).reachesClient;

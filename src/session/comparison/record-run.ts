@@ -10,10 +10,10 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 const EVENTS_PER_SLICE = 1_000;
 
-/** A run that has been simulated in advance, and stands at its end. */
+/** A run that has been simulated in advance, and is positioned at its end. */
 export interface RecordedRun {
   readonly run: Run;
-  /** Why it ended early, or null. */
+  /** A sentence that says why the run ended early, or null. */
   readonly halt: string | null;
 }
 
@@ -46,7 +46,7 @@ export const recordRun = async (
   );
   try {
     while (!run.advanceSome(untilMicros, EVENTS_PER_SLICE)) {
-      // A log that falls far behind would start again in mid-run.
+      // Update the log of outcomes after each slice. If it fell far behind, it would restart in the middle of the run.
       outcomeLogOf(run);
       await new Promise((resolve) => setTimeout(resolve));
       signal?.throwIfAborted();

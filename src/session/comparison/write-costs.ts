@@ -37,7 +37,10 @@ const describeWrite = (run: Run, write: OperationRecord, blocking: NumberAt | nu
     : `${messages}, reply after ${formatDuration(completedAtMicros - invokedAtMicros)}`;
 };
 
-/** Returns the function that says what the latest write has cost by a run's position. The run must stand at its end now. */
+/**
+ * Returns a function that describes the cost of the latest write up to the run's position at the time of the call. The
+ * run must be at its end when this is loaded.
+ */
 export const loadWriteCosts = async (run: Run): Promise<() => string> => {
   const blocking = await findBlocking(run);
   return () => {

@@ -12,7 +12,10 @@ import { isStory, stopAt } from '../story/story-state.ts';
 import { createReteller } from './reteller.ts';
 import { createStoryEditor } from './story-editor.ts';
 
-/** Whether the latest edit was made with the author's tools. Edit as text and Script state every time, so those stay. */
+/**
+ * Returns true if the latest edit was made with the author's tools, so that later actions are repeated by phase. "Edit
+ * as text" and the Script tab give explicit times, which are kept.
+ */
 const isCorrection = ({ tree, visit: { left } }: SessionState): boolean => {
   const { form, isAuthoring } = useAuthoring.getState();
   const isInScript = tree.current !== left?.tree.current || currentBranch(tree).edited !== null;
@@ -31,7 +34,10 @@ const storyBeforeEdit = ({
   return isSwitch ? null : left.scenario;
 };
 
-/** Keeps the computed captions of a session's story true after every edit, and publishes `ownWords`. Returns a function that stops this. */
+/**
+ * Keeps the computed captions of a session's story correct after every edit, and publishes `ownWords`, which says
+ * whether they are outdated and which ones the author should check. Returns a function that stops this.
+ */
 export const followOwnWords = (session: Session): (() => void) => {
   const { playback, store } = session;
   const reteller = createReteller();
@@ -65,7 +71,10 @@ export const followOwnWords = (session: Session): (() => void) => {
     session.redraw({ tree: session.treeNow() });
   };
 
-  /** Shows the story with other later actions, as part of the edit's own undo step. */
+  /**
+   * Replaces the run with the story whose later actions have changed, as part of the edit's own undo step. `stale`
+   * lists the entries to disable.
+   */
   const showRun = (retold: Scenario, stale: Scenario['script']): void => {
     const { nowMicros, protocol } = playback.theRun();
     session.replaceRun(
@@ -76,7 +85,10 @@ export const followOwnWords = (session: Session): (() => void) => {
     );
   };
 
-  /** An action that was taken at a result shares its instant, and has its own caption a microsecond later. */
+  /**
+   * Shows the result of an edit. An action that was taken at a result's stop shares that instant, and its own caption
+   * is one microsecond later, so the run moves there.
+   */
   const showEdit = (): void => {
     const { nowMicros, scenario } = playback.theRun();
     const left = store.getState().visit.left?.scenario.script ?? [];

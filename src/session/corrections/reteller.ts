@@ -12,18 +12,21 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { borrowSteps } from '../story/edited-run.ts';
 import { type CorrectedScript, keepTimes, repeatByPhase } from './correct-script.ts';
 
-/** An edit needs the runs before and after it, and a dragged action keeps returning to the first. */
+/**
+ * The number of narrated runs that are cached. An edit needs the runs before and after it, and dragging an action uses
+ * the run before the edit repeatedly.
+ */
 const CACHED_NARRATIONS = 3;
 
 const lastStepMicrosOf = ({ captions = [], script }: Scenario): Micros =>
   Math.max(0, ...[...captions, ...script].map(({ atMicros }) => atMicros));
 
 /**
- * Creates the memory of which stories have outdated captions, and which words to check. It is kept for each version of a
- * story, so that Undo, Redo and another branch find their own.
+ * Creates the record of which stories have outdated captions, and which captions their author should check. It is kept
+ * for each version of a story, so that it is still correct after Undo, Redo or a change of branch.
  */
 export const createReteller = () => {
-  /** For each story with outdated captions, the scenario that they describe. */
+  /** For each story with outdated captions, the earlier scenario that those captions describe. */
   const described = new WeakMap<Scenario, Scenario>();
   const current = new WeakSet<Scenario>();
   /** The outdated stories whose later actions are to be repeated by phase. */
@@ -53,7 +56,10 @@ export const createReteller = () => {
     markCurrent,
     isOutdated: (story: Scenario): boolean => described.has(story),
 
-    /** Records an edit, which may follow another whose captions are still outdated. After a correction, the later actions move. */
+    /**
+     * Records an edit of a story, whose captions may already be outdated by an earlier edit. If `isCorrection` is true,
+     * the later actions are to be repeated by phase instead of keeping their times.
+     */
     noteEdit(before: Scenario, after: Scenario, isCorrection: boolean): void {
       if (current.has(after)) return;
       const basis = described.get(before) ?? before;
@@ -62,19 +68,22 @@ export const createReteller = () => {
       doubts.set(after.captions ?? [], toCheckIn(before));
     },
 
-    /** Returns an outdated story's script, with the actions that come after the edit. */
+    /** Returns an outdated story's new script, including the actions that come after the edit. */
     correct(protocol: Protocol, story: Scenario): Task<CorrectedScript> {
       return corrected.has(story)
         ? repeatByPhase(protocol, story, described.get(story) ?? story)
         : keepTimes(protocol, story);
     },
 
-    /** Returns whether a story is an edited run. */
+    /** Returns true if a story is an edited run: free play whose computed captions its author has taken over. */
     *recognise(protocol: Protocol, story: Scenario): Task<boolean> {
       return isEditedRun(yield* narrationOf(protocol, described.get(story) ?? story), story);
     },
 
-    /** Returns an edited run with a story's captions, brought up to date. It ends just after its last step, unless the story went on beyond its own. */
+    /**
+     * Returns the scenario `edited` with the story's captions updated to match it. The result ends just after its last
+     * step, unless the story had continued beyond its own last step.
+     */
     *retell(protocol: Protocol, story: Scenario, edited: Scenario): Task<Scenario> {
       const basis = described.get(story) ?? story;
       const before = yield* narrationOf(protocol, basis);

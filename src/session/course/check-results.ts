@@ -5,7 +5,7 @@ import { EDITION, type ItemWork } from '../../course/work.ts';
 import { loadResult } from './results.ts';
 import { writeRow } from './storage.ts';
 
-/** Whether a check has completed its unit. */
+/** Returns true if the student's result on a check (a unit's quiz) completes that unit. */
 export const isCheckComplete = (id: string): boolean =>
   completesUnit(loadResult(CHECK_PREFIX + id) ?? {});
 
@@ -13,7 +13,10 @@ export const isCheckComplete = (id: string): boolean =>
 export const bestScore = (id: string): number | null =>
   loadResult(CHECK_PREFIX + id)?.score ?? null;
 
-/** Records an attempt. A check keeps its best score and, as its responses, the mistakes of its latest attempt. */
+/**
+ * Records an attempt at a check. The stored result keeps the best score, and its `responses` are the mistakes of the
+ * latest attempt.
+ */
 export const recordCheck = (id: string, { mistakes, score }: PaperResult): void => {
   const { paper: _, ...earlier }: ItemWork = loadResult(CHECK_PREFIX + id) ?? { edition: EDITION };
   writeRow('results', CHECK_PREFIX + id, {

@@ -7,7 +7,7 @@ import type { Draft } from './drafts.ts';
 export interface OtherVersion {
   readonly draft: Draft;
   readonly course: Course;
-  /** Whether it is the version that was saved last. */
+  /** True if this is the version that was saved last. */
   readonly isLatest: boolean;
 }
 
@@ -51,17 +51,21 @@ export const addMissing = (course: Course, other: Course): Course => {
   return { ...course, units };
 };
 
-/** Whether a stored version has nothing to offer beside a course. */
+/** Returns true if a stored version contains no work that `course` lacks, so that it need not be offered. */
 export const isCoveredBy = (draft: Draft, course: Course): boolean => {
   const stored = tryParseCourse(draft.text);
   if (stored === null) return false;
-  // Earlier releases did not record which versions were superseded, so only the content can tell.
+  // A draft without an ID is from an earlier release, which did not record which versions were superseded. It counts as
+  // covered if `course` has all its blocks.
   return draft.id === undefined
     ? countMissing(course, stored) === 0
     : formatCourse(stored) === formatCourse(course);
 };
 
-/** Lists the versions to offer beside a course: the latest, then those that the author has passed over, fullest first. */
+/**
+ * Lists the stored versions to offer as alternatives to the course shown: the latest, and then any others that are not
+ * superseded, those with the most extra blocks first.
+ */
 export const findOtherVersions = (
   shown: Course,
   versions: readonly Draft[],

@@ -16,7 +16,10 @@ import { reportChanges, restoreFromPlatform } from './platform.ts';
 import { pageKey } from './position.ts';
 import { mergeWork, readWork } from './stored-work.ts';
 
-/** How long reports wait for the host's saved state. Some hosts take scores but keep no state. */
+/**
+ * How long to wait for the host page's saved state before sending reports anyway. Some hosts accept scores but keep no
+ * state.
+ */
 const STATE_TIMEOUT_MILLIS = 3_000;
 
 const responseSchema = v.object({
@@ -34,7 +37,7 @@ const loadEmbedded = async (hash: string): Promise<LoadedCourse | null> => {
     enterCourse(course, pageKey(hash));
     return course;
   } catch (error) {
-    // The page itself reports a bad link.
+    // Ignore an invalid link, which the page already reports.
     if (error instanceof CourseError) return null;
     throw error;
   }
@@ -73,7 +76,7 @@ export const connectSplice = async (host: Window, link: string): Promise<void> =
     window.removeEventListener('message', onMessage);
     clearTimeout(timer);
     stopLocalReports();
-    // Only work done during this visit is known to be this student's.
+    // Merge only the work done during this visit. Work that was already on the device may be another student's.
     const recent = savedItems.filter(({ key }) => !(key in onDevice));
     restoreFromPlatform(savedItems, output.state.quorate);
     reportChanges(course, savedItems, send);

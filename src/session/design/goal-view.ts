@@ -1,4 +1,4 @@
-/* Puts a problem and its verdicts into words. */
+/* Produces the texts about a design problem and its verdicts. */
 
 import type { LinkedProblem } from '../../course/design/address.ts';
 import type { DesignAttempt } from '../../course/design/attempt.ts';
@@ -11,7 +11,7 @@ import type { Draft } from './workbench.ts';
 
 type AnyProblem = LinkedProblem['problem'];
 
-/** Returns a problem's place in the course, its task and what makes it hard, and the problem that follows it. */
+/** Returns a design problem's position in the course, its task, what makes it hard, and the problem that follows it. */
 export const introduce = (problem: AnyProblem) => {
   if (!('id' in problem))
     return {
@@ -29,7 +29,7 @@ export const introduce = (problem: AnyProblem) => {
   };
 };
 
-/** Sums up the verdicts on the requirements that are not dropped. */
+/** Summarises the verdicts on the requirements that the learner has not dropped. */
 export const summarise = (
   { dropped, problem, source }: Draft,
   report: DesignReport | undefined,
@@ -54,7 +54,10 @@ export const summarise = (
   };
 };
 
-/** Says that a prepared solution needs fewer servers, if one does. A problem with an objective is about time instead. */
+/**
+ * Returns a sentence if a prepared solution needs fewer servers than the learner's design, and otherwise an empty
+ * string. A problem with an objective is judged by time instead.
+ */
 export const compareSize = (problem: AnyProblem, { design, dropped }: DesignAttempt): string => {
   const sizes = ('id' in problem && !problem.objective ? problem.solutions : [])
     .filter((each) => each.dropped === dropped[0])
@@ -65,7 +68,10 @@ export const compareSize = (problem: AnyProblem, { design, dropped }: DesignAtte
     : '';
 };
 
-/** Explains why some requirements, which no argument needs exactly, are not the conflict. `met` are those that the design meets. */
+/**
+ * Explains why the requirements that the learner has `picked` are not a conflict, given that they match no known
+ * impossibility argument exactly. `met` lists the requirements that the design meets.
+ */
 export const refuteConflict = (
   problem: AnyProblem,
   picked: readonly number[],

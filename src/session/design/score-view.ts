@@ -1,4 +1,4 @@
-/* Chooses a problem's hints, and puts a design's time into words. */
+/* Chooses a design problem's hints, and describes a design's time. */
 
 import { findLowerBound } from '../../course/design/conflicts.ts';
 import type { DesignReport } from '../../course/design/judge-design.ts';
@@ -35,17 +35,20 @@ export const findHelp = (
   return isSolved ? NO_HELP : { hints, solution };
 };
 
-/** A design's standing in a problem with an objective. */
+/** A design's score in a problem with an objective, which asks for the fastest design. */
 export interface Score {
   readonly goal: string;
-  /** `Yours: 213 ms. Best known: 105 ms.` A design has a time only if it meets the requirements. */
+  /**
+   * The score as text, such as `Yours: 213 ms. Best known: 105 ms.` The design's own time is included only if it meets
+   * the requirements.
+   */
   readonly text: string;
   readonly remark: string;
-  /** Whether it is as fast as the best known design. */
+  /** True if the design is at least as fast as the best known design. */
   readonly isRecord: boolean;
-  /** For a record: the proof of the lower bound. */
+  /** The proof of the lower bound on the time, if the design is a record and a bound is known. */
   readonly proof: string | undefined;
-  /** Whether its slowest request can be watched. */
+  /** True if the design's slowest request can be watched. */
   readonly hasRun: boolean;
   /** The learner's best design, if this one is worse. */
   readonly better: TimedDesign | undefined;

@@ -23,7 +23,10 @@ import { editProblem } from './edit-problem.ts';
 /** A problem and the attempt at it: one step of the undo history. */
 export interface Draft extends DesignAttempt {
   readonly problem: LinkedProblem['problem'];
-  /** Only the learner's own design, or a start that needs no change, counts as their work. */
+  /**
+   * Where the design came from. Only the learner's own design, or a starting design that already solves the problem,
+   * counts as their work.
+   */
   readonly source: 'start' | 'link' | 'solution' | 'learner';
 }
 
@@ -32,9 +35,9 @@ export interface WatchedRun {
   readonly session: Session;
   readonly protocol: Protocol;
   readonly trial: Trial;
-  /** The index of the requirement that it is about, if any. */
+  /** The index of the requirement that the run tests, if any. */
   readonly requirement?: number | undefined;
-  /** Whether that requirement is a time, so that the run shows what its last request waits for. */
+  /** True if that requirement limits a request's time. The page then shows what the run's last request waited for. */
   readonly isTimed: boolean;
 }
 
@@ -52,9 +55,9 @@ export interface WorkbenchState {
   readonly watched: WatchedRun | null;
   /** The learner's fastest solution. */
   readonly best: TimedDesign | undefined;
-  /** The least time of any solution that was on the map, whoever made it. The hints go on from there. */
+  /** The shortest time of any solution that has been shown, whoever made it. The hints continue from that time. */
   readonly reachedMillis: number | undefined;
-  /** The problems, as they were edited, that some design has solved since the page opened. */
+  /** The versions of the problem, including edited ones, that some design has solved since the page opened. */
   readonly solved: readonly Draft['problem'][];
 }
 
@@ -76,7 +79,10 @@ const record = (folder: string, draft: Draft, isSolved: boolean, timeMillis?: nu
     );
 };
 
-/** A class starts afresh, whatever the lecturer has solved. */
+/**
+ * Returns the stored work on a problem. In front of a class it returns none, so that the class does not see the
+ * lecturer's solution.
+ */
 const loadWork = (problem: Draft['problem']): ItemWork =>
   (recordsAnswers() && loadResult(designKey(problem))) || {};
 
@@ -90,7 +96,8 @@ const loadBest = (problem: Draft['problem']): TimedDesign | undefined => {
 
 const resume = ({ attempt, problem }: LinkedProblem): Draft => {
   const [text] = loadWork(problem).moves ?? [];
-  // A reload finds the learner's own design in the address.
+  // After a reload, the design in the address may be the learner's own, which is recognised by comparing it with the
+  // stored one.
   if (attempt)
     return { problem, ...attempt, source: formatAttempt(attempt) === text ? 'learner' : 'link' };
   const stored = parseAttempt(problem.requirements, text ?? '');
@@ -99,7 +106,8 @@ const resume = ({ attempt, problem }: LinkedProblem): Draft => {
 
 /** Creates the state of the design page. It opens with the link's design, or else the learner's last one. */
 export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: string) => void) => {
-  // A verdict can arrive as the page closes, when the browser is already in another assignment.
+  // Find the storage folder now. A verdict can arrive as the page closes, when the browser is already in another
+  // assignment.
   const folder = folderOf(designKey(linked.problem));
   const stored = loadBest(linked.problem);
   const store = createStore<WorkbenchState>()(() => ({
@@ -115,7 +123,8 @@ export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: strin
   const show = (draft: Draft, past: readonly Draft[]): void => {
     set({ draft, past, watched: null });
     showAddress(designAddress({ problem: draft.problem, attempt: draft }));
-    // The learner may hand in before the verdicts arrive, and marking judges the design again.
+    // Store the design at once, because the learner may hand in before its verdicts arrive. Marking judges the design
+    // again anyway.
     record(folder, draft, false);
   };
 
@@ -142,7 +151,10 @@ export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: strin
         set({ best: { design: draft.design, timeMillis } });
     },
 
-    /** Records a correctly named conflict for the lecturer. Undo does not take it back. */
+    /**
+     * Records, for the lecturer, that the learner has correctly named the conflicting requirements. Undo does not
+     * remove this.
+     */
     nameConflict(conflict: readonly number[]): void {
       const { draft, past } = get();
       show(
@@ -155,7 +167,10 @@ export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: strin
       change({ design, dropped: dropped === undefined ? [] : [dropped], source: 'solution' });
     },
 
-    /** Makes the problem the user's own, with some changes. Other requirements have other conflicts, so none stays dropped. */
+    /**
+     * Changes the problem, which makes it the user's own. If the requirements change, so do their conflicts, so every
+     * dropped requirement is restored.
+     */
     editProblem(changes: Partial<OwnProblem>): void {
       const problem = editProblem(get().draft.problem, changes);
       change({
@@ -171,7 +186,7 @@ export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: strin
       if (last) show(last, past.slice(0, -1));
     },
 
-    /** Plays a run in a session of its own, so that the page's address and the design stay. */
+    /** Plays a run in a separate session, so that the page keeps its address and its design. */
     watch(protocol: Protocol, trial: Trial, requirement?: number): void {
       const session = get().watched?.session ?? createSession();
       playTrial(session, protocol, trial);
@@ -184,7 +199,7 @@ export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: strin
 
     stopWatching(): void {
       const { draft, past } = get();
-      // The address of a shared run must not outlast it.
+      // If a link opened this run, rewrite the address so that it no longer contains the run.
       if (linked.view) show(draft, past);
       else set({ watched: null });
     },

@@ -21,7 +21,10 @@ export const stepJustTaken = ({ eventCount, nowMicros, records }: Run): EventRec
   return record?.atMicros === nowMicros && isServerStep(record) ? record : null;
 };
 
-/** Returns the step at an event. A reply that reaches a client, or a finished disk write, leads back to the step that caused it. */
+/**
+ * Returns the server's step for the event at `index`. For a reply that reaches a client, or a finished disk write, that
+ * is the step that caused it.
+ */
 const stepBehind = (run: Run, index: number): EventRecord | null => {
   const record = index >= 0 && index < run.eventCount ? run.records.at(index) : undefined;
   if (record === undefined || isServerStep(record)) return record ?? null;
@@ -30,7 +33,10 @@ const stepBehind = (run: Run, index: number): EventRecord | null => {
     : null;
 };
 
-/** Returns the step of a move by hand. Its caption begins with the first, except that Deliver all gives the result. */
+/**
+ * Returns the step that the caption of a move in By hand mode describes. That is the move's first step, except for
+ * "Deliver all", whose caption gives the result.
+ */
 const stepOfMove = (run: Run, action: EventRecord): EventRecord | null => {
   const events = [...run.records.between(action.index, run.eventCount)];
   if (action.kind === 'intervention' && action.entry.intervention.kind === 'deliverAll') {
@@ -55,7 +61,8 @@ const stepOfStop = (run: Run, stop: Stop): EventRecord | null => {
   const { action, arrival, ending, event, kind, lastStep, node, subject } = stop;
   if (action) return null;
   if (ending) {
-    // An ending's caption may leave out its last step, and may recall a reply from before its action.
+    // Use an ending's last step only if the caption includes it. Otherwise use a reply, but not one from before the
+    // action, which the caption may also mention.
     const [sentence] = sentencesOf(lastStep?.text ?? '', []);
     const isStepTold = lastStep && sentence && captionOf(stop, run).includes(sentence);
     const reply = ending.claims
@@ -70,17 +77,18 @@ const stepOfStop = (run: Run, stop: Stop): EventRecord | null => {
 
 /** What the caption says about a step. */
 export interface CaptionStep {
-  /** The step that it describes, if that is a single one. */
+  /** The step that the caption describes, or null unless it describes a single step. */
   readonly record: EventRecord | null;
   /** The server that a story's written caption is about. */
   readonly server: NodeId | null;
-  /** Whether it describes the arrival or loss of a message that the user has delayed or duplicated. */
+  /** True if the caption describes the arrival or loss of a message that the user has delayed or duplicated. */
   readonly isArrival?: boolean;
 }
 
 /**
  * Returns the step that the caption of a paused run describes, or null between two stops.
- * @param hasAside whether an answer has replaced the caption, as after the arrows have gone to a step
+ * @param hasAside whether other text has replaced the caption, as after the user has gone to a step with the arrow
+ * buttons
  */
 export const captionStepOf = (run: Run, hasAside: boolean): CaptionStep | null => {
   if (hasAside) return { record: stepJustTaken(run), server: null };

@@ -1,4 +1,7 @@
-/* Moves the page through the steps of the code, for the strip's arrows and the editor's gutter. */
+/*
+ * Moves the run through the steps of a user's code, for the arrow buttons beside the code and for clicks in the
+ * editor's gutter.
+ */
 import { createVariableReader } from '../../narration/variables.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -24,7 +27,7 @@ const narrate = ({ protocol }: Run, record: EventRecord): string =>
 const isPosition = ({ firstEventCount }: Run, { index }: EventRecord): boolean =>
   index + 1 >= firstEventCount;
 
-/** Goes to the step before the followed one, even if that is routine or ignored. */
+/** Goes to the step before the one that the editor shows, even if that step is routine or ignored its input. */
 export const goToStepBefore = ({ record, run, server }: FollowedStep): void => {
   const isStep = isStepOf(server);
   const matches: StepTest = (each) => isStep(each) && (server !== null || isPosition(run, each));
@@ -35,7 +38,10 @@ export const goToStepBefore = ({ record, run, server }: FollowedStep): void => {
   );
 };
 
-/** Goes to the step after the followed one. That can lie in the past, because a caption may describe an earlier step. */
+/**
+ * Goes to the step after the one that the editor shows. That step may already have happened, because a caption may
+ * describe an earlier step.
+ */
 export const goToStepAfter = ({ record, run, server }: FollowedStep): void => {
   const { limit, untilMicros } = searchLimitOf(session);
   const isStep = isStepOf(server);
@@ -51,7 +57,7 @@ export const goToStepAfter = ({ record, run, server }: FollowedStep): void => {
   );
 };
 
-/** Removes a caption at the next edit of the code, after which the line that it names may be another. */
+/** Removes a caption at the next edit of the code, after which the line number that it names may be wrong. */
 const dismissAtEdit = (caption: string): void => {
   const stop = useCodeStatus.subscribe(({ editedCode }) => {
     if (editedCode === null) return;
@@ -61,8 +67,8 @@ const dismissAtEdit = (caption: string): void => {
 };
 
 /**
- * Goes to the next step in which any server runs a line of the code, or else to the last.
- * @param runsLine tests a server's step, which may be one of a copy of the run
+ * Goes to the next step in which any server runs a line of the code or, if there is none, to the last step that ran it.
+ * @param runsLine tests a server's step, which may come from a copy of the run
  */
 export const goToLineRun = (line: number, runsLine: StepTest): void => {
   const { limit, untilMicros } = searchLimitOf(session);
@@ -81,7 +87,7 @@ export const goToLineRun = (line: number, runsLine: StepTest): void => {
   };
   session.select(null);
   goToStep(session, find, (record) => {
-    // Only a selection can single out one of the first starts.
+    // The run cannot stop between the servers' first starts, so select the server to show which start is meant.
     if (record?.node && !isPosition(session.playback.theRun(), record))
       session.select({ kind: 'node', id: record.node });
     const caption = captionOf(record);

@@ -2,7 +2,10 @@ import { chapterOf } from '../../course/chapters/protocols.ts';
 import { pairAddress, preparedPairsOf } from '../../scenario/prepared-pairs.ts';
 import type { NextStep } from './step.ts';
 
-/** The first challenge of each protocol that has no prepared pair. Their own list is too large for the first load. */
+/**
+ * The ID of the first challenge of each protocol that has no prepared pair. They are repeated here because the full
+ * list of challenges is too large for the page's first load.
+ */
 const CHALLENGES: ReadonlyMap<string, string> = new Map([
   ['abd', 'new-then-old'],
   ['byzantine-generals', 'three-generals'],
@@ -19,7 +22,10 @@ const CHALLENGES: ReadonlyMap<string, string> = new Map([
   ['two-phase-commit', 'blocked-commit'],
 ]);
 
-/** Returns the last step of a protocol's free play: its pair, or else its challenge, or else its chapter. */
+/**
+ * Returns the follow-up that ends a protocol's free play: a link to its prepared pair, or else its challenge, or else
+ * its chapter.
+ */
 export const sequelOf = (protocol: string): NextStep | null => {
   const pair = preparedPairsOf(protocol).find(({ protocols }) => protocols[0] === protocol);
   if (pair) return { kind: 'pair', name: pair.title, address: pairAddress(pair) };

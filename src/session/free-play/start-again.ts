@@ -2,7 +2,7 @@ import type { NamedOperation } from '../../sim/clients/operation.ts';
 import { loadForRun } from '../playback/for-run.ts';
 import type { Session } from '../store.ts';
 
-/** Uses some code once it has loaded, unless the run has been replaced by then. */
+/** Loads a module and calls `use` with it, unless the open run has been replaced in the meantime. */
 export const withModule = <Module>(
   own: Session,
   load: () => Promise<Module>,
@@ -12,7 +12,7 @@ export const withModule = <Module>(
     own.showError('A part of the page could not be loaded. Reload it.'),
   );
 
-/** Uses free play's actions, once their code has loaded. */
+/** Loads the module of free play's actions, and calls `use` with it. */
 export const withActions = (
   own: Session,
   use: (actions: typeof import('./actions.ts')) => void,
@@ -22,7 +22,7 @@ export const withActions = (
 export const startAgain = (own: Session): void =>
   withActions(own, ({ clearActions }) => clearActions(own));
 
-/** Starts or stops other traffic, once its code has loaded. */
+/** Starts or stops background traffic (the "Keep writing" switch), after loading its code. */
 export const keepWriting = (own: Session, isOn: boolean): void =>
   withActions(own, ({ setTraffic }) => setTraffic(own, isOn));
 

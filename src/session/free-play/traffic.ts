@@ -7,10 +7,13 @@ import type { Run } from '../../sim/run/run.ts';
 import { isWorkloadActive, type Scenario, type Workload } from '../../sim/scenario/scenario.ts';
 import { defaultWorkloadKinds } from '../../sim/scenario/workload-kinds.ts';
 
-/** The pace of a protocol whose first story has no workload. */
+/** The interval and keys of background traffic for a protocol whose first story has no workload. */
 const USUAL_WORKLOAD = { everyMicros: [350_000, 650_000], keys: ['x'] } as const;
 
-/** Returns what other traffic consists of: the first story's workload, without its reads if it writes. */
+/**
+ * Returns the workload for a protocol's background traffic: that of its first story, without the reads if it has
+ * writes. Null if the protocol has no suitable operations.
+ */
 export const trafficOf = (protocol: Protocol): Workload | null => {
   const { everyMicros, keys, operations } = protocol.scenarios[0]?.scenario.clients.find(
     ({ workload }) => workload,
@@ -21,7 +24,7 @@ export const trafficOf = (protocol: Protocol): Workload | null => {
     : { everyMicros, keys, operations: writes.length > 0 ? writes : operations };
 };
 
-/** Returns the word that follows “Keep” in the name of the switch. */
+/** Returns "reading" or "writing", for the label of the background traffic's switch, as in “Keep writing”. */
 export const trafficVerbOf = (protocol: Protocol): string =>
   trafficOf(protocol)?.operations.every(isRead) ? 'reading' : 'writing';
 
@@ -29,7 +32,7 @@ export const trafficVerbOf = (protocol: Protocol): string =>
 export const hasTraffic = ({ clients }: Scenario, atMicros: Micros): boolean =>
   clients.some(({ workload }) => workload && isWorkloadActive(workload, atMicros + 1));
 
-/** Whether the user can switch other traffic on. */
+/** Returns true if the user can turn background traffic on in this run. */
 export const offersTraffic = ({ protocol, scenario }: Run): boolean =>
   isFreePlay(scenario) && scenario.clients.length > 0 && trafficOf(protocol) !== null;
 

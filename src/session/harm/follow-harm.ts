@@ -11,7 +11,10 @@ import { shownHarm } from './shown-harm.ts';
 
 const MOMENT = ['run', 'revision', 'mode', 'pendingSeek'] as const;
 
-/** Keeps a session's `harm` up to date while it shows this run. Returns a function that stops this and clears it. */
+/**
+ * Keeps a session's `harm` (the violation that the stage marks) up to date while it shows this run. Returns a function
+ * that stops this and clears it.
+ */
 export const followHarm = (store: StoreApi<SessionState>, run: Run): (() => void) => {
   let ownChecks: ReturnType<typeof createOwnChecks> | undefined;
   let ownResults: CheckResults = {};
@@ -19,10 +22,12 @@ export const followHarm = (store: StoreApi<SessionState>, run: Run): (() => void
   const publish = (): void => {
     const state = store.getState();
     const page = useVerdicts.getState();
-    // After a step back, the violations that had happened by then still stand until the worker answers.
+    // After a step back, reuse the worker's last verdicts until it answers again. The violations that had happened by
+    // the earlier moment are still valid.
     const judged = page.judged && { ...page.judged, eventCount: run.eventCount };
     const results = page.run === run ? currentResults(run, { ...page, judged }) : ownResults;
-    // The stage's label is a verdict too, so a misspelt name in the code takes its place.
+    // Mark no violation while the user's code has a misspelt name. The label is a verdict too, and the page shows that
+    // error in place of verdicts.
     const isJudged = state.run === run && nameErrorOf(run.protocol.id) === undefined;
     const harm = isJudged ? shownHarm(state, results) : null;
     if (!isSameValue(harm, state.harm)) store.setState({ harm });

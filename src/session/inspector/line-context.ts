@@ -7,14 +7,17 @@ const QUORUM = /\b(quorum|majority)\b/;
 const COMPARISON = /[<>≤≥]|\b(quorum|majority|fewer|all|every)\b/;
 const SENDING =
   /\b(?:send|resend|reply|broadcast|multicast|forward|enqueue|answers .* with) ([A-Z][\w-]+)/g;
-/** The end of a line whose nested lines are its body. Under any other, they are the rest of its sentence. */
+/**
+ * Matches the end of a pseudocode line whose nested lines are its body. Under any other line, nested lines continue its
+ * sentence.
+ */
 const BODY_START = /\b(then|else|do)$/;
 
 /** Returns whether a line only continues the statement on the line before it. */
 const continues = (previous: Line | undefined, line: Line | undefined): boolean =>
   /( and| or|,)$/.test(previous?.text ?? '') || /^(and|or|but|then)\b|^do$/.test(line?.text ?? '');
 
-/** Returns the condition or loop directly around a line. That of an `else` is its `if`. */
+/** Returns the condition or loop that directly encloses a line. For an `else`, that is its `if`. */
 const parentOf = ({ lines }: Block, line: Line): Line | undefined => {
   const depth = line.text.startsWith('else') ? line.depth : line.depth - 1;
   return lines.findLast((each, index) => index < lines.indexOf(line) && each.depth <= depth);
@@ -30,8 +33,9 @@ export const isExit = (block: Block, line: Line): boolean =>
 const hasRule = ({ rules }: Line): boolean => rules.length > 0;
 
 /**
- * Returns a guard that belongs to a rule, or else nothing. The rule may stand on the guard itself, or on a definition,
- * procedure or assignment that it tests. Such an assignment comes with it.
+ * If a line is a guard that implements one of the protocol's rules, returns it, and otherwise an empty list. The rule
+ * may be attached to the guard itself, or to a definition, procedure or assignment that the guard tests. Such an
+ * assignment is returned with the guard.
  */
 const ruleGuardOf = (listing: Listing, block: Block, line: Line): readonly Line[] => {
   if (!isGuard(line)) return [];
@@ -51,8 +55,9 @@ export const linesBefore = ({ lines }: Block, line: Line): readonly Line[] =>
   lines.slice(0, Math.max(0, lines.indexOf(line))).reverse();
 
 /**
- * Returns a line with those that it would be wrong without: the conditions around it, the rest of its statement, and
- * every earlier guard that belongs to a rule. Raft's commit thus never appears without the test of the entry's term.
+ * Returns a line together with the lines that it would be misleading without: the conditions around it, the rest of its
+ * statement, and every earlier guard that implements a rule. For example, Raft's commit never appears without the test
+ * of the entry's term.
  */
 export const withConditions = (
   listing: Listing,
@@ -109,7 +114,8 @@ export const definitionsFor = (listing: Listing, line: Line): readonly Line[] =>
       block.lines.flatMap((each) => {
         // The name is `ready` in `ready(u) = …`, and `silent` in `s is silent = …`. A lone letter is only notation.
         const name = /^(?:\w is )?([^=([,]{2,}?)(?:[([,][^=]*)? =/.exec(each.text)?.[1];
-        // `has(v)` does not define the English verb.
+        // A function's name must be followed by a parenthesis, so that a definition of `has(v)` does not match the
+        // English verb "has".
         const isCall = each.text.startsWith(`${name}(`);
         return each.depth === 1 &&
           name &&
@@ -120,7 +126,10 @@ export const definitionsFor = (listing: Listing, line: Line): readonly Line[] =>
       }),
     );
 
-/** Returns the procedures that a line calls. In `force commit(T)`, `commit(T)` is a record of the log, and no call. */
+/**
+ * Returns the procedures that a line calls. A name after a word such as `force` is not a call: in `force commit(T)`,
+ * `commit(T)` is a log record.
+ */
 export const proceduresFor = (listing: Listing, line: Line): Listing => {
   const called = [...line.text.matchAll(/(\w+)\(/g)]
     .filter(({ index }) => !/\b(force|append|has|each|no) $/.test(line.text.slice(0, index)))
@@ -135,7 +144,10 @@ export const proceduresFor = (listing: Listing, line: Line): Listing => {
 export const testsQuorum = (line: Line): boolean =>
   QUORUM.test(line.text) && (isGuard(line) || BODY_START.test(line.text));
 
-/** Returns whether a line decides if a procedure with a rule runs, as a snapshot's first marker does. */
+/**
+ * Returns true if a line is a guard that decides whether a procedure with a rule runs, like the test for a snapshot's
+ * first marker.
+ */
 export const triggersRule = (listing: Listing, line: Line): boolean =>
   isGuard(line) && linesOf(proceduresFor(listing, line)).some(hasRule);
 
@@ -145,7 +157,10 @@ export const messageSentTo = ({ heading, kind }: Block, { text }: Line): string 
     .map(([, name = '']) => name)
     .find((name) => kind === 'on' && heading.text.split(/[^\w-]/).includes(name));
 
-/** Returns the line beside which a note's values belong. `3 ≥ 3` is not about `if chosen = none`, but the exit before it. */
+/**
+ * Returns the line beside which a note's values are shown. Usually that is `line`, but values such as `3 ≥ 3` cannot be
+ * about `if chosen = none`, so they go beside the preceding exit that has a comparison.
+ */
 export const lineForValues = (block: Block, line: Line, values: string): Line => {
   const isMisplaced =
     /^\d+ [<≥] \d+$/.test(values) && /^(if|else) /.test(line.text) && !COMPARISON.test(line.text);

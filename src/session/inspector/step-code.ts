@@ -36,14 +36,20 @@ import {
   withConditions,
 } from './line-context.ts';
 
-/** A line of the pseudocode that took a step. */
+/** A line of pseudocode that is shown for a step. */
 export interface StepLine {
   readonly line: Line;
-  /** A note proves that the step reached it. That does not say that its condition held. */
+  /**
+   * True if a note that the step emitted proves that it reached this line. The line's condition may still have been
+   * false.
+   */
   readonly isReached: boolean;
   readonly isOff: boolean;
   readonly values: string;
-  /** Lines get room in the order of their ranks, from 0. Those of one rank appear together. */
+  /**
+   * The line's priority when there is not room for every line, from 0 for the most important. Lines with the same rank
+   * appear together.
+   */
   readonly rank: number;
 }
 
@@ -51,13 +57,19 @@ export interface StepLine {
 export interface StepCode {
   readonly lines: readonly StepLine[];
   readonly deciding: Line;
-  /** The last rank of the blocks that ran. Later ones add optional parts, and what those blocks name. */
+  /**
+   * The highest rank among the lines of the blocks that ran. Higher ranks add optional parts, and the definitions and
+   * procedures that those blocks name.
+   */
   readonly reasonRank: number;
-  /** A message that the server addressed to itself, and handled in the same step. */
+  /** The name of a message that the server sent to itself and handled in the same step, if any. */
   readonly localMessage: string | undefined;
 }
 
-/** The lines that a step's record points to. */
+/**
+ * The lines that a step's record identifies: the line that decided it, the lines with its notes, and the lines that
+ * sent its messages.
+ */
 interface KeyLines {
   readonly deciding: Line;
   readonly noted: readonly Line[];
@@ -66,7 +78,7 @@ interface KeyLines {
 
 interface Options {
   readonly rulesOff?: readonly RuleId[] | undefined;
-  /** The parameters of handlers that are times. */
+  /** The names of the handlers' parameters that are formatted as times. */
   readonly times?: readonly string[];
 }
 
@@ -87,7 +99,10 @@ const formatArguments = (
     .join(', ');
 };
 
-/** A note that fits two lines proves neither. The event's own handlers are searched first, as in `executionOf`. */
+/**
+ * Returns true if a note matches exactly one line, since a note that matches two proves neither. The event's own
+ * handlers are searched first, as in `executionOf`.
+ */
 const isUnambiguous = (listing: Listing, handlers: Listing, { note }: ExecutedLine): boolean =>
   [handlers, listing.filter(({ kind }) => kind !== 'on'), listing]
     .map((blocks) => linesOf(blocks).filter(({ notes }) => notes.includes(note.id ?? '')).length)
@@ -101,7 +116,10 @@ const findDeciding = (lines: readonly ExecutedLine[]): Line | undefined =>
     lines.at(-1)
   )?.line;
 
-/** Finds a line for each type of message that a step sent. Of several, a noted one is likeliest, then one after the deciding line. */
+/**
+ * Finds the line that sent each type of message in a step. If several lines could have, it prefers a line with a note,
+ * and then a line after the deciding line.
+ */
 const findSends = (
   listing: Listing,
   { effects }: EventRecord,
@@ -118,7 +136,8 @@ const findSends = (
   );
   return [...receivers].flatMap((handler) => {
     const sends = (line: Line) => messageSentTo(handler, line);
-    // A channel's procedure also says how its receiver answers, although no handler calls it for that.
+    // Fall back to the only procedure that sends this message. A channel's procedure also describes its receiver's
+    // answer, although no handler calls it for that.
     const others = linesOf(listing.filter(({ kind }) => kind === 'procedure')).filter(sends);
     return candidates.find(sends) ?? (others.length === 1 ? others : []);
   });
@@ -143,7 +162,7 @@ const rankLines = (
       if (ranks.has(line)) continue;
       lastRank += 1;
       const block = blockOf(line);
-      // The card's own heading already names the event, so that of its handler can wait.
+      // The first handler's heading gets a later rank, because the card's own heading already names the event.
       const headings = block === entry ? [] : [block.heading];
       for (const each of [...headings, ...withConditions(listing, block, line, isRelevant)])
         if (!ranks.has(each)) ranks.set(each, lastRank);
@@ -161,7 +180,7 @@ const rankLines = (
     linesBefore(blockOf(line), line).filter((each) => isExit(blockOf(line), each));
   const addCore = (...groups: readonly (readonly Line[])[]): void =>
     add(groups.flat().filter(isRelevant));
-  // An exit with a note, such as the wait for a quorum, is one that the protocol teaches.
+  // Include earlier exits that have a note, such as the wait for a quorum, because the protocol means to teach those.
   const taught = exitsBefore(deciding).filter(({ notes }) => notes.length > 0);
   addCore(taught, callsBetween(listing, entry, main));
   const path = [...ranks.keys()].filter(({ depth }) => depth > 0);
@@ -174,7 +193,7 @@ const rankLines = (
   );
   add(sends.flatMap(withCalls));
   addCore([entry.heading], assignmentsFor(main, deciding), isHeading ? main.lines : []);
-  // A step without a note may have only counted a vote, for a test in a procedure.
+  // A step without a note may only have counted a vote, so show the quorum test in the procedure that it calls.
   addCore(
     isHeading ? called(path).filter(testsQuorum) : [],
     earlier.filter((line) => triggersRule(listing, line)),
@@ -187,7 +206,7 @@ const rankLines = (
   );
   addCore(defined([...ranks.keys()].filter(isGuard)));
   const ran = linesOf([main, entry, ...others]);
-  // A line that a setting has switched on may have run, although its part is folded in Algorithm.
+  // Include lines that depend on a setting. They may have run, although their part is collapsed in the Algorithm tab.
   add(ran.filter((line) => isRelevant(line) || line.conditions.length > 0));
   const reasonRank = lastRank;
   const core = ran.filter(isRelevant);
@@ -206,13 +225,16 @@ const rankLines = (
       ...[...ranks.keys()].map(blockOf),
     ]),
   ];
-  // A procedure is listed whole, so that a line without room leaves a visible gap.
+  // Give every line of a procedure a rank, so that a line for which there is no room leaves a visible gap.
   const code = blocks.filter(({ kind }) => kind !== 'define');
   add(linesOf(code));
   return { ranks, reasonRank, blocks: [...new Set([...code, ...blocks])] };
 };
 
-/** Returns the pseudocode of a step, or null if no handler ran. Nothing is evaluated: marks and values come from the record. */
+/**
+ * Returns the pseudocode of a step, or null if no handler ran. The pseudocode is not evaluated: the highlighted lines
+ * and the values come from the step's record.
+ */
 export const stepCodeOf = (
   listing: Listing,
   record: EventRecord,

@@ -8,7 +8,7 @@ import { describeProgress } from './describe-step.ts';
 import { findRecentStep, type StepTest } from './find-step.ts';
 import { changesState, isNotableEffect, receivesNews } from './notable-steps.ts';
 
-/** The same input after a longer time is no repetition. */
+/** The time within which a server's second step with the same input counts as a repetition. */
 const REPETITION_MICROS = seconds(3);
 
 const acts = (protocol: Protocol, { effects }: EventRecord): boolean =>
@@ -20,7 +20,7 @@ const sentencesOf = ({ effects }: EventRecord): string =>
 const inputOf = (protocol: Protocol, record: EventRecord): string =>
   record.kind === 'deliver' ? protocol.describeMessage(record.message.message).label : record.kind;
 
-/** Returns whether the server had already acted on a step's input, in an earlier step that passes a test. */
+/** Returns true if the server recently acted on the same input as `step`, in an earlier step that passes `matches`. */
 const hasActedOn = (run: Run, step: EventRecord, matches: StepTest = () => true): boolean => {
   const { protocol } = run;
   const input = inputOf(protocol, step);
@@ -36,7 +36,10 @@ const hasActedOn = (run: Run, step: EventRecord, matches: StepTest = () => true)
   return found !== null && !isTooEarly(found);
 };
 
-/** Returns a test that passes over resends, repeated answers, silent receipts and replies after the decision. */
+/**
+ * Returns a test for the steps that are worth showing. It rejects retransmissions, repeated answers, acknowledgements
+ * with no effect, and replies that arrive after the decision.
+ */
 export const mattersIn =
   (run: Run, reader: VariableReader): StepTest =>
   (step) => {

@@ -6,8 +6,9 @@ import { stepDetails } from '../history/step-details.ts';
 import { recentRecords, tracesOf } from './steps.ts';
 
 /**
- * Returns the step of the student's code behind a violation of safety, in a run that has stopped there. A monitor
- * can notice it later: when a disk write ends, a reply arrives or a supplied server disagrees.
+ * Returns the step of the student's code that caused a safety violation, in a run that is paused at the violation. That
+ * may be an earlier step, because a monitor can notice the violation later: when a disk write ends, a reply arrives or
+ * one of the lab's own servers disagrees.
  */
 export const causeOf = (run: Run, { concerns, nodes = [] }: Complaint): EventRecord | undefined => {
   const records = recentRecords(run);
@@ -29,7 +30,10 @@ export const causeOf = (run: Run, { concerns, nodes = [] }: Complaint): EventRec
   return (relevant ?? changing.at(-1))?.step;
 };
 
-/** Returns whether a run that has stopped at a complaint ran out of time, with no step or single server to blame. */
+/**
+ * Returns true if a failed check only ran out of time, with no step or single server to blame. The run must be paused
+ * at the failure.
+ */
 export const isBlameless = (run: Run, { atMicros, concerns, nodes = [] }: Complaint): boolean =>
   concerns !== 'safety' &&
   nodes.filter(isServerId).length !== 1 &&

@@ -1,4 +1,7 @@
-/* The code in a lab's editor: the student's draft, or a second draft that holds a link's code until it is kept. */
+/*
+ * The code in a lab's editor. It is the student's own draft, or a link's code, which is stored separately until the
+ * student keeps it.
+ */
 
 import type { StoreApi } from 'zustand';
 import type { Lab } from '../../labs/lab.ts';
@@ -22,7 +25,7 @@ export interface CodeState {
   readonly otherSource: string | undefined;
   /** The latest code of this draft that passed every check. */
   readonly passedSource: string | null;
-  /** Whether the code came from a link. It then counts for nothing until the student keeps it. */
+  /** True if the code came from a link. It then earns no credit until the student keeps it as their draft. */
   readonly isLinked: boolean;
   readonly storage: 'untouched' | 'saved' | 'failed';
 }
@@ -34,7 +37,10 @@ export interface DraftLocation {
   readonly folder: string;
 }
 
-/** One key can add this many characters, as when it closes a bracket. */
+/**
+ * The most characters that one key press can add, as when the editor closes a bracket. A larger change counts as a
+ * paste.
+ */
 const MAX_TYPED_CHARACTERS = 2;
 
 const keyOf = (key: string, isLinked: boolean): string => (isLinked ? key + LINKED : key);
@@ -56,8 +62,8 @@ export const readCode = (location: DraftLocation, isLinked: boolean): CodeState 
 };
 
 /**
- * Creates the actions that change and store a lab's code. Any code that they replace becomes an earlier version.
- * @param onReplace is called just before other code takes the editor
+ * Creates the actions that change and store a lab's code. Any code that they replace is kept as an earlier version.
+ * @param onReplace is called just before the editor's code is replaced
  */
 export const createCodeActions = (
   location: DraftLocation,
@@ -76,7 +82,8 @@ export const createCodeActions = (
     const stored = loadLabDraft(keyOf(key, isLinked), folder);
     const replacesLink = isLinked && storage === 'untouched';
     if (replacesLink) for (const each of [stored?.otherSource, stored?.source]) keep(each);
-    // Another tab may have passed since this one read the draft.
+    // Prefer the stored `passedSource`, because code may have passed in another browser tab since this tab read the
+    // draft.
     const earlier = replacesLink ? null : (stored ?? get()).passedSource;
     const passedSource = passed === undefined ? earlier : passed;
     const isSaved = saveLabDraft(
@@ -116,7 +123,10 @@ export const createCodeActions = (
   };
 
   return {
-    /** Stores the code, with any that has just passed, or null if the code that had passed now fails. */
+    /**
+     * Stores the draft. The optional argument is code that has just passed every check, or null if the code that had
+     * passed now fails.
+     */
     save,
     /** Stores an edit. Code that is pasted in the other language goes to that language's editor. */
     edit(source: string): void {
@@ -125,9 +135,9 @@ export const createCodeActions = (
       if (isPasted && languageOf(source, language) !== language) replace(source);
       else edit(source);
     },
-    /** Puts the code aside, and opens the student's code in another language or its starter. */
+    /** Keeps the current code, and opens the student's code in another language, or that language's starter. */
     switchLanguage,
-    /** Leaves a link's code for the student's own draft. */
+    /** Switches from a link's code back to the student's own draft. */
     openDraft,
     reset: (): void => replace(textsIn(lab, get().language).starter),
 
@@ -163,7 +173,7 @@ export const createCodeActions = (
       saveLabDraft(keyOf(key, true), null, folder);
     },
 
-    /** Shows what another tab has stored. Cleared storage takes nothing from the editor. */
+    /** Shows what another browser tab has stored. If the stored draft has been deleted, the editor keeps its code. */
     followStorage(): void {
       const { isLinked, storage } = get();
       if (isLinked && storage === 'untouched') return;

@@ -4,17 +4,24 @@ import { useSession } from '../store.ts';
 import { shownSlide, useSlideIndex } from './slides.ts';
 import { isAsSaved } from './span.ts';
 
-/** An item's question is open until the run moves, pending until its result, and then marked. */
+/**
+ * The status of a lecture item's question. It is `open` until the run moves on, `pending` until the run reaches its
+ * result, and then `marked`.
+ */
 export type QuestionStatus = 'open' | 'pending' | 'marked';
 
-/** Returns the status of the question of a lecture's item. Another setup or action may have another answer, so it then has none. */
+/**
+ * Returns the status of a lecture item's question. Undefined once the lecturer has changed the setup or the actions,
+ * since the answer may then be different.
+ */
 export const itemQuestionStatus = (run: Run | null): QuestionStatus | undefined => {
   const { span } = useCourseContext.getState();
   if (!run || !span?.question || !shownSlide() || !isAsSaved(run.scenario, span)) return undefined;
   const { eventCount, interventions, nowMicros } = run;
   const { atMicros, resultMicros } = span.question;
   if (nowMicros < atMicros) return undefined;
-  // An experiment's first turn can share the question's instant.
+  // The experiment's first requested action can have the same time as the question, so also check that it has not been
+  // taken.
   if (
     nowMicros === atMicros &&
     (interventions[span.actionCount]?.index ?? eventCount) >= eventCount
@@ -28,14 +35,14 @@ export const itemQuestionStatus = (run: Run | null): QuestionStatus | undefined 
 export const itemQuestionAt = (run: Run | null): ItemQuestion | undefined =>
   itemQuestionStatus(run) === 'open' ? useCourseContext.getState().span?.question : undefined;
 
-/** Returns the question of a lecture's item, wherever its run is. */
+/** Returns the question of the lecture item on screen, at any position of its run. */
 export const useItemQuestion = (): ItemQuestion | undefined => {
   const isOnSlide = useSlideIndex() !== null;
   const question = useCourseContext(({ span }) => span?.question);
   return isOnSlide && shownSlide() ? question : undefined;
 };
 
-/** Follows `itemQuestionAt` in a component. */
+/** Returns `itemQuestionAt` for the open run as a React hook. */
 export const useShownItemQuestion = (): ItemQuestion | undefined => {
   const question = useItemQuestion();
   return useSession(({ run }) => question && itemQuestionAt(run));

@@ -17,26 +17,29 @@ import { listPairMoments, loadPairPages, loadStepPages, type StillSide } from '.
 import { resolveRun } from './last-run.ts';
 import { divideSteps } from './printed-steps.ts';
 
-/** Two clusters at the end of their item. */
+/** Two clusters, paused at the end of their lecture item. */
 export interface LastClusters {
   readonly kind: 'clusters';
   readonly caption: string;
   readonly sides: readonly StillSide[];
-  /** The captions of a prepared pair that ask, each with those that lead to it and with the clusters at that time. */
+  /**
+   * The captions of a prepared pair that ask a question, each with the captions that lead up to it and both clusters at
+   * that time.
+   */
   readonly questions: readonly {
     readonly text: string;
     readonly steps: readonly string[];
     readonly sides: readonly StillSide[];
   }[];
-  /** The captions between its last question and its last caption. */
+  /** The captions between the item's last question and its last caption. */
   readonly steps: readonly string[];
-  /** A pair's table. */
+  /** The rows of a pair's table of results. */
   readonly rows: readonly ActionRow[];
-  /** The row whose waits are open. */
+  /** The row of the request whose waiting times are shown, if any. */
   readonly waitRow?: ActionRow | undefined;
 }
 
-/** Plays a pair to its item's end, or else through its repair to its conclusion. */
+/** Plays a pair to the saved end of its lecture item or, without one, through its repair to its conclusion. */
 export const loadLastPair = async (address: string, signal: AbortSignal): Promise<LastClusters> => {
   const loaded = await loadPair(address, loadProtocol);
   if (loaded.kind === 'problem') throw new CourseError(loaded.problem.sentence);

@@ -12,7 +12,10 @@ export const isBefore = (one: Moment, other: Moment): boolean =>
     ? (one.eventCount ?? Number.POSITIVE_INFINITY) < (other.eventCount ?? Number.POSITIVE_INFINITY)
     : one.atMicros < other.atMicros;
 
-/** Identifies a run's setup and actions. A story stays the same when its awaited actions are taken. */
+/**
+ * Returns a hash of a run's setup and the times of its actions. A story's key is always empty, so that taking the
+ * actions that it asks for does not change it.
+ */
 export const runKeyOf = (scenario: Scenario): string => {
   const { changes = {}, nodes, parameters = {}, rulesOff = [], script, seed } = scenario;
   return isStory(scenario)
@@ -20,7 +23,10 @@ export const runKeyOf = (scenario: Scenario): string => {
     : hashOf([nodes, parameters, rulesOff, changes, seed, script.map(({ atMicros }) => atMicros)]);
 };
 
-/** Returns whether a run has an item's setup, and no actions but those that the remote takes. */
+/**
+ * Returns true if a run still has a lecture item's setup, and no further actions except those that the remote control
+ * takes.
+ */
 export const isAsSaved = (scenario: Scenario, { actionCount, runKey, turns }: Span): boolean =>
   runKeyOf({ ...scenario, script: scenario.script.slice(0, actionCount) }) === runKey &&
   (isStory(scenario) ||
@@ -32,6 +38,6 @@ export const shownSpan = (scenario: Scenario): Span | undefined => {
   return span?.end && span.runKey !== runKeyOf(scenario) ? { ...span, end: undefined } : span;
 };
 
-/** Returns whether an item is one picture, without steps. */
+/** Returns true if a lecture item is a still picture, without steps. */
 export const isStill = (span: Span | undefined): boolean =>
   span?.end !== undefined && !isBefore(span.start, span.end);

@@ -13,10 +13,10 @@ import { formatField } from './format-field.ts';
 
 /** A field on a message's card. */
 export interface CardField extends NamedField {
-  /** Spells out a name that is only a letter. */
+  /** The field's full name if `name` is only a letter, and otherwise empty. */
   readonly gloss: string;
   readonly text: string;
-  /** Set if it is shown only on request. */
+  /** True if the field is hidden until the user expands the card. */
   readonly isFolded: boolean;
 }
 
@@ -24,7 +24,7 @@ export interface CardField extends NamedField {
 export interface MessageExplanation {
   readonly fields: readonly CardField[];
   readonly reaction: string;
-  /** The heading of the block that handles it. */
+  /** The heading of the pseudocode block that handles the message. */
   readonly handler: Line | undefined;
 }
 
@@ -41,7 +41,7 @@ const handlerNow = (
       )
     : undefined;
 
-/** Lists a message's fields under the names that the listing gives them. */
+/** Lists a message's fields under the names that the pseudocode gives them. */
 export const fieldsOfMessage = (
   run: Run,
   listing: Listing,
@@ -52,7 +52,10 @@ const MAX_UNNAMED_LENGTH = 24;
 
 const namesIn = (code: string): readonly string[] => code.match(/[\p{L}\d_′]+/gu) ?? [];
 
-/** Lists the handler's parameters in its order, and folds the other fields. If it does not spell them out, short fields stand in. */
+/**
+ * Orders a message's fields like its handler's parameters, and collapses the other fields. If the handler's heading
+ * does not list its parameters, the short fields are shown instead.
+ */
 const arrangeFields = (
   { message }: MessageInFlight,
   handler: Block | undefined,
@@ -80,14 +83,17 @@ const arrangeFields = (
     });
 };
 
-/** Lists a message's fields as its card does, without looking ahead. */
+/** Lists a message's fields as its card does, without simulating ahead to find its handler. */
 export const cardFieldsOf = (
   run: Run,
   listing: Listing,
   sent: MessageInFlight,
 ): readonly CardField[] => arrangeFields(sent, handlerNow(run, listing, sent));
 
-/** Whether a story asks for a prediction before the message's fate is seen. */
+/**
+ * Returns true if a story asks a question before the message arrives or is lost, so that describing its effect could
+ * give away the answer.
+ */
 const spoilsQuestion = (run: Run, { record }: Foresight): boolean => {
   const position = storyPositionOf(run);
   if (position === null) return false;
@@ -100,7 +106,10 @@ const spoilsQuestion = (run: Run, { record }: Foresight): boolean => {
   );
 };
 
-/** Explains a message in flight: its fields, what its receiver will do in this run, and where the listing handles it. */
+/**
+ * Explains a message in flight: its fields, what its receiver will do with it in this run, and where the pseudocode
+ * handles it.
+ */
 export const explainMessage = (
   run: Run,
   listing: Listing,

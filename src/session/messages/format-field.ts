@@ -2,11 +2,14 @@ import { commandText, outcomeText } from '../../kit/presentation/words.ts';
 import type { Operation, OperationOutcome } from '../../sim/clients/operation.ts';
 import { isMap } from '../../sim/data/shared-map.ts';
 
-/** Longer lists show only their last items, and deeper values are left to the inspector. */
+/** The number of items shown at the end of a longer list. Values nested deeper than `MAX_DEPTH` are elided. */
 const MAX_ITEMS = 4;
 const MAX_DEPTH = 4;
 
-/** Protocols store a client's operation, its ID and a write in these shapes. */
+/**
+ * Returns a short form for an object that protocols commonly store, such as a client's operation, its ID or a write.
+ * Undefined for any other object.
+ */
 const formatKnown = (name: string, value: object): string | undefined => {
   const fields: Readonly<Record<string, unknown>> = { ...value };
   if (name === 'operation' && 'kind' in value) return commandText(value as Operation);
@@ -44,7 +47,7 @@ export const formatField = (name: string, value: unknown, depth = 0): string => 
   if (typeof value !== 'object') return String(value) || '""';
   if (!isMap(value) && Symbol.iterator in value) {
     const items = [...(value as Iterable<unknown>)];
-    // Every position of a vector matters.
+    // A list of numbers may be a vector timestamp, in which every position matters, so it is shown in full.
     const shown = items.every((item) => typeof item === 'number') ? items : items.slice(-MAX_ITEMS);
     const earlier = items.length > shown.length ? [`${items.length - shown.length} more`] : [];
     return `[${[...earlier, ...shown.map((item) => formatField('', item, Math.max(1, depth)))].join(', ')}]`;
@@ -54,7 +57,7 @@ export const formatField = (name: string, value: unknown, depth = 0): string => 
   if (known !== undefined || depth >= MAX_DEPTH) return known ?? '…';
   const text = Object.entries(record)
     .map(([key, item]) => {
-      // The keys of a map or a vector are data, and those of a record are words.
+      // The keys of a map or a vector are data, and get a colon. A record's keys are words, and do not.
       const label = isMap(value) || /\d/.test(key) ? `${key}:` : key;
       return `${label} ${formatField(key, item, depth + 1)}`;
     })

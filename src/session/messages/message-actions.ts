@@ -37,7 +37,10 @@ const ACTIONS: readonly Action[] = [
   ),
 ];
 
-/** A delayed message's panel stays open to show its new arrival time. It closes once time moves on. */
+/**
+ * Clears the selection once virtual time moves on. Until then, a delayed message's panel stays open to show its new
+ * arrival time.
+ */
 const closeWhenTimeMoves = (session: Session): void => {
   const { run, selection } = session.store.getState();
   const atMicros = run?.nowMicros;
@@ -59,7 +62,7 @@ export const messageActions = (
       return [];
     const perform = (session: Session): void => {
       if (!session.intervene(action)) return;
-      // A selected message dims the other servers, even once it is gone.
+      // Clear the selection, because a selected message dims the other servers even after it has gone.
       if (action.kind !== 'delay') session.select(null);
       else closeWhenTimeMoves(session);
     };

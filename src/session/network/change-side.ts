@@ -62,7 +62,8 @@ export const changeSide = (run: Run, node: NodeId, to: Destination): readonly In
   if (sides.some(({ servers }) => servers.length === 0))
     return planLinkChanges(members, cuts, others);
   const changes = planLinkChanges(members, cuts, withLinks(others, linksAcross(members, ...sides)));
-  // A partition leaves the links of a client that it does not name as they are.
+  // A single `partition` action cannot connect a client to both sides, because it does not change the links of a client
+  // that it does not name.
   return to !== 'both' && others.size === 0
     ? [{ kind: 'partition', groups: sides.map(nodesOf) }]
     : changes;

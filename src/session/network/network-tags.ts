@@ -30,7 +30,10 @@ export const listNetworkFaults = (run: Run): readonly string[] => {
   ];
 };
 
-/** Returns the tag of the whole network's fault, or else a server's or a link's. It counts any others, and its tip names them. */
+/**
+ * Returns the tag for the network's faults, or null if there are none. It describes the fault of the whole network, or
+ * else that of a server or link. Any further faults are counted in its text, and named in its tooltip.
+ */
 export const networkTagOf = (run: Run, isWide: boolean): Tag | null => {
   const tags = listLocalTurns(run).map(({ strength, ...dial }): Tag => {
     const fault = { [dial.axis]: strength };

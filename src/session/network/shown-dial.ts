@@ -6,11 +6,14 @@ import { isScenery } from '../../sim/scenario/link-condition.ts';
 import { partnerOf } from '../branches/branches.ts';
 import type { SessionState, ShownDial } from '../state.ts';
 
-/** Names a dial in a link: `delay`, `loss-n1-n2`, or `second-delay-n3` in a pair's second cluster. */
+/**
+ * Returns the name with which a link opens a network dial: `delay`, `loss-n1-n2`, or `second-delay-n3` in a pair's
+ * second cluster.
+ */
 export const nameDial = ({ dial: { axis, ends }, isSecond }: ShownDial): string =>
   [...(isSecond ? ['second'] : []), axis === 'loss' ? 'loss' : 'delay', ...ends].join('-');
 
-/** Reads a name from `nameDial`, or returns null if it is none. */
+/** Parses a name from `nameDial`, or returns null if it is invalid. */
 export const parseDial = (name = ''): ShownDial | null => {
   const [, second, axis, one, other] =
     /^(second-)?(delay|loss)(?:-([nc]\d+))?(?:-([nc]\d+))?$/.exec(name) ?? [];
@@ -23,7 +26,10 @@ export const parseDial = (name = ''): ShownDial | null => {
   };
 };
 
-/** Whether a run has a dial's nodes, and a fault on its links now or at the end of its script. One that is turned to 0 counts. */
+/**
+ * Returns true if a dial still applies to a run: the run has the dial's nodes, and a link fault either now or at the
+ * end of its script. A fault that has been turned down to 0 counts.
+ */
 const canTurn = ({ scenario, world }: Run, { ends }: Dial): boolean =>
   ends.every((id) => world.nodeIds.includes(id)) &&
   [

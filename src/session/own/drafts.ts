@@ -44,10 +44,13 @@ const countRemoved = (before: string, after: string): number => {
   return before.length - prefix - suffix;
 };
 
-/** Stores an edit. It can replace only the draft with exactly the code that was edited. */
+/**
+ * Stores edited code as a draft, and deletes the draft with exactly the code `before` the edit. That draft is kept if
+ * the edit rewrote most of it.
+ */
 export const saveCodeEdit = (before: string, after: string): void => {
   const isSaved = saveCodeDraft(after);
-  // A stored draft is not given up for one that is only in memory.
+  // If the new draft is only in memory, do not delete an old one that is in storage.
   const mayReplace = isSaved || keyOf(before) in useDeviceStorage.getState().unsaved;
   const isRewrite = countRemoved(before, after) >= Math.max(REWRITE_CHARACTERS, before.length / 2);
   if (mayReplace && !isRewrite) deleteCodeDraft(before);

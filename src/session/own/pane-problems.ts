@@ -4,7 +4,10 @@ import type { SessionState } from '../state.ts';
 import type { EditorState } from './editor.ts';
 import { type CodeProblem, problemOf } from './own-protocol.ts';
 
-/** A mistake under the code. Only a type error says whether it is about a name. */
+/**
+ * A problem listed under the code editor. `isAboutName` is set only on type errors, and is true if the error is about a
+ * name.
+ */
 export interface ListedProblem extends CodeProblem {
   readonly isAboutName?: boolean;
 }
@@ -12,8 +15,9 @@ export interface ListedProblem extends CodeProblem {
 const withFullStop = (sentence: string): string => sentence.replace(/[^.?]$/, '$&.');
 
 /**
- * Lists the mistakes to show under the code: the one that refused Run, the one that stopped the stage, and those in
- * the definition. During an edit they keep their sentences, but not their lines, which may move.
+ * Lists the problems to show under the code: the error that made the Run button fail, the error that stopped the run on
+ * the stage, and the mistakes in the protocol's definition. Once the code is edited, they keep their sentences but lose
+ * their line numbers, which may have moved.
  */
 export const paneProblemsOf = (
   { ran, refusal, text }: EditorState,
@@ -37,7 +41,10 @@ export const paneProblemsOf = (
   ];
 };
 
-/** Adds the type errors: those about a name, and then one other for each line that has no mistake yet. */
+/**
+ * Adds type errors to the problems: all errors about a name, and then one other error for each line that has no problem
+ * yet.
+ */
 export const withTypeErrors = (
   problems: readonly CodeProblem[],
   typeErrors: readonly ListedProblem[],

@@ -26,7 +26,10 @@ export const startAfresh = (
   scenario: Scenario = freePlayOf(protocol).scenario,
 ): CodeReplay => ({ run: Run.start(protocol, scenario, runOptions), atMicros: 0, gaps: [] });
 
-/** Keeps a setup that the user has changed, if the new code accepts it. Otherwise the code's own applies. */
+/**
+ * Returns the setup for new code. A setup that the user has changed is kept if the new code accepts it, and otherwise
+ * the new code's default is used.
+ */
 const carrySetup = (protocol: Protocol, shown: Run) => {
   const own = { ...setupOf(shown.scenario), protocol: protocol.id };
   const usual = freePlayOf(protocol).scenario;
@@ -40,7 +43,7 @@ const carrySetup = (protocol: Protocol, shown: Run) => {
   };
 };
 
-/** Repeats the actions at their own times, which needs no step of the old code. */
+/** Repeats the actions at their original times. Unlike a replay by phase, this does not run the old code. */
 function* replayByTime(protocol: Protocol, shown: Run, setup: Scenario): Task<CodeReplay> {
   const actions = shown.scenario.script.filter((entry) => !isSetupEntry(entry));
   const wanted = { ...setup, script: [...setup.script, ...actions] };
@@ -57,7 +60,8 @@ function* replayActions(protocol: Protocol, shown: Run, setup: Scenario): Task<C
     if (isFreePlay(shown.scenario) && shown.records.length <= MAX_REPLAYED_EVENTS)
       return yield* askAgainInSteps(shown, setup, protocol);
   } catch (error) {
-    // Following the phases also runs the old code, whose mistake may be the one that is being fixed.
+    // Fall back to a replay by time. A replay by phase also runs the old code, which may have the very error that is
+    // being fixed.
     if (!(error instanceof ScenarioError && endsRunEarly(error))) throw error;
   }
   return yield* replayByTime(protocol, shown, setup);

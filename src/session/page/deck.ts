@@ -4,7 +4,8 @@ import type { Deck } from './controls.ts';
 export const createDeck = (outside: Window): Deck => {
   const call = (method: string): void => {
     outside.postMessage(JSON.stringify({ method }), '*');
-    // A frame keeps the focus even on a hidden slide, and with it the remote's keys.
+    // Give the focus back to the deck. A frame keeps the focus even on a hidden slide, and would go on receiving the
+    // remote control's keys.
     if (document.hasFocus()) outside.focus();
   };
   return {

@@ -7,7 +7,7 @@ const readAddress = (): void => {
   const query = new URLSearchParams(location.search);
   const view = query.get('view') ?? '';
   const pictures = PICTURES.find((each) => each === query.get('show'));
-  // Released addresses have the tab here, and not in the hash.
+  // Addresses from earlier releases name the tab in the `view` query parameter, and not in the hash.
   if (view === 'what-if')
     session.store.setState(({ run, whatIf }) => ({
       whatIf: whatIf ?? run?.scenario.freePlay?.question ?? RELEASED_QUESTION,
@@ -26,7 +26,7 @@ const writeAddress = (): void => {
   });
 };
 
-/** Gives a table the whole width until something plays beside it. Returns a function that stops. */
+/** Gives a What if table the whole width until a run plays beside it. Returns a function that stops doing so. */
 const widenTables = (): (() => void) => {
   let wasWide = false;
   const follow = (): void => {
@@ -42,7 +42,7 @@ const widenTables = (): (() => void) => {
 
 const keepAwake = (signal: AbortSignal): void => {
   const lock = async (): Promise<void> => {
-    // A presentation goes on without the lock, which needs HTTPS and can be refused on battery.
+    // Ignore a failure to get the wake lock, which needs HTTPS and can be refused on battery power.
     const held = await navigator.wakeLock?.request('screen').catch(() => undefined);
     const release = (): void => void held?.release();
     if (signal.aborted) release();
@@ -53,7 +53,10 @@ const keepAwake = (signal: AbortSignal): void => {
   document.addEventListener('visibilitychange', () => document.hidden || void lock(), { signal });
 };
 
-/** Keeps the screen awake, and the choice of pictures in the address for a reload. Returns a function that stops. */
+/**
+ * Starts presentation mode's effects: keeps the screen awake, and stores in the address whether the stage or the side
+ * view is shown alone, for a reload. Returns a function that ends them.
+ */
 export const startPresentation = (): (() => void) => {
   const lifetime = new AbortController();
   const { signal } = lifetime;

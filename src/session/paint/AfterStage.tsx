@@ -10,7 +10,7 @@ import { PartContext, useOwnSession } from '../store.ts';
 import { createPart } from './part.ts';
 
 interface AfterStageProps {
-  /** Whether it comes before the panels, as the caption and the stage's labels do. */
+  /** True if the children render before the panels, as the caption and the stage's labels do. */
   readonly isEarly?: boolean;
   readonly children: ReactNode;
 }
@@ -19,7 +19,8 @@ const DeferredPart = ({ children, isEarly = false }: AfterStageProps) => {
   const { relay } = useOwnSession();
   const [part] = useState(createPart);
   useLayoutEffect(() => relay.defer(part, isEarly), [isEarly, part, relay]);
-  // New props would render the children too, so a held part keeps its old elements.
+  // While the part is waiting for its turn, keep its old elements, because new props would make the children render
+  // too.
   const last = useRef(children);
   const shown = useSyncExternalStore(part.onRelease, part.isHeld, part.isHeld)
     ? last.current
@@ -31,10 +32,10 @@ const DeferredPart = ({ children, isEarly = false }: AfterStageProps) => {
 };
 
 /**
- * Gives its children a turn of their own after the stage has painted an action, even inside the stage.
+ * Delays the rendering of its children until the stage has painted an action. This also works inside the stage.
  *
- * A nested `AfterStage` does nothing, and its children wait with the outer one. If it were released first, they
- * would render the new run with props that their parent had computed from the old one.
+ * A nested `AfterStage` does nothing, and its children wait with the outer one. If it were released first, they would
+ * render the new run with props that their parent had computed from the old one.
  */
 export const AfterStage = (props: AfterStageProps) => {
   const { relay } = useOwnSession();
@@ -42,7 +43,10 @@ export const AfterStage = (props: AfterStageProps) => {
   return outer === null || outer === relay.stage ? <DeferredPart {...props} /> : props.children;
 };
 
-/** Renders its children before an action is painted, which delays every click. Inside `AfterStage`, it does nothing. */
+/**
+ * Renders its children with the stage, before an action is painted. Their rendering time therefore delays every click.
+ * Inside `AfterStage`, it does nothing.
+ */
 export const BeforePaint = ({ children }: { readonly children: ReactNode }) => {
   const { relay } = useOwnSession();
   return <PartContext value={useContext(PartContext) ?? relay.stage}>{children}</PartContext>;

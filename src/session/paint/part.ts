@@ -3,13 +3,16 @@ import type { StoreApi } from 'zustand';
 /** A store as one part of the page sees it. Its state is always current, but it may report a change late. */
 export type Feed<State> = Pick<StoreApi<State>, 'getInitialState' | 'getState' | 'subscribe'>;
 
-/** Some components whose notifications can be held back together. */
+/** A part of the page: a group of components whose store notifications can be delayed together. */
 export interface Part {
-  /** Returns the same feed for the same store. A pair's table reads two. */
+  /**
+   * Returns this part's view of a store, which is the same object for each call with that store. A part can use several
+   * stores, as a pair's table does.
+   */
   readonly feedOf: <State>(store: Feed<State>) => Feed<State>;
   readonly isHeld: () => boolean;
   readonly hold: () => void;
-  /** Reports all the changes that each listener has missed as one. */
+  /** Ends the delay, and notifies each listener once of all the changes that it has missed. */
   readonly release: () => void;
   /** Calls a listener at each release, until the returned function is called. */
   readonly onRelease: (listener: () => void) => () => void;
@@ -56,7 +59,7 @@ export const createPart = (): Part => {
   return {
     feedOf<State>(store: Feed<State>) {
       if (!feeds.has(store)) feeds.set(store, createFeed(store));
-      return feeds.get(store) as Feed<State>; // stored under this store just above
+      return feeds.get(store) as Feed<State>; // The feed was stored under this store just above.
     },
     isHeld: () => isHeld,
     hold() {

@@ -6,7 +6,10 @@ import { latestMoment } from '../text/announcements.ts';
 
 import type { Steering } from './steering.ts';
 
-/** Tells the store's subscribers what has happened to the run. `onChange` hears first of any change that is not Play's. */
+/**
+ * Creates the functions that notify the store's subscribers of changes to the run. `onChange` is called first for any
+ * change that does not come from Play.
+ */
 export const createReporting = (
   { getState: get, setState: set }: StoreApi<SessionState>,
   steering: Steering,
@@ -15,7 +18,7 @@ export const createReporting = (
   /** The event count at the last revision. */
   let shownEvents = 0;
 
-  /** Records an event in words, for the live region and the caption to fall back on. */
+  /** Stores a description of an event, which screen readers and the caption use if they have nothing better. */
   const announce = (announcement: string): void => set({ announcement });
 
   /** Reports the outcome of a user action. */
@@ -40,7 +43,7 @@ export const createReporting = (
     showEvents(change);
   };
 
-  /** Tells subscribers of the events and the upcoming messages that Play has come to. */
+  /** Notifies subscribers of any new events that Play has reached, and of the messages about to be sent. */
   const showPlayed = (): void => {
     const { run, upcoming } = get();
     if (run !== null && run.eventCount !== shownEvents) {

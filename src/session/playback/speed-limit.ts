@@ -7,24 +7,33 @@ import type { Run } from '../../sim/run/run.ts';
 import { isTellingMessage } from './pace.ts';
 import { DEFAULT_SPEED } from './player.ts';
 
-/** The least real time in which a message crosses at the default speed: one with a client's value, and any other that matters. */
+/**
+ * The minimum real time that a message with a client's value takes to cross the stage, at the default speed.
+ * `CROSSING_MICROS` applies to any other message that matters.
+ */
 const VALUE_CROSSING_MICROS = 750_000;
 const CROSSING_MICROS = 550_000;
-/** A quicker message is not waited for, because the clock would seem to stand still. */
+/** The shortest flight time for which Play slows down. For a quicker message, the clock would seem to stand still. */
 const MIN_FLIGHT_MICROS = 100;
 const UNLIMITED = Number.POSITIVE_INFINITY;
 
-/** Whether a message comes before the retry that will succeed, and is a futile attempt at that request or has no value. */
+/**
+ * Returns true if a message belongs to the wait before a client's successful retry: it is sent earlier, and is either a
+ * futile attempt at the same request or carries no value.
+ */
 const isPartOfWait = (run: Run, flight: MessageInFlight, hasValue: boolean): boolean =>
   (shownEpisode(run)?.stops ?? []).some(
     ({ atMicros, retry }) =>
       retry && atMicros > flight.sentAtMicros && (!hasValue || flight.operation === retry.request),
   );
 
-/** Keeps messages slow enough to follow and to catch while Play hurries through waits. A retransmission is part of the wait. */
+/**
+ * Limits Play's speed so that messages are slow enough to follow and to click, even while Play hurries through waits. A
+ * retransmission counts as part of the wait, and sets no limit.
+ */
 export class SpeedLimit {
   #inFlight = new Map<MessageId, number>();
-  /** When each content was first sent. */
+  /** The time at which each distinct message content was first sent, which is used to recognise retransmissions. */
   readonly #firstMicros = new Map<string, Micros>();
 
   #limitOf(run: Run, flight: MessageInFlight): number {
@@ -34,7 +43,8 @@ export class SpeedLimit {
     const values = (run.operations.length === 0 ? [] : copiesInFlight(run, flight))
       .filter(({ isVariable }) => !isVariable)
       .map(({ id }) => id);
-    // Without a value, only a sender's first round of each type is news.
+    // For a message without a value, leave out the receiver, so that only a sender's first round of each type counts as
+    // new.
     const content = JSON.stringify([
       from,
       values.length > 0 && to,

@@ -1,7 +1,10 @@
 import { hasRolePlay, ROLE_PLAYS } from '../../protocols/role-plays.ts';
 import { hasRolePlayCode } from '../../standalone/page.ts';
 
-/** Returns whether this page links to a protocol's role play. An exported file has only its own. */
+/**
+ * Returns true if this page links to a protocol's role play. An exported HTML file includes only the role play of its
+ * own protocol.
+ */
 export const offersRolePlay = (protocol: string): boolean =>
   hasRolePlay(protocol) && hasRolePlayCode(protocol);
 

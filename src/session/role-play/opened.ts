@@ -1,7 +1,7 @@
 import { createGlobalStore } from '../../runtime/stores.ts';
 import type { RolePlayer, RolePlayState } from './player.ts';
 
-/** The words of the person who shared a decision. */
+/** A note that the sharer of a link has written about one decision. */
 export interface DecisionNote {
   readonly index: number;
   readonly text: string;
@@ -11,12 +11,15 @@ export interface DecisionNote {
 export interface OpenedRolePlay {
   readonly player: RolePlayer;
   readonly leave: () => void;
-  /** Identifies the slide that it was opened for. Another slide gets another player. */
+  /** Identifies the slide for which the role play was opened. A different slide gets a new player. */
   readonly slideKey: string;
   readonly note: DecisionNote | undefined;
 }
 
-/** The role play that the route `role-play` shows. Its player has a session, so a session's route cannot hold it. */
+/**
+ * The role play that the route `role-play` shows. It has a store of its own, because its player contains a session, and
+ * so cannot be part of a session's route.
+ */
 export const useOpenedRolePlay = createGlobalStore<OpenedRolePlay | null>(() => null);
 
 /** Returns a link's note while its decision is on screen. */

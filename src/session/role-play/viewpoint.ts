@@ -6,14 +6,20 @@ import type { DecisionOption } from '../../sim/protocol/role-play.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { ShownHarm } from '../state.ts';
 
-/** Returns whether to omit the tallies. On the way to a harm, most believe a false reply or count another step. */
+/**
+ * Returns true if the stage should hide the quorum counts while a choice plays. On the way to a violation, most counts
+ * rely on a false reply or belong to another step.
+ */
 export const hidesQuorums = ({ kind, property }: Consequence, option: DecisionOption): boolean =>
   (property !== undefined || kind === 'stuck') && !option.showsQuorums;
 
 const isNoOp = (run: Run, { node, place }: EvidencePlace): boolean =>
   place?.kind === 'index' && copiesAt(holdingsAt(run, node), place)?.at(-1)?.isNoOp === true;
 
-/** Returns a harm's evidence without the no-ops, which are drawn blank. Undefined if nothing else is left. */
+/**
+ * Returns the places that show a violation, without no-op entries, which are drawn blank. Undefined if nothing else is
+ * left.
+ */
 export const legibleEvidence = (
   run: Run,
   harm: MarkedHarm | null,
@@ -22,7 +28,7 @@ export const legibleEvidence = (
   return evidence?.length ? evidence : undefined;
 };
 
-/** Returns the stage's label for a result in which servers wait for good. */
+/** Returns the stage's label for a result in which servers wait forever. */
 export const stallOf = ({
   endMicros,
   heading,

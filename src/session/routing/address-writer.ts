@@ -9,20 +9,32 @@ import { isAsShared } from './link-note.ts';
 import { libraryAddress } from './page-links.ts';
 import type { Route } from './route.ts';
 
-/** A browser allows 100 or 200 changes of address in ten seconds, and then ignores links too. */
+/**
+ * The maximum number of immediate address changes in `PROMPT_WINDOW_MILLIS`. A browser allows 100 or 200 changes in ten
+ * seconds, and after that ignores links too.
+ */
 const MAX_PROMPT_WRITES = 30;
 const PROMPT_WINDOW_MILLIS = 10_000;
 
-/** All other writes wait this long, which stays well within those limits. */
+/**
+ * The delay of every address change that is not immediate. It keeps well within the browsers' limits on the rate of
+ * changes.
+ */
 const INTERVAL_MILLIS = 500;
 
-/** Each change encodes a link and is a navigation to the browser, so Play's time waits this many intervals. */
+/**
+ * The number of intervals between address changes when only Play's time has changed. Each change encodes a link, and
+ * the browser treats it as a navigation.
+ */
 const INTERVALS_IN_PLAY = 10;
 
 const TOO_LARGE =
   'This run is too large for the address, so a reload would lose your latest changes. To keep them, save the run from the Script panel.';
 
-/** Returns the place that a reload opens. That is the goal of a long seek, and a note's moment during its replay. */
+/**
+ * Returns the run and moment that a reload should open. During a long seek that is the seek's goal, and during the
+ * replay of a link with a note it is the link's moment.
+ */
 const placeForAddress = (): RunLocation | null => {
   const place = session.currentPlace();
   if (place === null) return null;
@@ -35,7 +47,9 @@ const placeForAddress = (): RunLocation | null => {
   return { ...place, ...seekStoppedHere(state)?.goal };
 };
 
-/** Returns the address of a page that keeps its state in its route, or else null. A lab's is that of its draft. */
+/**
+ * Returns the address of a page that keeps its state in its route, or else null. A lab's address is that of its draft.
+ */
 export const addressOfPage = (route: Route): string | null => {
   if (route.kind === 'library') return libraryAddress(route.page, route.query, route.section);
   return route.kind === 'lab' || route.kind === 'design' || route.kind === 'role-play'
@@ -44,15 +58,15 @@ export const addressOfPage = (route: Route): string | null => {
 };
 
 /**
- * Creates the writer that copies the session into the address. It records only that the address is behind, and
- * writes whatever the session holds by then, so no write can be late or out of order.
+ * Creates the writer that copies the session's state into the address bar. A change only marks the address as out of
+ * date. The write then uses the session's state at that time, so no write can be stale or out of order.
  */
 export const createAddressWriter = (bar: AddressBar) => {
   let encode: ((place: RunLocation) => string | null) | undefined;
   let hasChanged = false;
   let timer = 0;
   let promptWrites = 0;
-  /** The parts of the address last written, apart from its time. */
+  /** The values, apart from the time, from which the last address was written. */
   let writtenParts: readonly unknown[] = [];
   let warnedOpening = -1;
 
@@ -93,7 +107,8 @@ export const createAddressWriter = (bar: AddressBar) => {
   };
 
   const write = (): void => {
-    // The user may have followed a link whose event has not arrived yet.
+    // The user may have followed a link whose `hashchange` event has not arrived yet, and that address must not be
+    // overwritten.
     if (!hasChanged || !bar.isCurrent()) return;
     const hash = latest();
     if (hash !== null && hash !== bar.written() && !bar.show(hash)) {
@@ -106,7 +121,10 @@ export const createAddressWriter = (bar: AddressBar) => {
     else refreshFinalAddress(bar.id(), hash);
   };
 
-  /** An action is shown first: encoding a link would hold up its glide and its messages. */
+  /**
+   * Writes the address once the last action has been rendered, because encoding a link would delay the action's
+   * animations.
+   */
   const writeAfterPaint = async (): Promise<void> => {
     await Promise.all([loadEncoder(), session.relay.whenIdle()]);
     write();
@@ -117,14 +135,14 @@ export const createAddressWriter = (bar: AddressBar) => {
       timer = 0;
       const hasOnlyPlayed =
         isPlaying() && partsNow().every((part, index) => part === writtenParts[index]);
-      // Encoding a link drops frames, and the motion to the next stop is short.
+      // Also wait while Next is moving to a stop. That motion is short, and encoding a link would drop frames.
       if ((hasOnlyPlayed && intervals < INTERVALS_IN_PLAY) || session.playback.isDriven())
         writeSoon(intervals + 1);
       else if (hasChanged) void writeAfterPaint();
     }, INTERVAL_MILLIS);
   };
 
-  /** Writes the address after a pause. */
+  /** Writes the address after a delay. */
   const schedule = (): void => {
     hasChanged = true;
     writeSoon();
@@ -145,19 +163,21 @@ export const createAddressWriter = (bar: AddressBar) => {
     schedule,
     update,
 
-    /** Returns the address of a place, or null if it is too large or the codec has not arrived. */
+    /** Returns the address of a run and moment, or null if it is too large or the encoder has not loaded. */
     addressOf,
 
-    /** Returns the address that the session should have now, or null as `addressOf` does. */
+    /**
+     * Returns the address that the session should have now, or null if it is too large or the encoder has not loaded.
+     */
     latest,
 
-    /** Updates the address if it names another view than the one shown. */
+    /** Updates the address if the view that it names, such as the open tab, differs from the one shown. */
     updateView(): void {
       const written = bar.written();
       if (withView(written, placeForAddress()?.view ?? {}) !== written) update();
     },
 
-    /** Catches up at once, since the user may be about to copy the address. */
+    /** Writes the address at once, since the user may be about to copy it. */
     flush(): void {
       hasChanged = isBehind();
       write();

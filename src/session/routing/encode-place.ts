@@ -1,4 +1,7 @@
-/* This loads with the codec. Encoding is synchronous, so that a page can still do it while it unloads. */
+/*
+ * This module is loaded together with the link codec. Encoding is synchronous, so that a page can still do it while it
+ * unloads.
+ */
 import { FREE_PLAY, hasFreeActions, isFreePlay, scenariosOf } from '../../protocols/free-play.ts';
 import { withEarlierRun } from '../../scenario/links/earlier-run.ts';
 import { encodeLink, encodeTreeLink } from '../../scenario/links/encode-link.ts';
@@ -22,7 +25,8 @@ export const encodePlace = (
   // A short story link implies that all awaited actions up to its time were performed.
   const isAsTold = pendingStopsBefore(place.scenario, place.atMicros).length === 0;
   const isLab = submissionOf(protocol) !== null;
-  // Comparing free play with the stories would parse them all, just after the user's first action.
+  // Compare free play only with the default free play. Comparing it with the stories would parse them all, just after
+  // the user's first action.
   const bases = scenariosOf(protocol).filter(
     ({ id }) => id === FREE_PLAY || !isFreePlay(place.scenario),
   );
@@ -46,7 +50,10 @@ export const encodePlace = (
   );
 };
 
-/** Encodes a location for the address, which holds only the current branch if the others do not fit. Null if that is too large too. */
+/**
+ * Encodes a run and moment for the address bar. If all branches do not fit, it includes only the current one. Returns
+ * null if that is too large too.
+ */
 export const encodeAddress = (place: RunLocation): string | null => {
   const whole = encodePlace(place, 'all');
   const link = whole.kind === 'problem' ? encodePlace(place, 'branch') : whole;

@@ -1,10 +1,12 @@
-/* By the time that a page hears of Back, a link or a reload, it can no longer change the entry that it leaves.
-   So the address that the entry should have had waits in this tab's storage, under the entry's ID. */
+/*
+ * By the time that a page learns of Back, a link or a reload, it can no longer change the history entry that it is
+ * leaving. So the address that the entry should have had is saved in this tab's session storage, under the entry's ID.
+ */
 import { readTabText, writeTabText } from '../storage/local.ts';
 
 /**
- * Stands for the entry that the tab's own page showed last. Chromium reloads an entry without its state, and so
- * without its ID, if the address changes while the reload is under way.
+ * The ID under which the address of the last history entry shown is also saved. It is needed because Chromium reloads
+ * an entry without its state, and so without its ID, if the address changes while the reload is under way.
  */
 export const LAST_ENTRY = 'last';
 

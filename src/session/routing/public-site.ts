@@ -22,7 +22,10 @@ const pagesAddressOf = (path: string): string | null => {
   return name.toLowerCase() === host ? `https://${host}/` : `https://${host}/${name}/`;
 };
 
-/** Returns the address of the site in any link to it or to its GitHub repository, or null unless other computers could open it. */
+/**
+ * Extracts the address of a Quorate site from any link to that site or to its GitHub repository. Returns null if other
+ * computers could not open it.
+ */
 export const parseSite = (typed: string): string | null => {
   const text = typed.trim();
   const hasScheme = /^https?:\/\//i.test(text);
@@ -38,7 +41,7 @@ export const parseSite = (typed: string): string | null => {
   }
 };
 
-/** The public copy of Quorate that links from a local one lead to. */
+/** The address of the public copy of Quorate. When the page runs locally, shared links point there. */
 export const usePublicSite = createGlobalStore<{ readonly site: string | null }>(() => ({
   site: parseSite(readStored(STORAGE_KEY) ?? ''),
 }));

@@ -2,7 +2,7 @@ import type { Safeguard, SafeguardApi } from '../../hunt/safeguards/safeguard.ts
 import { confirmSafeguard, findSafeguard } from '../../hunt/safeguards/search.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 
-/** Answers one request of the page's finder, in the worker. */
+/** Handles one search for an action's safeguard (the rule that kept it safe), in the worker. */
 export const examineAction = async (
   protocol: Protocol,
   { overtaken, scenario }: Parameters<SafeguardApi['findSafeguard']>[0],
@@ -11,7 +11,7 @@ export const examineAction = async (
     ? confirmSafeguard(protocol, scenario, overtaken)
     : findSafeguard(protocol, scenario));
   if (found === null) return null;
-  // Most actions need no rule, and so none of this code.
+  // Load this code only now, because most actions need no rule.
   const { reachesClient } = await import('../comparison/reaches-client.ts');
   return { ...found, reachesClient: await reachesClient(protocol, scenario, found) };
 };

@@ -16,7 +16,7 @@ export const hasEnded = (run: Run): boolean => {
   return last?.ending !== undefined && last.turn === undefined && hasHappened(last, run);
 };
 
-/** Whether the run may still be in its experiment, some actions after a finding. */
+/** Returns true if the run may still be within its experiment, `actionCount` actions after a safeguard was found. */
 const isInExperiment = (run: Run, actionCount: number): boolean => {
   const experiment = loadedExperiments(run.protocol).find((each) => beganWith(run.scenario, each));
   const episode = shownEpisode(run);
@@ -24,7 +24,7 @@ const isInExperiment = (run: Run, actionCount: number): boolean => {
   return experiment !== undefined && actionCount <= (experiment.turns?.length ?? 0) && !isClosed;
 };
 
-/** Puts the findings that reach a client first, and otherwise the latest. */
+/** Sorts safeguards: those whose absence would harm a client first, and otherwise the latest first. */
 const rank = (found: readonly Safeguard[]): readonly Safeguard[] =>
   found.toSorted(
     (one, other) =>
@@ -32,7 +32,10 @@ const rank = (found: readonly Safeguard[]): readonly Safeguard[] =>
       other.actionMicros - one.actionMicros,
   );
 
-/** Returns the findings that give nothing away at the moment shown, or null. The main button offers none that has been `played`. */
+/**
+ * Returns the safeguards (rules that kept an action safe) that can be shown now without giving an answer away, or null.
+ * The main button does not offer one that is in `played`.
+ */
 export const selectShown = (
   run: Run,
   found: readonly Safeguard[],
@@ -51,7 +54,8 @@ export const selectShown = (
   const later = actionTimesOf(scenario).filter((micros) => micros >= nextMicros);
   const taken = later.filter((micros) => micros <= nowMicros).length;
   if (!isInExperiment(run, taken)) return { all, current, isOffered: false };
-  // A finding waits for the remaining turns of its experiment, whose question it would answer too soon.
+  // In an experiment, show no safeguard until its remaining actions have been taken, since it would answer the
+  // experiment's question too soon.
   if (!hasEnded(run) || isCaptionBehind) return null;
   const isOffered = taken === later.length && !played.has(current) && !shownSlide();
   return { all, current, isOffered };

@@ -23,7 +23,7 @@ import { WORLD_REGIONS } from '../../sim/scenario/world-regions.ts';
 export interface RegionChoice {
   readonly label: string;
   readonly isChosen: boolean;
-  /** Runs elections to find the change, so it is called only on a click. */
+  /** Computes the changes of setup for this choice. It simulates elections, so call it only on a click. */
   readonly findChanges: () => ScenarioChanges;
 }
 
@@ -33,7 +33,10 @@ export const placementChangesOf = ({ regions = NO_REGIONS, seed }: Scenario): Sc
   seed,
 });
 
-/** Lists the ready placements that differ at a scenario's size, after the choice of none. Each keeps the leader's region if it has it. */
+/**
+ * Lists the choices of regions: "No regions", and then each predefined placement that is distinct at the scenario's
+ * size. Each keeps the leader's current region if it includes that region.
+ */
 export const regionChoicesOf = (
   protocol: Protocol,
   scenario: Scenario,
@@ -61,7 +64,7 @@ export const regionChoicesOf = (
     })),
 ];
 
-/** Lists the regions that the first leader can be in. `chosen` is the name of its present one. */
+/** Lists the regions that the first leader can be in. `chosen` is the name of its current region. */
 export const leaderChoicesOf = (
   protocol: Protocol,
   scenario: Scenario,

@@ -22,7 +22,7 @@ export const canReset = (
 const copySettings = (protocol: Protocol, from: Scenario, to: Scenario): ScenarioChanges => {
   const present = settingsOf(protocol, to);
   const changes: ScenarioChanges = {};
-  // The setting “timeouts” only sums up parameters, which are copied one by one.
+  // Skip the setting “timeouts”, which only summarises parameters that are copied one by one.
   for (const [index, { copyTo, data, kind }] of settingsOf(protocol, from).entries())
     if (kind !== 'timeouts' && !isSameValue(data, present[index]?.data))
       Object.assign(changes, copyTo({ ...to, ...changes }));
@@ -36,9 +36,10 @@ export const listResets = (
   base = defaultOf(protocol, scenario),
 ): readonly ScenarioChanges[] => {
   const first = copySettings(protocol, base, scenario);
-  // One change can cause another: leaving the regions shortens the timeouts that were just restored.
+  // A second pass is needed, because one change can cause another: removing the regions shortens the timeouts that were
+  // just restored.
   const after = changeKeepingLeader(protocol, scenario, first);
-  // Regions have also given each client its nearest server.
+  // Also restore each client's preferred server, which placing it in a region had set to the nearest.
   const clients = after.clients.map((client, index) => {
     const { prefers: _nearest, ...rest } = client;
     const prefers = (base.clients[index] ?? client).prefers;

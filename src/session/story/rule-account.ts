@@ -5,7 +5,10 @@ import type { Run } from '../../sim/run/run.ts';
 import type { Caption } from '../../sim/scenario/scenario.ts';
 import { createStop, placeStops } from './added-stops.ts';
 
-/** The contents of a protocol's `counterexamples.json`: by rule, the captions that its run gains. */
+/**
+ * The contents of a protocol's `counterexamples.json`: for each rule, the extra captions of its counterexample, and the
+ * fingerprint of the run that they describe.
+ */
 export type Counterexamples = Readonly<
   Record<string, { readonly fingerprint: string; readonly captions: readonly Caption[] }>
 >;
@@ -17,7 +20,10 @@ const files = import.meta.glob<Counterexamples>(
   },
 );
 
-/** The search replays a run several times, which would block the page for a longer one. */
+/**
+ * The longest run, in events, that is searched for its deciding step. The search replays the run several times, which
+ * would block the page for a longer one.
+ */
 const MAX_SEARCHED_EVENTS = 2_000;
 
 /** Returns the generated captions of a built-in counterexample, or searches any other run for its deciding step. */
@@ -30,7 +36,10 @@ const loadCaptions = async (run: Run, property: string): Promise<readonly Captio
   return step ? [step] : [];
 };
 
-/** Tells a finished run without a rule: the trap, the deciding step and the events that the verdict cites, among its `violations`. */
+/**
+ * Returns the stops that explain why a finished run failed without a rule: the steps that set up the failure, the
+ * deciding step, the events that the verdict cites, and `violations`.
+ */
 export const tellRuleAccount = async (
   run: Run,
   failure: PropertyVerdict,
@@ -52,7 +61,7 @@ export const tellRuleAccount = async (
       violations.map(({ atMicros }) => atMicros),
     )
   )
-    // The caption after a question gives its answer.
+    // Add no stop after a question, because the next caption must give its answer.
     .filter(({ atMicros }) => !written[stopIndexAt(written, atMicros)]?.ask)
     .map(({ atMicros, subject, text }) => createStop(atMicros, text, subject));
   return placeStops([...captions, ...steps, ...violations], written);

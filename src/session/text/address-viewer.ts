@@ -5,7 +5,7 @@ import { writtenBy } from '../../sim/clients/operation.ts';
 import { shownSlide } from '../lecture/slides.ts';
 import type { SessionState } from '../state.ts';
 
-/** Returns whether a link or an experiment has brought a request, which the viewer therefore did not send. */
+/** Returns true if the run has a request that came with a link or an experiment, and so was not sent by the viewer. */
 const hasGivenRequest = ({ openedAtMicros, run, sharedRun }: SessionState): boolean => {
   const prepared = run?.scenario.freePlay?.experiment ? run.scenario.script : [];
   return [
@@ -14,7 +14,10 @@ const hasGivenRequest = ({ openedAtMicros, run, sharedRun }: SessionState): bool
   ].some(({ intervention }) => intervention.kind === 'operation');
 };
 
-/** Words a stop's caption for its viewer: a class takes no turns, nobody takes one that is recorded, and someone else's write is not “your write”. */
+/**
+ * Adapts a stop's caption to its viewer. The prompt to take an action is removed in a lecture, and if the run already
+ * contains later actions. A write that the viewer did not send is not called “your write”.
+ */
 export const addressViewer = (
   text: string,
   stop: Stop | null,

@@ -10,7 +10,10 @@ export const rulesSwitchedOff = (
   rulesOff: readonly string[] | undefined,
 ): readonly Rule[] => rules.filter(({ id }) => rulesOff?.includes(id));
 
-/** Names the disabled rules and changed blanks, so that the run is not mistaken for the real protocol. Null if there are none. */
+/**
+ * Names a scenario's disabled rules and changed formulas, so that the run is not mistaken for the real protocol. Null
+ * if there are none.
+ */
 export const modifiedText = (
   protocol: Pick<Protocol, 'machine' | 'rules' | 'title'>,
   scenario: Pick<Scenario, 'changes' | 'rulesOff' | 'rulesOffFromMicros'>,
@@ -19,7 +22,7 @@ export const modifiedText = (
   return modifications === '' ? null : `modified ${protocol.title}: ${modifications}`;
 };
 
-/** Lists the changed blanks and then the disabled rules. Empty if there are none. */
+/** Lists the changed formulas and then the disabled rules. Empty if there are none. */
 export const listModifications = (
   protocol: Pick<Protocol, 'machine' | 'rules'>,
   scenario: Pick<Scenario, 'changes' | 'rulesOff' | 'rulesOffFromMicros'>,

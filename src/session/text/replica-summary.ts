@@ -2,14 +2,14 @@ import type { ReplicaComparison, ReplicaStanding } from '../../check/replicas/co
 import { formatList, formatTruncatedList } from '../../kit/presentation/words.ts';
 import { describeReplicas } from '../../narration/text.ts';
 
-/** A longer list is tiresome to listen to. */
+/** The maximum number of names in a spoken list. A longer list is tiresome to listen to. */
 const MOST_NAMES = 9;
 
-/** Lists names for speech: all of a few, or the first of many. */
+/** Lists names for a screen reader. A long list is cut short after its first names. */
 export const formatNames = (names: readonly string[]): string =>
   names.length > MOST_NAMES ? formatTruncatedList(names, MOST_NAMES - 1) : formatList(names);
 
-/** Says which running replicas are in conflict or behind, and then where the gravest difference is. */
+/** Says which running replicas are in conflict or behind, and then describes the most serious difference. */
 export const summariseReplicas = ({ claim, standings }: ReplicaComparison): string => {
   if (claim.kind === 'equal') return 'No running replica is behind or in conflict.';
   if (standings.size > 0 && [...standings.values()].every((each) => each === 'current'))

@@ -3,7 +3,10 @@ import type { Run } from '../../sim/run/run.ts';
 import type { Moment } from '../state.ts';
 import type { Session } from '../store.ts';
 
-/** A longer way is a seek, which may take several frames. */
+/**
+ * The longest virtual time by which the second cluster is advanced directly. A longer gap uses a seek, which may take
+ * several frames.
+ */
 const MAX_PLAYED_MICROS = 1_000_000;
 
 /** Returns the second run's moment for the first's: the same time, and before the same actions of that instant. */
@@ -20,7 +23,7 @@ export const followClock = (first: Session, { playback, store }: Session): void 
   const [lead, run] = [first.playback.theRun(), playback.theRun()];
   const { player } = playback;
   const { pendingSeek, speed } = first.store.getState();
-  // A search looks ahead of the moment shown.
+  // Do not follow during a seek or search, which simulates beyond the moment shown.
   if (pendingSeek !== null) return;
   if (run.scenario.untilMicros < lead.scenario.untilMicros) {
     run.prolong(lead.scenario.untilMicros);
@@ -53,7 +56,7 @@ export const followClock = (first: Session, { playback, store }: Session): void 
     player.send({ type: 'moved', positionMicros: first.shownMicros() });
 };
 
-/** Returns the runs that have something to show, or both if neither has. */
+/** Returns the runs that set a pair's pace: those that have a stop ahead or may have one, or both if neither does. */
 export const findPacesetters = (runs: readonly Run[]): readonly Run[] => {
   const busy = runs.filter((run) => isForecasting(run) || nextStopMicros(run) !== null);
   return busy.length > 0 ? busy : runs;

@@ -5,28 +5,34 @@ import { formatField, isRecord } from '../messages/format-field.ts';
 
 interface Field {
   readonly name: string;
-  /** The code's name for it, if the pseudocode has another. */
+  /** The field's name in the code, if the pseudocode calls it something else. */
   readonly source?: string;
   readonly value: unknown;
 }
 
-/** The fields in which messages carry a part of a log, and those in which they carry a bare value. */
+/** The names of the message fields that carry part of a log. `VALUE_FIELD` is the field that carries a bare value. */
 const LOG_FIELDS = ['entries', 'log', 'history', 'transactions', 'updates'];
 const VALUE_FIELD = 'value';
 
 const isSequence = (value: unknown): value is Iterable<unknown> & { readonly length: number } =>
   value instanceof Object && 'length' in value && Symbol.iterator in value;
 
-/** A Paxos proposal is written as a pair, as it is among an acceptor's variables. */
+/**
+ * Returns true for a Paxos proposal, which is shown as a pair `(number, value)`, as it is among an acceptor's
+ * variables.
+ */
 const isProposal = (
   value: unknown,
 ): value is { readonly number: unknown; readonly value: unknown } =>
   value instanceof Object && Object.keys(value).sort().join() === 'number,value';
 
-/** A pair, such as a version or a proposal, reads as one value. */
+/** The largest record that is shown in one row. A pair, such as a version or a proposal, reads as one value. */
 const MAX_FIELDS_IN_ROW = 2;
 
-/** Replaces each larger record by its own fields: `w.key`, `w.value`. A name that is only a letter keeps its gloss. */
+/**
+ * Replaces each larger record with a field for each of its members, such as `w.key` and `w.value`. A field whose name
+ * is only a letter gets its full name in parentheses.
+ */
 export const spreadRecords = (
   fields: readonly (Field & { readonly gloss?: string })[],
 ): readonly Field[] =>
@@ -41,7 +47,10 @@ export const spreadRecords = (
       : { name: gloss ? `${name} (${gloss})` : name, source, value };
   });
 
-/** Returns the rows of a message's fields. The copies that it carries are chips, and its entries look like a log. */
+/**
+ * Returns the rows that show a message's fields. The values that the message carries are drawn as chips, and its log
+ * entries as a log.
+ */
 export const fieldRows = (
   protocol: Pick<Protocol, 'colours' | 'epochWord'>,
   fields: readonly Field[],
@@ -52,7 +61,7 @@ export const fieldRows = (
   const copyOf = (source: string, value: unknown): Copy | undefined => {
     if (source === VALUE_FIELD && typeof value === 'string')
       return copies.find((copy) => copy.value === value);
-    // A bare 1 may be a term, although the message also carries the value 1.
+    // Match only objects. A bare 1 may be a term, even if the message also carries the value 1.
     return value instanceof Object
       ? copies.find(({ id }) => id === formatField(source, value))
       : undefined;

@@ -7,7 +7,10 @@ const files = import.meta.glob<ServerVariables<never>>('../../protocols/*/teachi
   import: 'variables',
 });
 
-/** Loads the reader of a protocol's variables. That of a user's protocol or a lab reads its fields. */
+/**
+ * Loads the reader of a protocol's variables. For a user's protocol or a lab, the reader simply lists the fields of a
+ * server's state.
+ */
 export const loadVariableReader = async (protocol: Protocol): Promise<VariableReader> => {
   const load = files[`../../protocols/${protocol.id}/teaching/variables.ts`];
   if (load === undefined) return createVariableReader(protocol);

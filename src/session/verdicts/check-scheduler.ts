@@ -29,7 +29,7 @@ export class CheckScheduler {
   readonly #page: SchedulerHost;
   #increments: Increments;
   #question = 0;
-  /** The request that the worker has not answered yet, or null. */
+  /** The number of the request that the worker has not answered yet, or null. */
   #open: number | null = null;
   #askedEventCount = -1;
   #askedAtMillis = Number.NEGATIVE_INFINITY;
@@ -45,7 +45,7 @@ export class CheckScheduler {
     this.#page = page;
   }
 
-  /** Call this whenever the run may have moved. */
+  /** Requests a check now, or schedules one if the run is playing. Call this whenever the run may have moved. */
   look(isPlaying: boolean): void {
     this.#isPlaying = isPlaying;
     this.#isSuspended = false;
@@ -55,7 +55,10 @@ export class CheckScheduler {
     else this.#cancel ??= this.#page.later(() => this.#ask(), wait);
   }
 
-  /** Requests no check until the next `look`, because the run is only passing through its moments. */
+  /**
+   * Requests no checks until `look` is called again. It is used during a seek, whose intermediate moments need no
+   * verdicts.
+   */
   suspend(): void {
     this.#isSuspended = true;
     this.#askedEventCount = -1;
@@ -63,7 +66,10 @@ export class CheckScheduler {
     this.#cancel = null;
   }
 
-  /** Accepts the worker's reply, and drops it if its time is no longer in the past. */
+  /**
+   * Accepts the worker's reply. The reply is dropped if the run has since been rewound to before the events that it
+   * covers.
+   */
   answer(judged: Judged): void {
     if (judged.run !== this.#number || judged.question !== this.#open) return;
     this.#open = null;

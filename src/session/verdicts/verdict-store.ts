@@ -5,7 +5,7 @@ import type { Judged } from './messages.ts';
 
 /** The latest verdicts on the open run, based on the client history and replica state. */
 export interface VerdictState {
-  /** Null until the first verdicts on a run arrive. */
+  /** The run that the verdicts are about. Null until the first verdicts arrive. */
   readonly run: Run | null;
   readonly judged: Judged | null;
   readonly convergence: CriterionVerdict | null;
@@ -15,6 +15,7 @@ export interface VerdictState {
   readonly failure: string | null;
 }
 
+/** The store of the page's latest verdicts. */
 export const useVerdicts = createGlobalStore<VerdictState>(() => ({
   run: null,
   judged: null,

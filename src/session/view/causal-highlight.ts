@@ -13,8 +13,8 @@ export interface CausalHighlight {
   readonly event: number;
   readonly direction: CausalDirection;
   /**
-   * In event order. As more of the run becomes known, the same set of effects grows in place and is
-   * returned in a new object.
+   * The indexes of the highlighted events, in order. As more of the run becomes known, a set of effects grows in place,
+   * and is returned in a new `CausalHighlight`.
    */
   readonly events: ReadonlySet<number>;
 }

@@ -8,10 +8,10 @@ import type { NodeState } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { copiesAt, type Holder, hasWrite } from './columns.ts';
 
-/** A longer step is read only this far back. */
+/** The maximum number of events that are read back to find what changed in the current step. */
 const MAX_STEP_EVENTS = 200;
 
-/** Returns the state at a time of each server that has had an event since. */
+/** Returns the state that each server had at a time, for the servers that have had an event since then. */
 export const statesAt = (
   { records, eventCount }: Pick<Run, 'records' | 'eventCount'>,
   micros: Micros,
@@ -30,8 +30,8 @@ export const statesAt = (
 const isApplied = ({ state }: Copy): boolean => state === 'applied';
 
 /**
- * Returns the copies that a server has lost in a crash, removed from its log, or dropped without applying
- * them. A value that was overwritten, compacted or handed to another server is not discarded.
+ * Returns the stored values that a server has lost in a crash, removed from its log, or dropped without applying them.
+ * A value that was overwritten, compacted or handed to another server does not count as discarded.
  */
 export const discardedCopies = (
   before: Holdings,

@@ -8,7 +8,7 @@ export const isCopyHovered = (
   copy: Copy,
 ): boolean => {
   if (hoveredCopy !== null) return isSameWrite(copy, hoveredCopy);
-  // The word alone does not say which no-op is meant.
+  // Never match a no-op by text, because its label does not say which no-op is meant.
   return (
     hoveredText !== null &&
     !copy.isNoOp &&

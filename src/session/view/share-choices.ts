@@ -2,7 +2,7 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Session } from '../store.ts';
 
-/** Selects the counterpart of one cluster's selected node in another. */
+/** Selects, in another cluster's session, the node that corresponds to the node selected in `source`. */
 export const shareSelection = (
   source: Session,
   { store }: Session,
@@ -18,7 +18,10 @@ export const shareSelection = (
     store.setState({ selection, isInspecting });
 };
 
-/** Copies the typed request, the chosen data type, the partition tool and the selected node from one cluster to another, until its result is called. */
+/**
+ * Keeps copying the typed request, the chosen data type, the partition tool's state and the selected node from one
+ * cluster's session to another. Returns a function that stops copying.
+ */
 export const shareChoices = (
   source: Session,
   target: Session,

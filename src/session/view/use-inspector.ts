@@ -10,8 +10,8 @@ export const showsInspector = (state: SessionState): boolean =>
   state.inspectorPlace !== null && inspectedOf(state) !== null;
 
 /**
- * Offers a layout's place for the selection's panel, and returns whether to show the panel there.
- * It could give an answer away, so an open question puts it aside, and the stage uses its menus.
+ * Registers where a layout shows the selection's panel, and returns whether to show the panel now. The panel could give
+ * an answer away, so it is hidden while a question is open, and the stage uses menus instead.
  */
 export const useInspector = (place: InspectorPlace, own: Session = session): boolean => {
   const isAsking = useIsAsking();
@@ -27,13 +27,13 @@ export const useInspector = (place: InspectorPlace, own: Session = session): boo
       own.store.setState({ inspectorPlace: null });
     };
   }, [isAsking, own, place]);
-  // Two layouts can be mounted for one session, as when a lab is presented. The one that unmounts clears the place,
-  // so the other must claim it again.
+  // Two layouts can be mounted for one session, as when a lab is presented. The one that unmounts clears
+  // `inspectorPlace`, so the other must set it again.
   const isVacant = useStore(own.store, ({ inspectorPlace }) => inspectorPlace === null);
   useLayoutEffect(() => {
     if (isVacant && !isAsking) own.store.setState({ inspectorPlace: place });
   }, [isAsking, isVacant, own, place]);
-  // The layout hears of a click on the stage only once the selection is painted.
+  // Notify the layout of a click on the stage only after the stage has painted the selection.
   const subscribe = useCallback(
     (onChange: () => void) => own.store.subscribe(() => own.relay.whenPainted(onChange)),
     [own],

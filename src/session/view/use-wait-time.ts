@@ -6,16 +6,25 @@ import type { Run } from '../../sim/run/run.ts';
 import { useFeed, useOwnSession } from '../store.ts';
 import { useIsNearQuestion } from '../story/use-is-near-question.ts';
 
-/** A counter that changed on every frame would be unreadable, and would slow playback. */
+/**
+ * The number of frames between updates of a waiting time. A counter that changed on every frame would be unreadable,
+ * and would slow playback.
+ */
 const FRAMES_PER_COUNT = 6;
 
-/** Whether time stood still during a request, so that its milliseconds mean nothing. */
+/**
+ * Returns true if a request began or ended in By hand mode. Time stands still there, so its waiting time is
+ * meaningless.
+ */
 const isTimedByHand = (run: Run, { completedByEvent, invokedByEvent }: OperationRecord): boolean =>
   [invokedByEvent, Math.min(completedByEvent ?? run.eventCount, run.eventCount)].some((event) =>
     findStandstill(run, event),
   );
 
-/** Returns a request's wait as text, which counts while it is open. It is withheld where it could answer a question. */
+/**
+ * Returns how long a request has waited as text, which counts up while the request is open. Returns null near a story's
+ * question, which the time could answer.
+ */
 export const useWaitTime = (request: OperationRecord): string | null => {
   const session = useOwnSession();
   const feed = useFeed();

@@ -6,9 +6,10 @@ import type { SessionState } from '../state.ts';
 import { shownWaitOf } from './shown-wait.ts';
 
 /**
- * Returns the caption above a request's wait. The request's ending, and the run's last stop, say how long the client
- * waited. An ending that only lists the copies gives way, since it suggests that the client waited for them all.
- * A run that is not the page's own must say that it `isLast`, because only the page knows its later stops.
+ * Returns the caption to show above the diagram of a request's wait. At the request's ending and at the run's last
+ * stop, it adds how long the client waited. An ending that only lists the servers with a copy is replaced, since it
+ * suggests that the client waited for all of them. For a run other than the page's own, pass `isLast` at its last stop,
+ * because only the page's later stops are known here.
  */
 export const withWaitCaption = (caption: string, state: SessionState, isLast = false): string => {
   const { playCaption, run } = state;
