@@ -20,7 +20,7 @@ export const writeNow = (asked: RequestEndpoints | undefined, own: Session): voi
   else own.announce(`${run.protocol.title} does not support writes.`);
 };
 
-/** Reads the key of the Read button, in the same way. */
+/** Reads the key that the Read button shows, by default from the selected node or the leader. */
 export const readNow = (asked: RequestEndpoints | undefined, own: Session): void => {
   const run = openRun(own);
   if (run === null) return;

@@ -4,7 +4,10 @@ import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Session } from '../store.ts';
 import { withOneMoreClient } from './add-client.ts';
 
-/** Takes the actions that `source` has just taken in another session, with any client that joined for them. Returns whether any applied. */
+/**
+ * Repeats in the session `target` the actions that the run `source` has just taken, adding any client that joined for
+ * them. Returns whether any action applied.
+ */
 export const mirrorActions = (
   applied: readonly Intervention[],
   source: Run,

@@ -6,7 +6,10 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import { listingFor } from './find-line.ts';
 
-/** Lists the values worth trying. A story knows a sensible number for a feature that 0 turns off. */
+/**
+ * Lists the values to try for a parameter. For a number, the stories' values come first, since they give a sensible
+ * value for a feature that 0 turns off.
+ */
 const candidatesOf = (
   { scenarios }: Protocol,
   parameter: ParameterSpecification,
@@ -23,7 +26,10 @@ const candidatesOf = (
   ];
 };
 
-/** Changes only those parameters of a scenario that keep a line out of its variant of the listing. */
+/**
+ * Returns the scenario with the parameters changed so that its variant of the pseudocode includes a line. No other
+ * parameter changes.
+ */
 export const withLineShown = (
   protocol: Protocol,
   listing: Listing,

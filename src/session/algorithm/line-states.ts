@@ -1,10 +1,13 @@
 import type { Execution } from '../../kit/algorithm/follow.ts';
 import type { Block, Line } from '../../kit/algorithm/listing.ts';
 
-/** `ran` and `skipped` are known from the step's notes. A line without a note is `plain`, unless a skipped line encloses it. */
+/**
+ * How a pseudocode line is drawn after a step. `ran` and `skipped` are known from the step's notes. A line without a
+ * note is `plain`, unless a skipped line encloses it.
+ */
 export type LineState = 'ran' | 'skipped' | 'plain';
 
-/** Returns the lines nested in one. */
+/** Returns the lines that are nested under a line. */
 export const nestedIn = ({ lines }: Block, line: Line): readonly Line[] => {
   const after = lines.slice(lines.indexOf(line) + 1);
   const end = after.findIndex(({ depth }) => depth <= line.depth);

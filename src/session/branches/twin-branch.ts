@@ -1,6 +1,9 @@
 import { type Branch, type BranchTree, branchOf } from './branches.ts';
 
-/** Returns the temporary branch of “For all n3 knows…” that a branch is, or descends from. Null in the user's own run. */
+/**
+ * Returns the temporary branch of an indistinguishable run (“For all n3 knows…”), if the given branch is that branch or
+ * descends from it. Null in the user's own run.
+ */
 export const twinBranchOf = (tree: BranchTree, id = tree.current): Branch | null => {
   const branch = branchOf(tree, id);
   if (branch === null || branch.parent === null) return null;

@@ -6,7 +6,10 @@ import type { Session } from '../store.ts';
 export interface CommandContext {
   /** Whether the page's own session has a run. */
   readonly hasRun: boolean;
-  /** The view that has taken the keys from that run, such as a comparison or a challenge. */
+  /**
+   * The view that receives the keys in place of the page's run, such as a comparison or a challenge. Null if there is
+   * none.
+   */
   readonly view: View | null;
   readonly isPresenting: boolean;
   readonly isInLecture: boolean;
@@ -30,11 +33,14 @@ export interface Command extends LabelledShortcut {
   /** Whether a menu lists the command. By default it does. */
   readonly isOffered?: (cluster: Session) => boolean;
   /**
-   * The effect. `cluster` is the session on screen, which differs from the page's only in a comparison or a
-   * challenge. `key` is the one of `keys` that was pressed.
+   * Performs the command. `cluster` is the session on screen, which differs from the page's only in a comparison or a
+   * challenge. `key` is the member of `keys` that was pressed.
    */
   readonly run: (cluster: Session, key: string) => void;
-  /** While a view has the keys, returns its handler, which replaces `run`. Without one, the key is disabled. */
+  /**
+   * While a view such as a comparison receives the keys, returns that view's handler, which replaces `run`. If it
+   * returns undefined, the key is disabled.
+   */
   readonly inView?: (handlers: ViewHandlers, key: string) => (() => void) | undefined;
   /** Whether holding the key down repeats the command. */
   readonly repeats?: true;

@@ -1,7 +1,7 @@
 /* The usual values of a command's `isEnabled`. */
 import type { CommandContext } from './command.ts';
 
-/** Holds on every page, even one without a cluster. */
+/** Enables a command on every page, even one without a cluster. */
 export const always = (): boolean => true;
 
 /** Whether the page shows its own run, and no other view has taken the keys. */

@@ -1,4 +1,7 @@
 import type { Shortcut } from '../../text/shortcut.ts';
 
-/** The key of Heal. Errors in the session's core name it, and importing the command there would be a cycle. */
+/**
+ * The key of the Heal command. It has its own file because error messages in the session's core name it, and importing
+ * the command there would create a cycle.
+ */
 export const HEAL: Shortcut = { keys: ['H'] };

@@ -8,7 +8,10 @@ import { selectionCommands } from './selection.ts';
 
 const DELAY_MILLIS = 50;
 
-/** Returns an effect on the selected message. Without one, it says "Select a message first to `verb` it". */
+/**
+ * Creates a command's effect on the selected message. If no message is selected, the effect announces "Select a message
+ * first to `verb` it".
+ */
 const onSelectedMessage =
   (verb: string, choose: (message: MessageId) => Intervention) => (): void => {
     const { selection } = session.store.getState();

@@ -7,7 +7,10 @@ import { session } from '../store.ts';
 import type { Commands } from './command.ts';
 import { selectionCommands } from './selection.ts';
 
-/** Returns an effect on the selected node. Without one, it says "Select a node first to `purpose`". */
+/**
+ * Creates a command's effect on the selected node. If no node is selected, the effect announces "Select a node first to
+ * `purpose`".
+ */
 const onSelectedNode = (purpose: string, act: (run: Run, node: NodeId) => void) => (): void => {
   const { selection } = session.store.getState();
   const keys = formatShortcut(selectionCommands.chooseByNumber).replace('…', 'to');

@@ -3,7 +3,7 @@ import { step } from '../page/step-key.ts';
 import type { CommandContext, Commands } from './command.ts';
 import { hasRemote, hasSteps } from './conditions.ts';
 
-/** Outside a presentation or an embed, Page Down and Page Up scroll as usual. */
+/** Returns true if Page Down and Page Up step the page. Outside a presentation or an embed, they scroll as usual. */
 const takesPageKeys = (context: CommandContext): boolean =>
   (hasRemote(context) || context.isEmbedded) && hasSteps(context);
 

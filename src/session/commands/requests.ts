@@ -4,7 +4,10 @@ import { readNow, writeNow } from '../actions/instant-requests.ts';
 import type { CommandContext, Commands } from './command.ts';
 import { isClusterShown } from './conditions.ts';
 
-/** A challenge has `limits`: the user picks its requests from a list. */
+/**
+ * Returns true if the user can send any request. In a challenge, which has `limits`, they pick requests from a list
+ * instead.
+ */
 const takesAnyRequest = (context: CommandContext): boolean =>
   isClusterShown(context) && !context.view?.cluster?.limits;
 

@@ -5,7 +5,9 @@ import { type Selection, session } from '../store.ts';
 import { story } from '../story/story.ts';
 import type { Commands } from './command.ts';
 
-/** Answers the open question with a number, or else selects the server that has it. */
+/**
+ * Chooses the open question's option with this number or, if no question is open, selects the server with this number.
+ */
 const chooseByNumber = (number: number): void => {
   if (story.answerShown(number - 1)) return;
   const { protocol, world } = session.playback.theRun();

@@ -2,7 +2,7 @@ import type { Shortcut } from '../../text/shortcut.ts';
 import { session } from '../store.ts';
 import type { Commands } from './command.ts';
 
-/** Three presses change the speed tenfold. */
+/** The factor by which one press changes the speed. Three presses change it tenfold. */
 const SPEED_FACTOR = 10 ** (1 / 3);
 
 const multiplySpeed = (factor: number): void =>
@@ -29,7 +29,7 @@ export const speedCommands = {
   },
 } satisfies Commands;
 
-/** Both keys that change the speed, for the one button that does. */
+/** The shortcut shown on the speed button, which lists the keys for both faster and slower. */
 export const SPEED_SHORTCUT: Shortcut = {
   keys: [speedCommands.faster.keys[0], speedCommands.slower.keys[0]],
   keysLabel: '+ −',

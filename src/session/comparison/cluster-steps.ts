@@ -16,11 +16,14 @@ import {
 } from './steps.ts';
 import { loadWriteCosts } from './write-costs.ts';
 
-/** How several protocols are stepped through the same actions. */
+/** The steps that show several protocols going through the same actions. */
 export interface ClusterSteps {
   readonly steps: readonly ComparisonStep[];
   readonly difference: number | null;
-  /** For each step, the table and what the latest write has cost in each cluster. Busy runs have neither. */
+  /**
+   * For each step, the rows of the table of results, and what the latest write has cost in each cluster. Empty for runs
+   * with a steady workload.
+   */
   readonly results: readonly {
     readonly rows: readonly ActionRow[];
     readonly costs: readonly string[];
@@ -41,7 +44,10 @@ export const syncTimesOf = (run: Run): readonly Micros[] =>
     ),
   );
 
-/** Returns the first step at which only some clusters have misled a client, or else with a difference that lasts, or else with any. */
+/**
+ * Returns the index of the first step at which only some clusters have misled a client. Failing that, returns the first
+ * with a difference that lasts, or else with any difference.
+ */
 const findDifference = (results: ClusterSteps['results']): number | null => {
   const last = results.at(-1)?.rows ?? [];
   const firstWith = (test: (cell: Cell | null, row: ActionRow) => boolean): number =>
@@ -72,14 +78,17 @@ const keepDecisive = (
   );
 };
 
-/** Steps quiet clusters together: phase by phase, or by decision if the story has a fault. One step is at `shownMicros`. */
+/**
+ * Returns the steps that show clusters without background traffic together: phase by phase, or only at decisions if the
+ * story has a fault. One step is at `shownMicros`.
+ */
 export const stepQuietClusters = async (
   runs: readonly Run[],
   scenes: readonly Scenario['script'][],
   hasFault: boolean,
   shownMicros?: readonly Micros[],
 ): Promise<ClusterSteps> => {
-  // The user's actions reach each cluster at its own time, so they are matched by number where possible.
+  // The user's actions happen at a different time in each cluster, so they are matched by their order where possible.
   const reads = runs.flatMap((run) =>
     actionTimesOf(run).filter((micros) => !syncTimesOf(run).includes(micros)),
   );
@@ -121,7 +130,7 @@ export const stepQuietClusters = async (
     };
   });
   const first = findDifference(results);
-  // The endings that follow say what the results mean.
+  // Point to the endings that follow the first difference, since they explain what the results mean.
   const explained = steps.findIndex(
     (step, index) =>
       first !== null && index >= first && step.every(({ role }) => role === 'ending'),
@@ -129,7 +138,10 @@ export const stepQuietClusters = async (
   return { steps, results, difference: explained < 0 ? first : explained };
 };
 
-/** Steps the table's busy runs by outcome. One step is at `atMicros`, and one at `shownMicros`. */
+/**
+ * Returns the steps that show the comparison table's runs, which have a steady workload, outcome by outcome. One step
+ * is at `atMicros`, and one at `shownMicros`.
+ */
 export const stepBusyClusters = async (
   runs: readonly Run[],
   atMicros: Micros,

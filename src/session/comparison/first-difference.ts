@@ -6,7 +6,7 @@ import type { Run } from '../../sim/run/run.ts';
 /** Returns a node's visible state after an event, or null. */
 type VisibleState = (record: EventRecord) => unknown;
 
-/** Serialises an event and its visible effects. Notes are only commentary and are omitted. */
+/** Hashes an event and its visible effects. Notes are only commentary and are omitted. */
 const outlineOf = (record: EventRecord, looks: VisibleState): string => {
   const { kind, node, atMicros, effects, sent } = record;
   return hashOf([
@@ -19,7 +19,11 @@ const outlineOf = (record: EventRecord, looks: VisibleState): string => {
   ]);
 };
 
-/** Describes servers after events that change them. Omits quorum notes, which are only commentary, and with `isFactual` all that a changed algorithm withholds. */
+/**
+ * Returns a function that describes a server after an event that changes it. The description omits quorum notes, which
+ * are only commentary. With `isFactual` it also omits `belief` and the quorums, which a changed algorithm does not
+ * show.
+ */
 export const visibleStateIn = (
   { protocol, world }: Pick<Run, 'protocol' | 'world'>,
   isFactual = false,

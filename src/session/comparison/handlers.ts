@@ -3,7 +3,10 @@ import { prefersReducedMotion } from '../page/reduced-motion.ts';
 import { viewExit } from '../page/step-key.ts';
 import type { ComparisonPlayer } from './player.ts';
 
-/** Returns a player's handlers for the page's keys. `beyond` says where Next leads after the last step, and Back before the first. */
+/**
+ * Returns a comparison player's handlers for the page's keys. `beyond` says what Next does after the last step, and
+ * Back before the first.
+ */
 export const handlersOf = (
   player: ComparisonPlayer,
   beyond: Pick<ViewHandlers, Direction>,

@@ -32,7 +32,8 @@ const roleOf = ({ ending, kind }: Stop): NonNullable<RunStop['role']> => {
 const toRunStop = (run: Run, stop: Stop, hasEndings: boolean): RunStop => {
   const { atMicros, ending, event, kind, phase, type } = stop;
   const claims = ending?.claims.filter((each) => hasEndings || isAnswered(each));
-  // A player seeks by time, so the stop at which an action was taken is shown just before it.
+  // A comparison seeks by time only. So a stop at whose instant an action was taken is moved one microsecond earlier,
+  // to come before that action.
   const precedesAction =
     momentOf(run, stop).eventCount !== null && (run.events.atMicrosOf(event) ?? 0) < atMicros;
   return {
@@ -55,12 +56,12 @@ const toRunStop = (run: Run, stop: Stop, hasEndings: boolean): RunStop => {
 };
 
 /**
- * Lists a run's stops for a comparison, one for each instant. Without `hasEndings`, an ending keeps only the
- * replies that it reports, since a script that goes on has not ended.
+ * Lists a run's stops for a comparison, one for each instant. If `hasEndings` is false, an ending keeps only the
+ * replies that it reports, since the script continues after it.
  */
 export const listStops = async (run: Run, hasEndings: boolean): Promise<readonly RunStop[]> => {
   await loadGuide(run.protocol);
-  // Each episode takes a forecast, which is cached, so the page can draw in between.
+  // Compute and cache each action's stops first, yielding between actions so that the page can draw.
   for (const actions of groupBy(run.interventions, ({ atMicros }) => `${atMicros}`)) {
     if (episodeAt(run, (actions.at(-1)?.index ?? 0) + 1))
       await new Promise((resolve) => setTimeout(resolve));
@@ -68,7 +69,7 @@ export const listStops = async (run: Run, hasEndings: boolean): Promise<readonly
   const unmatched = run.interventions.filter(({ selected }) => selected?.isDone === false);
   const stops = listRunStops(run)
     .filter(({ action, event }) => !action || unmatched.every(({ index }) => index !== event))
-    // The sides of a comparison show their phases together, and then their endings.
+    // Split an ending from its last step, so that the runs show their phases together, and then their endings.
     .flatMap((stop) => (stop.lastStep ? [stop.lastStep, stop] : stop))
     .map((stop) => toRunStop(run, stop, hasEndings))
     .filter(({ text }) => text !== '');
@@ -80,7 +81,10 @@ export const listStops = async (run: Run, hasEndings: boolean): Promise<readonly
   });
 };
 
-/** Returns when each run first has a violation that another lacks, or failing that a reply. Infinity if it has none. */
+/**
+ * Returns the time at which each run first has a violation that another run lacks. If no run has one, uses replies
+ * instead. The time is infinity for a run that has none.
+ */
 export const findOwnResults = (runs: readonly Run[]): readonly Micros[] => {
   const violations = runs.map(({ broken }) =>
     broken.map(({ atMicros, monitor }) => ({ atMicros, key: monitor.id })),

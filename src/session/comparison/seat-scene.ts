@@ -7,8 +7,9 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
 
 /**
- * Orders the servers of a scripted scene: the leader, those that its first fault hits, and the rest. Servers with the
- * same index correspond in all clusters and stand in the same place, so each side of a partition stands together.
+ * Orders the servers of a scripted comparison: the leader, those that its first fault hits, and the rest. Servers with
+ * the same index correspond in all clusters and are drawn in the same position, so each side of a partition is drawn
+ * together.
  */
 export const seatScene = (
   protocol: Protocol,

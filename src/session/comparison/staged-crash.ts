@@ -3,8 +3,9 @@ import type { Run } from '../../sim/run/run.ts';
 import type { RunStop } from './steps.ts';
 
 /**
- * To interrupt a broadcast in any protocol, a comparison cuts the sender's outgoing links, and heals them as it
- * crashes. This gives those two stops the words of what they stand for.
+ * Rewrites the captions of a crash that interrupts a broadcast. To do that in any protocol, a comparison cuts the
+ * sender's outgoing links, and heals them as it crashes. The new captions describe the interrupted broadcast instead of
+ * the cuts.
  */
 export const nameStagedCrash = (run: Run, stops: readonly RunStop[]): readonly RunStop[] => {
   const faults = outcomesOf(run).filter(

@@ -6,9 +6,9 @@ import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { findStaleInSteps, switchedOffText } from '../branches/stale-interventions.ts';
 
-/** A story's script, once its later actions have followed an edit. */
+/** A story's script after its later actions have been adapted to an edit. */
 export interface CorrectedScript {
-  /** The edited script itself, if they are all as they were. */
+  /** The new script. It is the edited script's own array if no later action has changed. */
   readonly script: Scenario['script'];
   /** The entries that no longer apply, such as the loss of a message that is never sent. */
   readonly stale: Scenario['script'];
@@ -49,7 +49,7 @@ export function* repeatByPhase(
       notice: [notice, ...gaps].join(' ').trim(),
     };
   } catch (error) {
-    // A run that a changed formula stops has no phases to follow.
+    // A run that a changed formula halts with an error has no phases to match, so keep the original times.
     if (!(error instanceof ScenarioError && endsRunEarly(error))) throw error;
     return yield* keepTimes(protocol, edited);
   }

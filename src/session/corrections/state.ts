@@ -7,7 +7,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 export interface StoryEditor {
   /** Returns a story's run as free play. */
   readonly asFreePlay: (story: Scenario) => Scenario;
-  /** Returns an edit of that free play as the story again, with its captions up to date. */
+  /** Converts an edited run of that free play back into the story, with its captions updated. */
   readonly asStory: (story: Scenario, edited: Run) => Task<Run>;
   /** Replays a story's actions in another setup by phase and role, with its captions up to date. */
   readonly replayIn: (story: Run, setup: Scenario) => Task<Replay>;
@@ -17,10 +17,10 @@ export interface StoryEditor {
 export interface OwnWords {
   /** The author's captions and questions that an edit may have made false. */
   readonly toCheck: readonly string[];
-  /** Whether the captions still describe the run before an edit. */
+  /** True if the captions are out of date, because they still describe the run from before an edit. */
   readonly isOutdated: boolean;
   /** Set while a story with computed captions is being authored. */
   readonly editor: StoryEditor | null;
-  /** Takes the captions as they are: updates none, and clears `toCheck`. */
+  /** Accepts the captions as they are, without updating any, and clears `toCheck`. */
   readonly accept: () => void;
 }

@@ -2,7 +2,9 @@ import { formatList } from '../../kit/presentation/words.ts';
 import type { Caption } from '../../sim/scenario/scenario.ts';
 import type { SessionState } from '../state.ts';
 
-/** Returns whether an edit may have made an author's caption or question false. Rewording it settles that. */
+/**
+ * Returns true if an edit may have made an author's caption or question false. Rewording that text clears the warning.
+ */
 export const needsCheck = (ownWords: SessionState['ownWords'], { ask, text }: Caption): boolean =>
   ownWords?.toCheck.includes(ask?.question ?? text) ?? false;
 

@@ -8,7 +8,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Reteller } from './reteller.ts';
 import type { StoryEditor } from './state.ts';
 
-/** Creates the conversions between a story and the free play that it tells. */
+/** Creates the conversions between a story and the run of free play that it narrates. */
 export const createStoryEditor = ({ retell }: Reteller): StoryEditor => {
   function* asStory(story: Scenario, { nowMicros, protocol, scenario }: Run): Task<Run> {
     const retold = yield* retell(protocol, story, {

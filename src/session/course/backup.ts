@@ -1,4 +1,6 @@
-/* Moodle clears local storage at each login, and leaves IndexedDB alone. */
+/*
+ * Backs up a student's work in IndexedDB, because Moodle clears local storage at each login but leaves IndexedDB alone.
+ */
 
 import { delay } from 'es-toolkit/promise';
 import { createStore, del, entries, set } from 'idb-keyval';
@@ -6,10 +8,13 @@ import { useDeviceStorage } from '../storage/device.ts';
 import { listStored, readStored, writeStored } from '../storage/local.ts';
 import { useWorkStorage } from './storage.ts';
 
-/** A browser that refuses the backup still has local storage, and the platform has its own copy. */
+/** Ignores a failure of IndexedDB. The work is still in local storage, and the platform has its own copy. */
 const ignoreRefusal = (): [] => [];
 
-/** Some browsers never answer a request to open IndexedDB. */
+/**
+ * How long to wait for the backup before letting the student begin. Some browsers never answer a request to open
+ * IndexedDB.
+ */
 const MAX_WAIT_MILLIS = 3_000;
 
 const keepBackup = async (names: readonly string[], signal: AbortSignal): Promise<void> => {
@@ -20,7 +25,8 @@ const keepBackup = async (names: readonly string[], signal: AbortSignal): Promis
     .catch(ignoreRefusal);
   if (signal.aborted) return;
   const backup = new Map(stored.filter(([key]) => isOwn(key)));
-  // Without this key, a missing one was cleared by the platform, and not deleted by the student.
+  // A marker in local storage. If it is missing, the platform has cleared the storage, and the backup is restored. If
+  // it is present, a missing key was deleted by the student.
   const marker = `quorate.backed-up${names.join('')}`;
   const update = (): void => {
     if (readStored(marker) === null) {
@@ -45,9 +51,10 @@ const keepBackup = async (names: readonly string[], signal: AbortSignal): Promis
 };
 
 /**
- * Copies the keys that contain one of `names` to IndexedDB as they change, until the signal aborts. It puts them back
- * whenever local storage has been cleared. Call it before anything else watches the work, which must never seem empty.
- * If IndexedDB is slow, the student can begin, and the backup is read and written only once it answers.
+ * Copies the storage keys that contain one of `names` to IndexedDB as they change, until the signal aborts, and
+ * restores them whenever local storage has been cleared. Call it before anything else watches the work, which must
+ * never appear empty. If IndexedDB is slow, the student can begin, and the backup is read and written only once it
+ * answers.
  */
 export const backUpWork = (names: readonly string[], signal: AbortSignal): Promise<void> =>
   Promise.race([keepBackup(names, signal), delay(MAX_WAIT_MILLIS)]);

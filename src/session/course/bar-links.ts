@@ -52,7 +52,7 @@ export const courseLinksAt = (
   if (inUnit) return unitLinks(inUnit, backAddress);
   const isLecture = path.texts !== undefined && !isAssigned;
   const [noun, placeOf] = isLecture ? ['slide', placeInLecture] : ['item', placeInUnit];
-  // On a platform, finishing would mean ending the attempt.
+  // On a learning platform, avoid the label "Finish", which there means ending the attempt.
   const lastLabel = isOnPlatform ? 'Overview' : 'Finish';
   const onward = (): BarLink | null => {
     if (next !== null) {

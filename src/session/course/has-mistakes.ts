@@ -1,7 +1,10 @@
 import { listCheckMistakes } from './check-results.ts';
 import { readTable } from './storage.ts';
 
-/** Returns whether the student has anything to review. Marking practice loads its protocols, so it comes last. */
+/**
+ * Returns whether the student has any mistakes to review. Stories and exercises are checked last, because marking them
+ * loads their protocols.
+ */
 export const hasMistakes = async (): Promise<boolean> => {
   if (listCheckMistakes().length > 0) return true;
   const hasPractised =

@@ -7,7 +7,7 @@ import { readTable } from './storage.ts';
 const hasAnswers = ({ kind, questionCount }: ListedItem): boolean =>
   kind === 'story' && questionCount > 0;
 
-/** Reads the answers to stories. It loads only those that a stored row can belong to. */
+/** Reads the student's answers to stories. It loads only the stories that may have stored answers. */
 const readAnswers = async (stories: readonly ListedItem[]): Promise<Work> => {
   const names = [...readTable('answers').keys(), ...readTable('predictions').keys()];
   const started = stories.filter(({ key }) => {
@@ -25,7 +25,10 @@ const readAnswers = async (stories: readonly ListedItem[]): Promise<Work> => {
   return readWork(items);
 };
 
-/** Computes the progress in the current scope, without loading the items that have not been started. */
+/**
+ * Computes the student's progress in the current course or assignment, without loading the items that have not been
+ * started.
+ */
 export const measureListedProgress = async (items: readonly ListedItem[]): Promise<Progress> => {
   const results = items.flatMap((item) => {
     const result = hasAnswers(item) ? null : loadResult(item.key);

@@ -1,4 +1,7 @@
-/* Moodle's frame is at least 680 px tall and starts below a page's heading, so a laptop shows only its upper half. */
+/*
+ * Fits a SCORM package's frame to the window. Moodle's frame is at least 680 px tall and starts below a page's heading,
+ * so a laptop would show only its upper half.
+ */
 
 /** Returns the height of the bars that stay at the top of a page. */
 const measureFixedBar = (page: Window): number =>
@@ -11,10 +14,15 @@ const measureFixedBar = (page: Window): number =>
       .filter((bottom) => bottom < page.innerHeight / 3),
   );
 
-/** Whether the frame around this page belongs to the browser's window, and can be changed from inside. */
+/**
+ * Returns true if this page's frame is directly in the top window and has the same origin, so that it can be resized
+ * from inside.
+ */
 const canFitFrame = (): boolean => window.parent === window.top && window.frameElement !== null;
 
-/** Whether this is a package in a frame that it cannot fit to the window, but that may fill the screen. */
+/**
+ * Returns true if this is a SCORM package whose frame cannot be fitted to the window, but which may enter full screen.
+ */
 export const needsFullScreen = (): boolean =>
   'scorm' in document.documentElement.dataset &&
   window.parent !== window &&

@@ -11,7 +11,9 @@ export interface PracticeMistakes {
   readonly wrong: readonly { readonly question: string; readonly response: string }[];
 }
 
-/** A stored row can name an item that this site does not have, such as a story of a custom protocol. */
+/**
+ * Loads the item with a stored key, or returns null if this site has no such item, as for a story of a custom protocol.
+ */
 const loadIfKnown = (key: string): Promise<Item | null> =>
   loadItem({ link: `#/${key}`, title: '' }).catch((error: unknown) => {
     if (error instanceof CourseError) return null;
@@ -30,7 +32,9 @@ const findMistakes = async (item: Item): Promise<PracticeMistakes> => {
   return { item, wrong };
 };
 
-/** Lists the wrong predictions in library stories and the wrong exercises, in the current scope. */
+/**
+ * Lists the student's wrong predictions in library stories and wrong exercises, in the current course or assignment.
+ */
 export const listPracticeMistakes = async (): Promise<readonly PracticeMistakes[]> => {
   const keys = [
     ...[...readTable('predictions').keys()].filter((key) => /^[\w-]+\/[\w-]+$/.test(key)),

@@ -1,4 +1,7 @@
-/* The device's copy of a SCORM attempt. All tabs of the attempt work on it, and each visit merges the platform's copy into it. */
+/*
+ * Manages the device's copy of a SCORM attempt. All browser tabs of the attempt work on that copy, and each visit
+ * merges the platform's copy into it.
+ */
 
 import * as v from 'valibot';
 import type { Item } from '../../course/items/item.ts';
@@ -16,7 +19,10 @@ import { mergeWork, readWork } from './stored-work.ts';
 const scopeOf = (studentId: string, attemptId: string): string =>
   `.attempt.${hashOf([studentId, attemptId])}`;
 
-/** A platform reads an attempt before the package loads, so a tab can miss the ID that another has just stored. */
+/**
+ * How long a newly created attempt ID is shared with other tabs. A platform reads an attempt before the package loads,
+ * so a tab can miss the ID that another tab has just stored there.
+ */
 const LAUNCH_MILLIS = 60_000;
 
 const unusedSchema = v.object({ id: v.string(), atMillis: v.number() });
@@ -24,7 +30,10 @@ const unusedSchema = v.object({ id: v.string(), atMillis: v.number() });
 const unusedKey = (studentId: string): string =>
   `quorate.new-attempt.${hashOf([studentId, location.pathname])}`;
 
-/** Returns an ID for an attempt that has none. Tabs that open together get the same, until one of them does some work. */
+/**
+ * Returns an ID for an attempt that has none. Tabs that open at about the same time get the same ID, until one of them
+ * does some work.
+ */
 export const nameAttempt = (studentId: string): string => {
   const unused = loadValue(unusedKey(studentId), unusedSchema);
   if (unused !== null && Date.now() - unused.atMillis < LAUNCH_MILLIS) return unused.id;
@@ -34,13 +43,13 @@ export const nameAttempt = (studentId: string): string => {
   return id;
 };
 
-/** Ensures that a later attempt gets another ID. */
+/** Records that the current attempt's ID is in use, so that a later attempt gets a new one. */
 export const markAttemptUsed = ({ studentId }: ScormSession): void =>
   void writeStored(unusedKey(studentId), null);
 
 /**
- * Merges all that the platform holds into the device's copy of this student's attempt, and keeps that copy safe from
- * the platform's logins until the signal aborts.
+ * Merges everything that the platform has stored into the device's copy of this student's attempt. Until the signal
+ * aborts, it also backs that copy up, since a login to the platform may clear local storage.
  */
 export const openAttempt = async (
   scorm: ScormSession,
@@ -54,11 +63,15 @@ export const openAttempt = async (
   if (scorm.wasSubmitted) markAttemptUsed(scorm);
   restoreFromPlatform(items, savedState, attemptId === '' ? null : scope);
   mergeWork(items, decodeScores(items, savedItemScores));
-  // The platform's score has counted an option that was only chosen, so the page must count it too.
+  // Make open answers final. The platform's score has already counted an option that was chosen but not yet marked, so
+  // the page must count it too.
   mergeWork(items, withFinalAnswers(readWork(items)));
 };
 
-/** Goes on in memory, so that practice after the attempt never counts as part of it. */
+/**
+ * Ends the attempt's storage on the device. Further work is kept only in memory, so that practice after the attempt
+ * never counts as part of it.
+ */
 export const closeAttempt = (items: readonly Item[]): void => {
   const work = readWork(items);
   useWorkStorage.setState({ attemptScope: null, pendingRows: {} });

@@ -1,11 +1,14 @@
-/** A visit that has had no input for this long may have missed work on another device. A hidden page has none. */
+/**
+ * The time without input after which a visit is stale, because the student may have worked on another device meanwhile.
+ * A hidden page receives no input.
+ */
 export const STALE_MINUTES = 5;
 
 const INPUT_EVENTS = ['keydown', 'pointerdown', 'pointermove', 'wheel'];
 
 /**
- * Watches a visit's input, and returns a function that says whether the visit is stale. A stale visit stays so. It
- * reads the time of day, because timers stop while a device sleeps.
+ * Watches the user's input, and returns a function that says whether the visit is stale. Once stale, a visit stays
+ * stale. It reads the time of day, because timers stop while a device sleeps.
  */
 export const watchStaleness = (onStale: () => void, signal: AbortSignal): (() => boolean) => {
   let usedAtMillis = Date.now();

@@ -1,7 +1,10 @@
 import { type StoryIdentity, storyName } from '../../sim/scenario/origin.ts';
 import { isAssignedWork, type Path, useCourseContext } from './context.ts';
 
-/** Returns a story's name on these paths. One that an earlier release stored names a library story by its title then. */
+/**
+ * Returns the key under which these courses or lessons list a story. A path that an earlier release stored lists a
+ * library story by the title that it had then.
+ */
 export const nameOn = (paths: readonly (Path | null)[], story: StoryIdentity): string => {
   const name = storyName(story);
   const released = `${story.protocol}: ${story.title}`;
@@ -19,6 +22,6 @@ export const indexOfStory = (path: Path | null, story: StoryIdentity): number =>
   return path?.steps.findIndex(({ match }) => match === name) ?? -1;
 };
 
-/** Whether a run is homework, and no detour from it. */
+/** Returns true if a story is part of the open assignment, and not a detour from it. */
 export const isAssignedStory = (story: StoryIdentity): boolean =>
   isAssignedWork(useCourseContext.getState(), storyName(story));

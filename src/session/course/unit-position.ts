@@ -1,26 +1,29 @@
 import { contentsOf, membersOf, type PathStep, type UnitPath } from '../../course/unit-path.ts';
 import type { Stop } from './context.ts';
 
-/** The user's place in a unit of the built-in course. */
+/** The user's position in a unit of the built-in course. */
 export interface UnitPosition {
   readonly number: number;
   readonly unit: UnitPath<Stop>;
-  /** Missing in a lab or further practice. */
+  /** The step of the unit's path. Undefined in a lab or in further practice. */
   readonly step: PathStep<Stop> | undefined;
   readonly stop: Stop;
-  /** Where Next item leads. */
+  /** The item that the "Next item" button opens. */
   readonly following: Pick<Stop, 'address' | 'title'>;
 }
 
-/** A lab or further practice leads to the next of its group, and then to the quiz. */
+/**
+ * Returns the order in which "Next item" goes through a unit. From a lab or further practice, it goes through the rest
+ * of that group, and then to the quiz.
+ */
 const orderAround = (unit: UnitPath<Stop>, stop: Stop): readonly Stop[] => {
   const group = [unit.labs, unit.more].find((each) => each.includes(stop));
   return group ? [...group, ...membersOf(unit).slice(-1)] : membersOf(unit);
 };
 
 /**
- * Locates a screen in the units' paths.
- * @param end follows the last unit
+ * Finds the screen in the units' paths.
+ * @param end the item that follows the last unit
  */
 export const findInUnits = (
   units: readonly UnitPath<Stop>[],

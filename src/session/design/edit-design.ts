@@ -4,7 +4,10 @@ import { modesOfDesign, OFFERS } from '../../course/design/offers.ts';
 import { DESIGN_SIZES, type Design, type DesignProtocol } from '../../course/design/problem.ts';
 import type { WorldRegion } from '../../sim/scenario/world-regions.ts';
 
-/** Counts the servers at the end of the order that hold no data: a chain's master, or a controller. */
+/**
+ * Returns the number of servers at the end of a design's list that store no data: 1 for a chain's master or a
+ * controller, and otherwise 0.
+ */
 export const countManagers = (design: Design): number =>
   Number(
     design.protocol === 'chain-replication' ||
@@ -13,7 +16,10 @@ export const countManagers = (design: Design): number =>
       ),
   );
 
-/** Adds a replica at the end of the order, so that a master or controller keeps its region. */
+/**
+ * Adds a replica after the other replicas, but before any master or controller, which must stay last to keep its
+ * region.
+ */
 export const addServer = (design: Design, region: WorldRegion): Design => {
   const { servers } = design;
   return servers.length >= DESIGN_SIZES.maximum
@@ -22,15 +28,17 @@ export const addServer = (design: Design, region: WorldRegion): Design => {
 };
 
 /**
- * Removes a server, unless the design is at its smallest. Names have no gaps, so the last server takes the free one and
- * the others keep theirs. Where names give an order, the later servers move up instead.
+ * Removes a server, unless the design is at its minimum size. Server names have no gaps, so the last server takes the
+ * freed name and the others keep theirs. If the protocol's roles follow the order of names, the later servers move up
+ * instead.
  */
 export const removeServer = (design: Design, index: number, leaderIndex = -1): Design => {
   const { servers } = design;
   if (servers.length <= DESIGN_SIZES.minimum) return design;
   if (OFFERS[design.protocol].roles === 'order')
     return { ...design, servers: servers.toSpliced(index, 1) };
-  // The winner of the first election keeps its place and its region, or building the design would rename every server.
+  // Keep the winner of the first election at its index and in its region. Otherwise building the design would rename
+  // every server.
   const heir = servers.findLastIndex((region, at) => at !== index && region === servers[index]);
   const gap = index === leaderIndex && heir >= 0 ? heir : index;
   const donor = servers.findLastIndex((_, at) => at === gap || at !== leaderIndex);
@@ -39,7 +47,7 @@ export const removeServer = (design: Design, index: number, leaderIndex = -1): D
   return { ...design, servers: left, ...(leader && { leader }) };
 };
 
-/** Moves a server to a region. The first leader takes its role along. */
+/** Moves a server to a region. If it is the first leader, it stays the leader there. */
 export const moveServer = (
   design: Design,
   index: number,
@@ -51,7 +59,7 @@ export const moveServer = (
   ...(isLeader && OFFERS[design.protocol].roles === 'leader' && { leader: region }),
 });
 
-/** Moves a server to another place in the order. */
+/** Moves a server to another index in the design's list. */
 export const reorderServer = (design: Design, from: number, to: number): Design => ({
   ...design,
   servers: design.servers

@@ -12,7 +12,7 @@ export const parseLimitMillis = (typed: string): number | null => {
   return isAllowed ? millis : null;
 };
 
-/** Changes a problem. A prepared one loses its hints, solutions and record, which may no longer be right. */
+/** Changes a problem. A built-in problem loses its hints, solutions and record time, which may no longer be right. */
 export const editProblem = (
   { requirements, start, title, users }: LinkedProblem['problem'],
   changes: Partial<OwnProblem>,
@@ -33,7 +33,10 @@ export const setUsers = (
 
 const USUAL_LIMIT_MILLIS = 100;
 
-/** Lists the requirements that can be added to a problem, one of each kind. A full problem has none. */
+/**
+ * Lists the requirements that can be added to a problem, one of each kind. Empty if the problem already has the maximum
+ * number.
+ */
 export const listNewRequirements = ({
   requirements,
   users,

@@ -1,4 +1,6 @@
-/* Chooses the step that the code's strip, a node's panel, States and Algorithm show. */
+/*
+ * Chooses the server step that is shown beside a user's code, in a node's panel, and in the States and Algorithm tabs.
+ */
 import { isSetupEntry } from '../../narration/setup.ts';
 import type { VariableReader } from '../../narration/variables.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
@@ -21,18 +23,18 @@ const EVENTS_FOR_PLAY = 200;
 /** The state of the page in which a step is chosen. */
 export interface StepView {
   readonly isPlaying: boolean;
-  /** Whether an answer has replaced the caption. */
+  /** True if other text, such as the answer to "Why?", has replaced the caption. */
   readonly hasAside: boolean;
   /** The step that Play has shown last. */
   readonly held?: EventRecord | null;
-  /** The result of a search with `isShown` among the older events. */
+  /** The latest step that passes `isShown` among the older events, which a background search has found. */
   readonly distant?: EventRecord | null;
 }
 
 /** Chooses steps of one run, for one node or for any server. It reads each event once. */
 export interface StepChooser {
   readonly choose: (view: StepView) => EventRecord | null;
-  /** Tests whether a step is worth showing after its own instant. */
+  /** Tests whether a step is still worth showing once time has moved past it. */
   readonly isShown: StepTest;
   /** Returns whether none of the recent events passes `isShown`. */
   readonly isIdle: () => boolean;
@@ -46,14 +48,20 @@ export const isStepOf =
       ? isServerStep(record)
       : record.node === server && (isServerStep(record) || isCrash(record));
 
-/** Returns the index of the last action that has happened, or -1. An earlier step would seem to be its effect. */
+/**
+ * Returns the event index of the last action that has happened, or -1. Steps before it are not shown, since they would
+ * look like its effects.
+ */
 export const lastActionIndexOf = ({ eventCount, interventions }: Run): number =>
   interventions.findLast(
     ({ entry, index, skipped }) =>
       index < eventCount && skipped === undefined && !isSetupEntry(entry),
   )?.index ?? -1;
 
-/** A built-in protocol's node shows its step of this very instant, or else the last that mattered. */
+/**
+ * Creates the chooser for a built-in protocol's node. It shows the node's step at the current instant, or else its last
+ * step that mattered.
+ */
 const createNotableChooser = (run: Run, reader: VariableReader, node: NodeId): StepChooser => {
   const [isNotable, matters] = [isNotableFor(reader, node), mattersIn(run, reader)];
   const isShown: StepTest = (record) => isNotable(record) && matters(record);
@@ -64,17 +72,20 @@ const createNotableChooser = (run: Run, reader: VariableReader, node: NodeId): S
     choose({ distant = null, isPlaying }) {
       const [last, taken] = [findLast(), stepJustTaken(run)];
       if (!isPlaying && last?.atMicros === run.nowMicros) return last;
-      // A periodic timer can share its instant with any link, but nobody stops at a heartbeat by chance.
+      // Show a routine delivery that has just happened, since the user must have stepped to it. A routine timer is not
+      // shown, because it can share the instant of any link by chance.
       if (!isPlaying && taken?.node === node && taken.kind === 'deliver') return taken;
       const found = findShown() ?? distant;
-      // Any step says more than the first start.
+      // Prefer any other step to the node's first start, which says little.
       const isWeak = found === null || (found.kind === 'start' && found.incarnation === 0);
       return isWeak ? (last ?? found) : found;
     },
   };
 };
 
-/** The author of code in the page needs every step, also a routine or an ignored one. */
+/**
+ * Creates the chooser for a user's protocol, whose author needs to see every step, even a routine or an ignored one.
+ */
 const createCodeChooser = (run: Run, server: NodeId | null): StepChooser => {
   const isShown = isStepOf(server);
   const findLast = followSteps(run, isShown);
@@ -105,7 +116,10 @@ const createCodeChooser = (run: Run, server: NodeId | null): StepChooser => {
   };
 };
 
-/** Creates the chooser for a node. With null it follows the caption, or else the latest step since the last action. */
+/**
+ * Creates the step chooser for a node. If `node` is null, it chooses the step that the caption describes, or else the
+ * latest step since the last action.
+ */
 export const createStepChooser = (
   run: Run,
   reader: VariableReader,

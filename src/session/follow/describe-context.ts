@@ -5,19 +5,27 @@ import { isMap } from '../../sim/data/shared-map.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { variablesOf } from './step-changes.ts';
 
-/** A longer collection that has changed is compared member by member. One that has not changed is only counted. */
+/**
+ * The longest value, in characters, that counts as short. A longer collection is compared member by member if it has
+ * changed, and otherwise shown as a count of its members.
+ */
 const MAX_CHARACTERS = 20;
-/** The longest value that is written out, by its change. A new member is the step's news, and has no old value beside it. */
+/**
+ * The longest value that is written out in full, for each kind of change. An added member gets the most room, since it
+ * is the step's main change and has no old value beside it.
+ */
 const MAX_VALUE_CHARACTERS = { none: MAX_CHARACTERS, set: 40, removed: 40, added: 80 };
-/** If more members of one variable have changed, it is shown as a whole. */
+/**
+ * The most changed members that are listed for one variable. If more have changed, the variable is shown as a whole.
+ */
 const MAX_CHANGED_MEMBERS = 3;
 const MAX_TIP_ITEMS = 12;
 
 /** A variable, or a member of one that has changed. */
 export interface ContextItem {
-  /** `votes`, `log[3]` or `pending[c1#1].acks`. */
+  /** The path of the variable or member, such as `votes`, `log[3]` or `pending[c1#1].acks`. */
   readonly name: string;
-  /** `added` and `removed` are about a member, and `value` is then that member. */
+  /** How the step changed it. For `added` and `removed`, `value` is the member that was added or removed. */
   readonly change: 'none' | 'set' | 'added' | 'removed';
   readonly value: string;
   /** The old value, if the change is `set`. */

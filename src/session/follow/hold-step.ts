@@ -12,19 +12,19 @@ export const HOLD_MILLIS = 1_500;
 export interface HeldStep {
   readonly chooser: StepChooser;
   readonly record: EventRecord | null;
-  /** The revision of the run's records in which it was chosen. */
+  /** The revision of the run's records when the step was chosen. */
   readonly revision: number;
-  /** Whether Play may replace it. */
+  /** True once the step has been shown for long enough, so that Play may replace it. */
   readonly isRead: boolean;
-  /** Whether Play has chosen it. A pause then leaves it on screen, to be read. */
+  /** True if Play chose the step. A pause then leaves it on screen, so that it can be read. */
   readonly isFromPlay: boolean;
-  /** The moment of that pause, or null. */
+  /** A key for the moment at which Play was paused with this step on screen, or null. */
   readonly pausedAt: string | null;
 }
 
 /** The state of the page in which a step is held. */
 export interface HoldView extends Omit<StepView, 'held'> {
-  /** Whether the steps are those of one node. */
+  /** True if the view shows the steps of one node, and false if it shows those of any server. */
   readonly isOfNode: boolean;
   /** Whether Next is moving the run to a stop. The steps on the way are neither shown nor traced. */
   readonly isGliding: boolean;
@@ -38,7 +38,7 @@ const validRecordOf = (run: Run, held: HeldStep, isOfNode: boolean): EventRecord
   return record && record.index >= start && record.index < end ? record : null;
 };
 
-/** Returns what to show next. If that is unchanged, it is the same object as `before`. */
+/** Returns the step to show next. If nothing has changed, it returns the same object as `before`. */
 export const holdStep = (
   run: Run,
   chooser: StepChooser,

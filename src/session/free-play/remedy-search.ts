@@ -6,9 +6,15 @@ import { findRemedy } from './remedy.ts';
 
 const SEARCHING: MainOffer = { kind: 'wait', isForRemedy: true };
 
-/** Seeks the remedy of one ending at a time, between the frames. */
+/**
+ * Searches, between frames, for the remedy of one ending at a time. A remedy is a change of setup that removes what
+ * went wrong.
+ */
 interface RemedySearch {
-  /** Returns the remedy at a run's ending, a wait while that is sought, or null if there is none. */
+  /**
+   * Returns the main button's suggestion for a run's ending: the remedy, `wait` while the search is running, or null if
+   * there is no remedy.
+   */
   readonly offerAt: (run: Run) => MainOffer | null;
   readonly cancel: () => void;
 }

@@ -1,4 +1,7 @@
-/** Finds a change of setup that removes an ending's harm. A replay must show that it does. */
+/**
+ * Finds a remedy: a change of setup, such as longer timeouts, that removes what went wrong at an ending. A replay must
+ * confirm that it works.
+ */
 
 import { partition, sortBy } from 'es-toolkit';
 import {
@@ -31,9 +34,11 @@ import { suggestAction } from './suggest-action.ts';
 type Remedy = Extract<NextStep, { readonly kind: 'remedy' }>;
 type Ending = Stop<'ending'>['ending'];
 
-/** A trial runs this long past the ending, since a mode that waits for more replicas answers later. */
+/** How long a trial run continues past the ending, since a mode that waits for more replicas answers later. */
 const GRACE_MICROS = seconds(1);
-/** The number of modes that are replayed in full, which forecasts each action. */
+/**
+ * The maximum number of modes that are replayed in full, which is costly because it simulates ahead from each action.
+ */
 const MAX_REPLAYED_MODES = 3;
 
 const endingAt = (run: Run): Ending | undefined => episodeAt(run)?.stops.at(-1)?.ending;
@@ -44,13 +49,14 @@ const advisesScaling = ({ claims, mishap }: Ending): boolean =>
   mishap?.timeoutFactor !== undefined || claims.some(({ advice }) => advice?.kind === 'scale');
 
 /**
- * Returns which remedy the ending at a run's position calls for. The ending's own advice, a request that meets the
- * fault and an urgent restart come first, unless there is damage, which only a replay can undo.
+ * Returns the kind of remedy that the current ending needs, or null. Longer timeouts wait until the user has followed
+ * the ending's advice, sent a request that meets the fault, and made any urgent restart. They come first only if damage
+ * has been done, which only a replay can undo.
  */
 export const neededRemedyOf = (run: Run): 'timeouts' | 'mode' | null => {
   const ending = endingAt(run);
   if (ending === undefined || run.records.length > MAX_REPLAYED_EVENTS) return null;
-  // In an experiment, a stale read is the lesson.
+  // Suggest no remedy for a stale read in an experiment, where it is the lesson.
   if (hasStaleRead(ending)) return isPrepared(run.scenario) ? null : 'mode';
   if (!advisesScaling(ending)) return null;
   const step = ending.claims.some(({ harm }) => harm === 'damage') ? null : suggestAction(run);
@@ -90,8 +96,8 @@ const servesFreshReads = (original: Run, { operations }: Run): boolean =>
   });
 
 /**
- * Runs the script as it is in another mode, and returns how long the clients wait in all, or null if a read is still
- * stale. Another mode also sends other messages, so a second seed tells a cure from luck.
+ * Runs the unchanged script in another mode, and returns the clients' total waiting time, or null if a read is still
+ * stale. Another mode also sends other messages, so a second seed is tried to rule out luck.
  */
 function* tryMode(original: Run, changes: ScenarioChanges): Task<number | null> {
   const changed = changeKeepingLeader(original.protocol, original.scenario, changes);
@@ -110,8 +116,8 @@ function* tryMode(original: Run, changes: ScenarioChanges): Task<number | null> 
 }
 
 /**
- * Lists the modes that seem to avoid a stale read, the one that keeps the clients waiting least first. If taking back
- * one of the user's own settings is enough, that setting is the cause, and no other is tried.
+ * Lists the modes that seem to avoid a stale read, the one with the shortest waits first. If reverting one of the
+ * user's own settings is enough, that setting is the cause, and no other is tried.
  */
 function* listModes(original: Run): Task<readonly Remedy[]> {
   const { protocol, scenario } = original;
@@ -167,7 +173,9 @@ function* searchCopy(
   return null;
 }
 
-/** Begins the search for the remedy that `neededRemedyOf` calls for. It works on a copy, so the run may move meanwhile. */
+/**
+ * Starts the search for the remedy that `neededRemedyOf` asks for. It works on a copy, so the run may move meanwhile.
+ */
 export const findRemedy = (run: Run): Task<Remedy | null> => {
   const { nowMicros, protocol, scenario } = run;
   const ending = endingAt(run);

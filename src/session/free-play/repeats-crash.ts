@@ -7,7 +7,10 @@ import { InvariantError } from '../../sim/scenario/errors.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { hasMoved, type Tried } from './tried.ts';
 
-/** Returns an experiment's actions in the default cluster, or none if they do not parse. Starting it reports that. */
+/**
+ * Returns an experiment's actions in the default cluster, or none if they do not parse. That error is reported when the
+ * experiment starts.
+ */
 const actionsOf = (
   { protocol }: Run,
   { setup, turns = [] }: FreePlayExperiment,

@@ -8,7 +8,10 @@ import type { Judged } from '../verdicts/messages.ts';
 import { replicasOf } from '../verdicts/replicas-of.ts';
 import { durabilityReader } from '../verdicts/with-durability.ts';
 
-/** A history up to this length is checked at once, so that a printed figure need not wait for a worker. */
+/**
+ * The most operations for which a history is checked on the page's thread, so that a printed figure need not wait for a
+ * worker.
+ */
 const MAX_SHORT_HISTORY = 40;
 const BUDGET_STEPS = 20_000;
 const EVENTS_AT_ONCE = 500;

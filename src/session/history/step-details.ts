@@ -6,7 +6,7 @@ import type { EventRecord } from '../../sim/run/record.ts';
 
 /** Everything that the author of a handler needs to see of one step. Nothing is shortened. */
 export interface StepDetails {
-  /** `n1 receives Vote from n2: term=3 granted=true`. */
+  /** The event in full, such as `n1 receives Vote from n2: term=3 granted=true`. */
   readonly description: string;
   readonly consoleLines: readonly string[];
   readonly changes: readonly StateChange[];

@@ -5,7 +5,7 @@ import { EVENTS_PER_BLOCK, findPreviousStep, type StepTest } from './find-step.t
 interface StepQuery {
   /** Only events before this index are searched. */
   readonly end: number;
-  /** The revision of the run's records. The search gives up if those events change. */
+  /** The revision of the run's records when the search began. The search gives up if the events before `end` change. */
   readonly revision: number;
 }
 

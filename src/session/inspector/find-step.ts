@@ -4,9 +4,12 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { eventsPerSlice, type Run } from '../../sim/run/run.ts';
 
-/** Older records are rebuilt by replay, so they are read in blocks. */
+/** The number of events read at a time. Older records are rebuilt by replay, so they are read in blocks. */
 export const EVENTS_PER_BLOCK = 256;
-/** A render looks no further back. The arrows search the whole run, over several frames. */
+/**
+ * The number of events that a search during rendering looks back. The arrow buttons search the whole run instead, over
+ * several frames.
+ */
 export const EVENTS_LOOKED_BACK = 5_000;
 
 /** A search that yields between blocks of events. */
@@ -25,7 +28,7 @@ export function* findPreviousStep(
   end: number,
   start = 0,
 ): StepSearch {
-  // For code in the page, a test may repeat the step in the sandbox.
+  // Yield more often for a user's protocol, because `matches` may repeat each step in the sandbox.
   const sliceEvents = eventsPerSlice(protocol, EVENTS_PER_BLOCK);
   for (let to = end; to > start; to -= EVENTS_PER_BLOCK) {
     const block = [...records.between(Math.max(start, to - EVENTS_PER_BLOCK), to)].reverse();

@@ -3,7 +3,10 @@ import { always } from '../commands/conditions.ts';
 
 const BUTTONS = 'button, a, summary, [role="button"], [role="switch"], [role="tab"]';
 
-/** Whether an open dialog keeps a key. Only a dialog that is a view, such as a comparison, passes any on. */
+/**
+ * Returns true if an open dialog consumes a key, so that its command must not run. Only a dialog that is a view, such
+ * as a comparison, passes any keys on.
+ */
 const isKeptByDialog = (
   target: Element,
   key: string,
@@ -12,7 +15,7 @@ const isKeptByDialog = (
 ): boolean =>
   !view?.isDialog ||
   key === 'Escape' ||
-  // Most commands that work on every page open another dialog.
+  // Block the commands that work on every page, since most of them open another dialog.
   command?.isEnabled === always ||
   (!command?.isOnRemote && target.closest('input, [role="tab"]') !== null);
 
@@ -27,12 +30,13 @@ export const isKeptByFocus = (
   if (target.closest('[role="menu"], [role="listbox"]') !== null) return true;
   const isOnRemote = command?.isOnRemote === true;
   const isRemoteStep = isOnRemote && key.startsWith('Page');
-  // A remote can blank or fill the screen over any dialog.
+  // A remote control's keys for blanking the screen and for full screen work even in a dialog.
   const isInDialog = target.closest('[role="dialog"]') !== null && (isRemoteStep || !isOnRemote);
   if (isInDialog && isKeptByDialog(target, key, command, context)) return true;
   const field = target.closest('input, textarea, select, [contenteditable="true"]');
   if (field !== null) {
-    // The code editor, or an exercise in a lecture, may have taken the focus from a presenter.
+    // Let a remote control step even in a text field, because the code editor or a lecture's exercise may have taken
+    // the focus from the presenter.
     if (isRemoteStep && (context.isInLecture || field.matches('[contenteditable]'))) return false;
     const isRange = field instanceof HTMLInputElement && field.type === 'range';
     return !isRange || key === 'Home' || key === 'End';

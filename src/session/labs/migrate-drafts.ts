@@ -5,7 +5,7 @@ import { loadResult } from '../course/results.ts';
 import { inFolder, useWorkStorage, writeRow } from '../course/storage.ts';
 import { loadLabDraft } from './drafts.ts';
 
-/** Gives each built-in lab's draft its result in the course, which releases up to 1.8 did not always store. */
+/** Stores a course result for each built-in lab that has a draft. Releases up to 1.8 did not always store one. */
 const migrateLabDrafts = (): void => {
   // On a platform, the device's drafts may be another student's.
   if (useWorkStorage.getState().isOnPlatform) return;
@@ -19,7 +19,9 @@ const migrateLabDrafts = (): void => {
   });
 };
 
-/** Migrates the drafts for a list of ticks, and renders it again before it is painted. */
+/**
+ * A hook for a list of completed labs. It migrates old drafts, and renders the component again before it is painted.
+ */
 export const useMigratedLabDrafts = (): void => {
   const [, setMigrated] = useState(false);
   useLayoutEffect(() => {

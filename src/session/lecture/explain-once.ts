@@ -4,7 +4,10 @@ import type { Run } from '../../sim/run/run.ts';
 import { sentencesOf } from '../../text/prose.ts';
 import { shownSpan } from './span.ts';
 
-/** Leaves out of a phase's caption the explanation that the slide on screen has already given. Its first sentence says what happens, and stays. */
+/**
+ * Removes from a phase's caption any explanation that an earlier caption on the same slide has given. The first
+ * sentence says what happens, and is always kept.
+ */
 export const explainOnce = (caption: string, stop: Stop, run: Run): string => {
   const start = stop.phase && shownSpan(run.scenario)?.start;
   if (!start) return caption;
@@ -15,7 +18,7 @@ export const explainOnce = (caption: string, stop: Stop, run: Run): string => {
     if (earlier.atMicros < start.atMicros) break;
     if (earlier.atMicros < stop.atMicros && earlier.phase?.id === stop.phase?.id)
       told.push(earlier.text);
-    // One more stop would cost the forecast of an action that the slide does not play.
+    // Stop here, because reading one more stop would simulate ahead from an action that the slide does not play.
     if (earlier.atMicros === start.atMicros) break;
   }
   const news = explanation.filter((sentence) => !told.some((text) => text.includes(sentence)));

@@ -10,7 +10,7 @@ import type { PrintedDecision } from '../role-play/print.ts';
 import { type LastClusters, loadLastBranches, loadLastPair } from './last-clusters.ts';
 import { type LastRun, loadLastRun } from './last-run.ts';
 
-/** The content of a lecture's item when the class leaves it. */
+/** The content of a lecture item at its end, from which its still picture is drawn. */
 export type LastPicture =
   | LastRun
   | LastClusters
@@ -24,7 +24,10 @@ const orThrow = <Value>(read: Value | string): Value => {
   return read;
 };
 
-/** Plays an item to its end, apart from the page's own run. Returns null for one that has no picture, such as a chapter. */
+/**
+ * Plays a lecture item to its end, without affecting the page's own run. Returns null for an item that has no picture,
+ * such as a chapter.
+ */
 export const loadLastPicture = async (
   { address, kind, print }: Item,
   signal: AbortSignal,

@@ -20,7 +20,10 @@ export interface RunStep extends Moment {
   readonly isAction: boolean;
 }
 
-/** Yields the steps of `listRunSteps`, latest first. Each earlier action costs a forecast. */
+/**
+ * Yields the steps of `listRunSteps`, latest first. It is lazy because each earlier action's stops require a
+ * simulation.
+ */
 export function* runStepsBackwards({ playback, store }: Session): Generator<RunStep, void> {
   const run = playback.theRun();
   const first = hasAccount(run)

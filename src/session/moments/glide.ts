@@ -2,24 +2,33 @@ import { type Ruler, suggestCell } from '../../narration/moments.ts';
 import { readClock } from '../../runtime/clock.ts';
 import { prefersReducedMotion } from '../page/reduced-motion.ts';
 
-/** The handle rests until the eye has found the band, and then takes the same time for any distance. */
+/**
+ * How long the handle of a moved action waits before it starts to slide, so that the user can first find it. It then
+ * takes `TRAVEL_MILLIS` for any distance.
+ */
 const REST_MILLIS = 700;
 const TRAVEL_MILLIS = 900;
 const FRAME_MILLIS = 16;
 
-/** A handle that is on its way to a notch. */
+/** A handle that is sliding to a snap point (a candidate time for the action). */
 export interface Glide {
   readonly toIndex: number;
   readonly cancel: () => void;
 }
 
-/** Returns the notch that a gliding handle has reached. It depends on the time alone, so dropped frames do not slow it. */
+/**
+ * Returns the index of the snap point that a sliding handle has reached. It depends only on the elapsed time, so
+ * dropped frames do not slow it.
+ */
 export const glideIndexAt = (fromIndex: number, toIndex: number, elapsedMillis: number): number => {
   const share = Math.min(1, Math.max(0, elapsedMillis - REST_MILLIS) / TRAVEL_MILLIS);
   return fromIndex + Math.trunc(share * (toIndex - fromIndex));
 };
 
-/** Takes a ruler's handle to the middle of its worst other cell. Returns null if there is none. */
+/**
+ * Slides an action's handle to the middle of the range of times with the worst different result. Returns null if there
+ * is no such range.
+ */
 export const startGlide = (
   ruler: Ruler,
   onPass: (index: number) => void,

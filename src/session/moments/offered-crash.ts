@@ -7,7 +7,10 @@ import {
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { OfferedCrash } from './state.ts';
 
-/** Returns a scenario's last action if it is a crash that can be moved. Its band is not known yet. */
+/**
+ * Returns a scenario's last action if it is a crash that can be moved. Its `direction` is null, because the results at
+ * other times are not known yet.
+ */
 export const findLastCrash = (
   { script }: Scenario,
   actions: readonly MovableAction[],
@@ -19,7 +22,10 @@ export const findLastCrash = (
     : null;
 };
 
-/** Returns a crash with its direction, or null if its band is not worth the main button. */
+/**
+ * Returns a crash with the direction in which to move it, or null if no other time gives a result that is worth
+ * suggesting on the main button.
+ */
 export const judgeCrash = (
   action: MovableAction,
   ruler: Ruler,

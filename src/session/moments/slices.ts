@@ -1,7 +1,10 @@
 import { complete, type Task } from '../../narration/index.ts';
 import { runWithin } from '../playback/run-within.ts';
 
-/** About one frame. The first slice waits this long too, so that the input is drawn first. */
+/**
+ * The length of a slice, about one frame. The first slice is also delayed by this long, so that the user's input is
+ * drawn first.
+ */
 const SLICE_MILLIS = 16;
 
 /** A task that is under way. */

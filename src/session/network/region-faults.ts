@@ -19,7 +19,9 @@ const groupByRegion = ({ scenario: { regions } }: Run, ids: readonly NodeId[]) =
     nodes: ids.filter((id) => regionNameOf(regions, id) === name),
   }));
 
-/** Offers to cut off each region, with its clients, that still has a link to another. */
+/**
+ * Returns a menu item for each region that still has a link to another. It cuts off that region's servers and clients.
+ */
 export const regionPartitions = (run: Run, own: Session): readonly RegionFault[] => {
   const { clients, servers } = membersOf(run.world);
   return groupByRegion(run, [...servers, ...clients])
@@ -33,7 +35,7 @@ export const regionPartitions = (run: Run, own: Session): readonly RegionFault[]
     }));
 };
 
-/** Offers to crash the remaining servers of each region, as one undo step. */
+/** Returns a menu item for each region, which crashes its running servers as one undo step. */
 export const regionCrashes = (run: Run, own: Session): readonly RegionFault[] =>
   groupByRegion(
     run,
@@ -44,7 +46,10 @@ export const regionCrashes = (run: Run, own: Session): readonly RegionFault[] =>
     onSelect: () => own.interveneAll(nodes.map((node) => ({ kind: 'kill', node }))),
   }));
 
-/** Offers to destroy each region's servers with their disks, as one undo step. Its clients live on. */
+/**
+ * Returns a menu item for each region, which destroys its servers and their disks as one undo step. The region's
+ * clients keep running.
+ */
 export const regionDestructions = (run: Run, own: Session): readonly RegionFault[] =>
   groupByRegion(
     run,

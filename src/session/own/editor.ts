@@ -1,30 +1,40 @@
-/* The text in the code pane, and how it follows the code on the stage. Every edit is also in a draft. */
+/*
+ * The text in the code editor, and how it follows the code that runs on the stage. Every edit is also saved as a draft.
+ */
 import { createStore } from 'zustand';
 import { hasCodeDraft, saveCodeDraft, saveCodeEdit } from './drafts.ts';
 import type { CodeProblem } from './own-protocol.ts';
 
 /** The content of the code pane. */
 export interface EditorState {
-  /** The code that is on the stage, or last was. */
+  /** The code that is running on the stage, or that ran there last. */
   readonly ran: string;
   readonly text: string;
-  /** Why the last Run left the stage as it was, and the text that it tried. */
+  /** The error that made the last press of Run fail, and the code that it tried. Null if it succeeded. */
   readonly refusal: (CodeProblem & { readonly source: string }) | null;
 }
 
-/** Puts loaded code on the stage. After a mistake it changes nothing, and returns the mistake. */
+/**
+ * A function that puts loaded code on the stage. If the code has an error, it changes nothing and returns that error.
+ */
 export type ShowCode = () => CodeProblem | null;
 
 /** Creates the state of one tab's code pane. */
 export const createEditor = () => {
   const store = createStore<EditorState>(() => ({ ran: '', text: '', refusal: null }));
-  /** Edits that have not run, by the code that they were made from. */
+  /** The edited texts that have not been run, keyed by the code that they were made from. */
   const edits = new Map<string, string>();
   /** The code that this pane has run, as opposed to a link's. */
   const written = new Set<string>();
-  /** The text of another draft, if the last edit happened to produce it. The next edit must leave that draft. */
+  /**
+   * The text of another draft, if the last edit happened to produce exactly that text. The next edit must not delete
+   * that draft.
+   */
   let otherDraft: string | null = null;
-  /** Whether a Run is putting its code on the stage. The text then stays, and so does its undo history. */
+  /**
+   * True while the Run button is putting its code on the stage. The editor's text and its undo history are then left
+   * unchanged.
+   */
   let isRunning = false;
 
   const setText = (text: string): void => {
@@ -42,11 +52,11 @@ export const createEditor = () => {
   return {
     store,
 
-    /** Shows the code that has come to the stage, with its edits. */
+    /** Shows the code that is now on the stage, with any edits that were made to it. */
     follow(ran: string): void {
       if (ran === store.getState().ran) return;
       const text = isRunning ? store.getState().text : (edits.get(ran) ?? ran);
-      // Later edits have replaced the draft of the code that Undo brings back.
+      // Save the draft again, because later edits have replaced the draft of the code that Undo brings back.
       if (written.has(ran)) saveCodeDraft(text);
       store.setState({ ran, text, refusal: null });
     },
@@ -62,7 +72,10 @@ export const createEditor = () => {
       setText(text);
     },
 
-    /** Completes a Run of the text in `asked`, unless other code has come to the stage meanwhile. Returns whether it runs. */
+    /**
+     * Completes a press of Run for the text in `asked`, unless other code has come to the stage meanwhile. Returns
+     * whether the code now runs.
+     */
     run(asked: EditorState, showCode: ShowCode): boolean {
       const { ran, text } = store.getState();
       if (ran !== asked.ran) return false;

@@ -4,7 +4,7 @@ import { readStored, writeStored } from '../storage/local.ts';
 
 const STORAGE_KEY = 'quorate.written-here';
 
-/** Each Run adds an ID of about 30 characters. */
+/** The number of protocol IDs that are remembered. Each press of Run adds an ID of about 30 characters. */
 const MAX_STORED_IDS = 2_000;
 
 const readIds = (): readonly string[] => readStored(STORAGE_KEY)?.split(' ') ?? [];
@@ -14,7 +14,8 @@ const useWrittenHere = createGlobalStore(() => ({ ids: readIds() }));
 
 /** Records that the user has run a protocol from the code pane, and returns it. */
 export const markWrittenHere = (protocol: Protocol): Protocol => {
-  // Another tab may have stored more, and this one may have been unable to store its own.
+  // Merge the stored IDs with those in memory. Another tab may have stored more, and this tab may have been unable to
+  // store its own.
   const known = new Set([...useWrittenHere.getState().ids, ...readIds()]);
   known.delete(protocol.id);
   const ids = [...known, protocol.id].slice(-MAX_STORED_IDS);

@@ -1,10 +1,13 @@
-/* When the column beside the stage shows the code of a protocol that was written in the page. */
+/* Decides when the column beside the stage shows the code of a user's protocol. */
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { SessionState } from '../state.ts';
 import type { Selection } from '../view/selection.ts';
 import { type PageLayout, usePageLayout } from './layout.ts';
 
-/** Returns whether the code is open, although a selection's panel may cover it. A pair of clusters has no room for it. */
+/**
+ * Returns whether the code editor is open, even if a selection's panel covers it. It is never open beside a pair of
+ * clusters, which leaves no room.
+ */
 export const isCodeOpen = (
   { companion, run }: Pick<SessionState, 'companion' | 'run'>,
   { occupant }: Pick<PageLayout, 'occupant'> = usePageLayout.getState(),
@@ -14,13 +17,13 @@ const isServer = (selection: Selection | null): boolean =>
   selection?.kind === 'node' && isServerId(selection.id);
 
 /**
- * Returns whether a click shows its selection in the code instead of in a panel. The code marks a selected server's
- * latest step. If a server's panel covers the code already, that panel follows the click.
+ * Returns true if a click should show its selection in the code, which highlights a selected server's latest step,
+ * instead of opening a panel. If a server's panel already covers the code, that panel shows the clicked server instead.
  */
 export const selectsInCode = (state: SessionState, clicked: Selection): boolean =>
   isCodeOpen(state) && isServer(clicked) && !(state.isInspecting && isServer(state.selection));
 
-/** From this width, a link opens with its code unless it names another view. */
+/** The minimum window width at which a link opens with its code editor, unless it names another view. */
 const MIN_WIDTH_PIXELS = 1_000;
 
 /** The page on which a run opens. */
@@ -37,7 +40,10 @@ interface OpeningPage {
   readonly widthPixels: number;
 }
 
-/** Returns whether a run opens with its code. One that opens without a link, as after Run, leaves the code as it was. */
+/**
+ * Returns whether a run opens with the code editor. If no link opened the run, as after the Run button, the editor
+ * stays as it was.
+ */
 export const opensCode = (linked: SessionState['linkedEditor'], page: OpeningPage): boolean => {
   if (linked === undefined || page.isSheet) return page.wasOpen;
   if (linked !== 'auto') return linked === 'open';

@@ -4,7 +4,10 @@ import { controls, type Direction } from './controls.ts';
 import { pageLayout, usePageLayout } from './layout.ts';
 import { type Leave, lectureExit, stepRun } from './stepping.ts';
 
-/** Returns what lies beyond the first and last step of any view: a lecture's other items, or a deck's other slides. */
+/**
+ * Returns the function that moves past a view's first or last step, to a lecture's next item or a deck's next slide.
+ * Undefined outside a lecture or deck.
+ */
 export const viewExit = (): Leave | undefined => lectureExit() ?? controls.getState().deck?.leave;
 
 /** Scrolls a page of text, such as a chapter, by most of its height. Returns false at its edge. */
@@ -19,7 +22,9 @@ const scrollPage = (direction: Direction): boolean => {
   return main.scrollTop !== before;
 };
 
-/** Steps whatever is shown. A blank screen is only restored, so that the audience misses no step. */
+/**
+ * Takes one step in whatever is shown. If the screen is blanked, only restores it, so that the audience misses no step.
+ */
 export const step = (direction: Direction): void => {
   const { view } = controls.getState();
   const { compared, isOpeningLink, route, run } = session.store.getState();

@@ -1,11 +1,17 @@
 import { clamp } from '../../sim/data/arithmetic.ts';
 import type { Micros } from '../../sim/data/time.ts';
 
-/** The real time in which a message crosses its link, and the limits for a whole glide. */
+/**
+ * The real time that one message delay takes during a glide (the animation from one stop to the next). A whole glide
+ * takes between `MIN_MILLIS` and `MAX_GLIDE_MILLIS`.
+ */
 const MILLIS_PER_DELAY = 1_400;
 const MIN_MILLIS = 400;
 export const MAX_GLIDE_MILLIS = 2_000;
-/** A long wait is shown at normal pace for this many message delays at each end, and its middle takes this share of the time. */
+/**
+ * The number of message delays at each end of a long glide that are shown at normal pace. The middle is rushed through
+ * in `MIDDLE_SHARE` of the glide's time.
+ */
 const DELAYS_AT_EACH_END = 1.2;
 const MIDDLE_SHARE = 0.25;
 

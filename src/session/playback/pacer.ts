@@ -18,18 +18,21 @@ import { SpeedLimit } from './speed-limit.ts';
 export interface Pace {
   /** The multiple of the chosen speed. */
   readonly factor: number;
-  /** The multiple that can be promised beyond this frame. A pace that is easing down is promised only at its goal. */
+  /**
+   * The multiple that animations may assume beyond this frame. While the pace is slowing down, this is already its
+   * lower target.
+   */
   readonly lastingFactor: number;
   /** Whether Play is hurrying through a wait for the next stop. */
   readonly isInWait: boolean;
-  /** Whether the messages now in flight need a lower pace. Null if they set no limit. */
+  /** A function that returns true once the messages in flight need a lower pace. Null if messages set no limit. */
   readonly mustBrake: (() => boolean) | null;
 }
 
 /** What the pace depends on, besides the session's state. */
 export interface PaceInput {
   readonly isDriven: boolean;
-  /** The runs of which the slowest sets the pace. */
+  /** The runs that determine the pace. The slowest of them sets it. */
   readonly pacesetters: readonly Run[];
   readonly unreadMillis: () => number;
   /** The moment at which Play stops by itself. */
@@ -41,12 +44,12 @@ export class Pacer {
   #factor = 1;
   #limits = [new SpeedLimit(), new SpeedLimit()] as const;
 
-  /** Makes every message count as new. */
+  /** Forgets which messages have been seen, so that none counts as a retransmission. */
   forgetMessages(): void {
     this.#limits = [new SpeedLimit(), new SpeedLimit()];
   }
 
-  /** Returns the pace after some real time. */
+  /** Moves the pace towards its target over `millis` of real time, and returns it. */
   adjust(run: Run, state: SessionState, input: PaceInput, millis: number): Pace {
     const { hasConstantSpeed, speed } = state;
     const { isDriven, pacesetters, planned, unreadMillis } = input;

@@ -1,7 +1,10 @@
 import type { Task } from '../../narration/index.ts';
 import { readClock } from '../../runtime/clock.ts';
 
-/** Takes a task's steps until it ends or a budget of real time is spent, and at least one. Returns the last. */
+/**
+ * Runs a generator until it ends or a budget of real time is spent, taking at least one step. Returns the last step's
+ * result.
+ */
 export const runWithin = <Result>(
   steps: Task<Result>,
   budgetMillis: number,

@@ -3,20 +3,27 @@ import type { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { World } from '../../sim/world/world.ts';
 
-/** With this many events ahead, something is always moving. */
+/** The maximum number of events to simulate ahead. With this many, something is always moving on the stage. */
 const MAX_EVENTS_AHEAD = 12;
 
+/** An empty list of messages, shared so that it compares equal by identity. */
 export const NO_MESSAGES: readonly MessageInFlight[] = [];
 
-/** Plays a copy of a run a little ahead of it, to learn which messages it is about to send. It serves until anything but Play changes the run. */
+/**
+ * Simulates a copy of a run a little ahead of it, to learn which messages it is about to send. It is valid until
+ * anything other than Play changes the run.
+ */
 export class Scout {
-  /** The same array for as long as it has the same messages, in the order in which they will be sent. */
+  /** The messages about to be sent, in the order of sending. The array is replaced only when its contents change. */
   messages: readonly MessageInFlight[] = NO_MESSAGES;
   #world: World | null = null;
   #records: EventRecord[] = [];
   #hasFailed = false;
 
-  /** Drops what the run has sent, and adds what it will send up to a time, if one is given. */
+  /**
+   * Removes the messages that the run has now sent, and adds those that it will send up to `untilMicros`, if that is
+   * not null.
+   */
   look(run: Run, untilMicros: number | null): void {
     this.#records = this.#records.filter(({ index }) => index >= run.eventCount);
     const nextMicros = run.world.nextEventMicros() ?? Number.POSITIVE_INFINITY;

@@ -14,12 +14,12 @@ import type { Player } from './player.ts';
 import type { Reporting } from './reporting.ts';
 import { seekWithinBudget } from './seek.ts';
 
-/** Stop looking for an outcome after this long, since an idle cluster may never produce one. */
+/** The virtual time after which a search for the next outcome gives up, since an idle cluster may never produce one. */
 const QUIET_MICROS = 60_000_000;
 
 /** A search through the run, and its starting point. */
 interface Search {
-  /** Returns the moment to show, or null to stay at the starting point. */
+  /** The search's steps. Its return value is the moment to show, or null to stay at the starting point. */
   readonly steps: Generator<void, Moment | null>;
   readonly begunAt: { readonly eventCount: number; readonly atMicros: Micros };
   readonly onEnd: (isFound: boolean) => void;
@@ -37,7 +37,7 @@ type PendingTravel =
  */
 const TRAVEL_BUDGET_MILLIS = 60;
 
-/** A long seek shows its progress about once a second. */
+/** The number of frames between drawings during a long seek, which shows its progress about once a second. */
 const SEEK_FRAMES_PER_DRAW = 15;
 
 /** Moves the run to another moment. A long seek or search goes on over several frames. */
@@ -72,7 +72,10 @@ export const createSeeking = (
     setPending(null);
   };
 
-  /** Ends a seek or search at the moment reached. A seek pauses there, and keeps its goal. */
+  /**
+   * Stops a seek or search at the moment that it has reached. A seek pauses there, and its goal is kept in
+   * `stoppedSeek` so that it can be continued.
+   */
   const stopSeek = (): void => {
     const goal = pending?.kind === 'towards' ? pending.goal : null;
     const { run } = get();
@@ -91,7 +94,9 @@ export const createSeeking = (
   /** Frames spent on the current seek. */
   let seekFrames = 0;
 
-  /** Whether this frame is left to the simulation: drawing every frame would double the time of a long seek. */
+  /**
+   * Returns true if this frame should not be drawn, because drawing every frame would double the time of a long seek.
+   */
   const skipsDrawing = (): boolean =>
     pending !== null &&
     get().mode !== 'scrubbing' &&
@@ -150,7 +155,7 @@ export const createSeeking = (
     onEnd: Search['onEnd'] = () => {},
     setup?: PendingSetup,
   ): void => {
-    // A second search would start from wherever the first has got to.
+    // Ignore a second search, which would start from wherever the first has got to.
     if (pending?.kind === 'searching' && setup === undefined) return;
     set({ actionError: null, announcement: '' });
     const { eventCount, nowMicros } = requireRun(get());

@@ -1,4 +1,7 @@
-/* A student's first choices in a role play are stored with their work, and tick it once every decision is made. */
+/*
+ * Stores a student's first choices in a role play with their work, and marks the role play as done once every decision
+ * is made.
+ */
 
 import * as v from 'valibot';
 import { choicesKey } from '../../course/items/role-play.ts';
@@ -12,7 +15,7 @@ import { folderOf, readTable, writeRow } from '../course/storage.ts';
 
 const choicesSchema = v.record(v.string(), v.nullable(v.string()));
 
-/** The label of the first choice by each decision's title, or null where the page showed the answer. */
+/** Maps each decision's title to the label of the student's first choice, or to null if the page showed the answer. */
 export type StoredChoices = v.InferOutput<typeof choicesSchema>;
 
 /** Returns the first choices in a protocol's role play. */
@@ -22,7 +25,10 @@ export const loadChoices = (protocol: string): StoredChoices => {
   return v.is(choicesSchema, row) ? row : {};
 };
 
-/** Lists the addresses under which a role play is ticked: the whole, and the parts in the course or lesson that is followed. */
+/**
+ * Lists the addresses of the items that a protocol's role play can complete: the whole role play, and any parts of it
+ * in the current course or lesson.
+ */
 const listItemAddresses = (protocol: string): readonly string[] => {
   const { course, lesson } = useCourseContext.getState();
   const listed = [...(course?.steps ?? []), ...(lesson?.steps ?? [])]
@@ -31,7 +37,7 @@ const listItemAddresses = (protocol: string): readonly string[] => {
   return [rolePlayAddress(protocol), ...listed];
 };
 
-/** Ticks each item whose decisions are all made. */
+/** Marks as done each role play item whose decisions have all been made. */
 export const tickRolePlay = (protocol: string, rolePlay: RolePlay): void => {
   const choices = loadChoices(protocol);
   for (const address of listItemAddresses(protocol)) {
@@ -44,12 +50,12 @@ export const tickRolePlay = (protocol: string, rolePlay: RolePlay): void => {
   }
 };
 
-/** Stores a choice, unless its decision has one. */
+/** Stores a choice, unless its decision already has a first choice. */
 export const recordChoice = (protocol: string, rolePlay: RolePlay, choice: StoredChoices): void => {
   writeRow('unfinished', choicesKey(protocol), { ...choice, ...loadChoices(protocol) });
   tickRolePlay(protocol, rolePlay);
 };
 
-/** Forgets the choices, but no tick. */
+/** Forgets the choices. Items that were marked as done stay so. */
 export const forgetChoices = (protocol: string): void =>
   writeRow('unfinished', choicesKey(protocol), null);

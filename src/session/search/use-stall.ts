@@ -7,7 +7,7 @@ import type { Run } from '../../sim/run/run.ts';
 /** Returns the request at which a changed algorithm has stopped answering by the moment shown, or null. */
 export const useStall = (run: Run): Stall | null => {
   const { nowMicros, protocol, scenario } = run;
-  // The judgement takes replays, so it waits for the last action and for a request in trouble.
+  // Finding a stall needs replays, so try only after the last action, and only if a request has failed or is blocked.
   const isSuspect =
     isChanged(scenario) &&
     scenario.script.every(({ atMicros }) => atMicros <= nowMicros) &&

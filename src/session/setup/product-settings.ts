@@ -5,7 +5,10 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import type { SettingOption, ShownSetting } from './shown-setup.ts';
 
-/** Writes a parameter's value as the modelled system does: `acks=all`. Undefined if it has no such value. */
+/**
+ * Formats a parameter's value as the modelled real system writes it, such as `acks=all`. Undefined if that system has
+ * no such value.
+ */
 export const spellParameter = (
   protocol: Protocol,
   scenario: Scenario,
@@ -16,7 +19,10 @@ export const spellParameter = (
   return findProductSetting(scenario, name)?.spell?.(parameters[name] ?? '', cluster);
 };
 
-/** Words a main setting of a real system as the product does. The label goes if the value names the setting. */
+/**
+ * Returns a main setting of a real system in that product's own words. The label is dropped if the value already names
+ * the setting.
+ */
 export const inProductWords = (
   protocol: Protocol,
   scenario: Scenario,
@@ -29,7 +35,7 @@ export const inProductWords = (
     : setting;
 };
 
-/** Adds a real system's main settings to those of the setup line, after the ones that it already has. */
+/** Adds a real system's main settings to the setup line, after those of them that it already shows. */
 export const withProductSettings = (
   protocol: Protocol,
   scenario: Scenario,
@@ -44,7 +50,10 @@ export const withProductSettings = (
       .map((setting) => ({ ...setting, difference: undefined })),
   );
 
-/** Labels a setting's options. A main choice of a real system offers the product's values, and the present one. */
+/**
+ * Labels a setting's options. For a main setting of a real system, only the product's own values and the current value
+ * are offered.
+ */
 export const labelOptions = (
   protocol: Protocol,
   scenario: Scenario,

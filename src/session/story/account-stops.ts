@@ -3,7 +3,10 @@ import type { StoryStop } from '../../scenario/stories/story-stops.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { createStop } from './added-stops.ts';
 
-/** Returns the next stop of a changed algorithm's account, or null. Play holds at each, and pauses at what broke. */
+/**
+ * Returns the next stop in the narrated run of a changed algorithm, or null. Play waits at each such stop for its
+ * reading time, and pauses at a violation or the ending.
+ */
 export const accountStopAfter = (run: Run, positionMicros: number): StoryStop | null => {
   const stops = hasAccount(run) ? episodeAt(run)?.stops : undefined;
   const next = stops?.find(({ atMicros }) => atMicros > positionMicros);

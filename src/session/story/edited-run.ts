@@ -16,21 +16,28 @@ import { isStory, type ShownStop, setStopsIn, stopAt } from './story-state.ts';
 
 type Story = Pick<Run, 'protocol' | 'scenario'>;
 
-/** The library's stories and runs with traffic are left alone. So is a story that awaits an action, which its script lacks. */
+/**
+ * Returns true if a story's captions may be recomputed after an edit. That excludes the library's stories, runs with
+ * background traffic, and a story that asks the user for an action, which its script lacks.
+ */
 export const mayRetell = (story: Story): boolean =>
   isStory(story.scenario) &&
   !hasWorkload(story) &&
   !story.scenario.captions?.some(({ awaits }) => awaits) &&
   findStory(story.protocol.scenarios, story.scenario) === undefined;
 
-/** Kept by script, which rewording a caption or dragging a server does not replace. */
+/**
+ * The computed narration of each story. The key is the script, which stays the same object when a caption is reworded
+ * or a server is dragged.
+ */
 const narrations = new WeakMap<Scenario['script'], Narration>();
 
 const listStops = ({ captions = [] }: Scenario, narration: Narration): readonly ShownStop[] => {
   const told = findToldSteps(narration, captions);
   return stopsOf(captions).map((written) => {
     const { ask, atMicros, points } = written;
-    // A question must not show its answer, and a highlight is the author's own choice.
+    // A stop with a question or a highlight borrows no step. The step would show the question's answer, or override the
+    // author's highlight.
     const found = ask || points.length > 0 ? undefined : told.get(atMicros);
     if (found === undefined) return written;
     const { nextAction, stop } = found;
@@ -43,13 +50,19 @@ const listStops = ({ captions = [] }: Scenario, narration: Narration): readonly 
   });
 };
 
-/** If a story is an edited run, gives each of its stops the picture that its step has in free play. */
+/**
+ * If a story is an edited run (free play turned into a story), attaches to each of its stops the matching step of free
+ * play, so that the stage is drawn the same way.
+ */
 export const borrowSteps = (story: Scenario, narration: Narration): void => {
   narrations.set(story.script, narration);
   if (isEditedRun(narration, story)) setStopsIn(story, listStops(story, narration));
 };
 
-/** Lends a story's steps to another version of it, without simulating. Returns false unless both have the same run. */
+/**
+ * Reuses a story's computed steps for another version of it, without simulating. Returns false unless both versions
+ * have the same run.
+ */
 export const keepSteps = ({ script }: Scenario, edited: Scenario): boolean => {
   const narration = narrations.get(script);
   if (narration === undefined || !isSameRun(narration.scenario, edited)) return false;
@@ -57,7 +70,10 @@ export const keepSteps = ({ script }: Scenario, edited: Scenario): boolean => {
   return true;
 };
 
-/** Calls `borrowSteps` for a user's story. Finding the steps replays the run in slices, for as long as it `isWanted`. */
+/**
+ * Calls `borrowSteps` for a user's story. Finding the steps replays the run in time slices, and stops once `isWanted`
+ * returns false.
+ */
 export const loadSteps = async (story: Story, isWanted = (): boolean => true): Promise<void> => {
   const { protocol, scenario } = story;
   if (scenario.story !== undefined || !mayRetell(story) || keepSteps(scenario, scenario)) return;
@@ -78,7 +94,10 @@ export const loadSteps = async (story: Story, isWanted = (): boolean => true): P
   await new Promise<void>((resolve) => runInSlices(borrow(resolve)));
 };
 
-/** Draws the stop shown with its borrowed step. If the next action shares its instant, goes back to before that action. */
+/**
+ * Redraws the current stop with its step from free play. If the next action has the same time, first goes back to just
+ * before that action.
+ */
 export const showBorrowedStep = ({ playback, store }: Session): void => {
   const run = playback.theRun();
   const { eventCount = run.eventCount } = stopAt(run.scenario, run.nowMicros) ?? {};
@@ -87,7 +106,10 @@ export const showBorrowedStep = ({ playback, store }: Session): void => {
   playback.publishChange();
 };
 
-/** Loads and shows the steps of a session's story. After a correction, the reteller does that with the new captions. */
+/**
+ * Loads and shows the steps of a session's story. It does nothing while the captions are outdated, because updating
+ * them also loads the steps.
+ */
 export const showSteps = async (session: Session, story: Story): Promise<void> => {
   const isWanted = (): boolean => {
     const { ownWords, run } = session.store.getState();

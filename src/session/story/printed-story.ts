@@ -29,7 +29,7 @@ export interface PrintedStop {
 /** Returns the letter of the option at a position. */
 export const optionLetter = (position: number): string => String.fromCharCode(65 + position);
 
-/** Words and answers one question of a run. */
+/** Returns one question of a run for printing, with its options and its answer. */
 export const printedQuestion = (
   protocol: Protocol,
   scenario: Scenario,

@@ -8,8 +8,9 @@ import { captionInRun, changeOf, type QuestionContext, withCondition } from './c
 import { stopsIn } from './story-state.ts';
 
 /**
- * Returns the context of a question. The library's premises, options and replies describe its own run. If the runs
- * part before the outcome is shown, the question names its condition, and the library's run answers it.
+ * Returns the run that answers a story's question, and how to word the question. A library story's questions describe
+ * the original run, so that run gives the answer. If the changed run differs before the outcome is shown, the question
+ * gets a prefix such as "With the rule on:".
  */
 export const questionContextOf = (
   story: Pick<Run, 'protocol' | 'scenario'>,

@@ -5,7 +5,10 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Caption } from '../../sim/scenario/scenario.ts';
 import { shownStopsOf } from './question-context.ts';
 
-/** Returns those captions of a story that is told with its rule on which stay true without it. */
+/**
+ * Takes a rule's story, whose captions were written with the rule on, and returns the captions that are still true with
+ * the rule off.
+ */
 export const listTrueCaptions = (protocol: Protocol, entry: RuleScenario): readonly Caption[] => {
   const bare = counterexampleOf(protocol, entry);
   const { captions = [] } = entry.scenario;

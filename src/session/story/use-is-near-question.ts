@@ -2,7 +2,10 @@ import { shownSpan } from '../lecture/span.ts';
 import { storyPositionOf } from './story-state.ts';
 import { useQuestionTest } from './use-is-asking.ts';
 
-/** Stops this close before a question usually set up the situation that it asks about. */
+/**
+ * How long before a question the page already hides conclusions. Stops this close to a question usually set up the
+ * situation that it asks about.
+ */
 const SET_UP_MICROS = 200_000;
 
 /** Returns whether a question is open or imminent, in which case the page hides availability labels. */

@@ -10,7 +10,7 @@ import { withPartnerIn } from '../branches/rebuild-tree.ts';
 import type { Session } from '../store.ts';
 
 const COORDINATOR = 'n1';
-/** In this many message delays, a restarted coordinator has resolved its earlier transactions. */
+/** The number of message delays within which a restarted coordinator resolves its earlier transactions. */
 const RECOVERY_DELAYS = 70;
 /** A healthy transaction takes fewer message delays than this. */
 const COMMIT_DELAYS = 12;
@@ -41,7 +41,10 @@ const planTransaction = (run: Run): readonly ScriptEntry[] => {
   ];
 };
 
-/** Plays a transaction in both clusters, with a fault just after the last event that `isTrigger` in either. */
+/**
+ * Plays a transaction in both clusters, with a fault just after the last event in either cluster for which `isTrigger`
+ * returns true.
+ */
 const interruptTransaction = (
   own: Session,
   fault: Intervention,

@@ -10,12 +10,18 @@ import { parametersOf } from '../../sim/world/nodes.ts';
 import { advanceWithin, READ_BUDGET_MILLIS } from '../playback/advance.ts';
 import { isStory } from '../story/story-state.ts';
 
-/** The copy keeps this far ahead. Each extension restarts the marks' animations, so it goes twice as far at a time. */
+/**
+ * The minimum virtual time by which the copy of the run stays ahead. Each extension restarts the stage's animations, so
+ * the copy advances twice this far at a time.
+ */
 const LEAD_MICROS = 250_000;
-/** A longer run is not replayed for the sake of its picture. */
+/** The longest run, in events, that is replayed just to keep its animation accurate. */
 const MAX_REPLAYED_EVENTS = 20_000;
 
-/** Whether a monitor's violation could pause Play. In free play, that takes a changed algorithm or a broken assumption. */
+/**
+ * Returns true if a monitor's violation could pause Play. In free play, that requires a changed algorithm or a broken
+ * assumption.
+ */
 const mayPause = ({ protocol, scenario }: Run): boolean => {
   const isModified = scenario.rulesOff?.length || isChanged(scenario) || choiceOf(scenario);
   if (isModified || isStory(scenario)) return true;
@@ -27,12 +33,18 @@ const mayPause = ({ protocol, scenario }: Run): boolean => {
   });
 };
 
-/** Returns the time of the next violation that a run's monitors know, or else the time up to which they know of none. */
+/**
+ * Returns the time of the next violation that the monitors of `known` have found, or else the time up to which they
+ * have found none.
+ */
 const knownClearMicros = (known: Run, { eventCount }: Run): number =>
   known.broken.find(({ atEvent }) => atEvent >= eventCount)?.atMicros ??
   (known.isMonitoringBehind ? 0 : known.knownUntilMicros);
 
-/** Plays a monitored copy of a run ahead of it, so that the marks do not pass a violation at which Play will pause. */
+/**
+ * Simulates a copy of a run, with its monitors, ahead of the run. It stops the stage's animations from passing a
+ * violation at which Play will pause.
+ */
 export class Lookout {
   #watched: { readonly scenario: Scenario; readonly mayPause: boolean } | null = null;
   #copy: Run | null = null;

@@ -18,7 +18,10 @@ export const currentMembers = (
   return best?.members?.length ? best.members : undefined;
 };
 
-/** Says why a server is outside the configuration. It is joining if the latest change asks for it, or if it has never been a member. */
+/**
+ * Says why a server is outside the cluster's configuration. It is `joining` if the latest change of members includes
+ * it, or if it has never been a member, and otherwise `removed`.
+ */
 export const standingOutside = (
   { operations, scenario }: Pick<Run, 'operations' | 'scenario'>,
   id: NodeId,

@@ -7,7 +7,7 @@ import { copiesAt } from './columns.ts';
 
 type MergedRun = Pick<Run, 'protocol' | 'operations' | 'records' | 'eventCount'>;
 
-/** A write is sought in this many events after its request. */
+/** The number of events after a request that are searched for the step that applied its write. */
 const MAX_EVENTS_TO_WRITE = 200;
 
 const storeOf = ({ protocol }: MergedRun, state: NodeState) =>
