@@ -65,7 +65,11 @@ const createCodeMap = ({ machine }: Protocol, text: string): CodeMap => {
   const statementsIn = memoize((code: Found | null) =>
     listStatements(values, keys, code?.value ?? null),
   );
-  const codeOf = ({ definition, kind, path }: Visit): Found | null => {
+  const codeOf = ({
+    definition,
+    kind,
+    path,
+  }: Pick<Visit, 'definition' | 'kind' | 'path'>): Found | null => {
     if (kind === 'action') return definition && definitionAt(definition);
     if (kind === 'taken' && hasMachine) return partAt([...path, 'actions']);
     return kind === 'taken' || kind === 'ran' ? partAt(path) : null;
@@ -90,6 +94,12 @@ const createCodeMap = ({ machine }: Protocol, text: string): CodeMap => {
       ...parts.actions.map((path) => partAt(path)),
       ...parts.actionNames.map((name) => definitionAt(['actions', name])),
     ]),
+    listStatements: () =>
+      [
+        ...parts.transitions.map((path) => codeOf({ kind: 'taken', path, definition: null })),
+        ...parts.actions.map((path) => partAt(path)),
+        ...parts.actionNames.map((name) => definitionAt(['actions', name])),
+      ].flatMap((code) => statementsIn(code).map(([, place]) => place)),
     marksOf(record) {
       const traced = trace(record);
       return traced && [...traced.visits.map(markOf), ...branchesOf(traced)];

@@ -50,6 +50,8 @@ export interface CodeMap {
   readonly transitions: readonly Place[];
   /** The exact places that a `ran` or `action` mark can have. */
   readonly actions: readonly Place[];
+  /** Lists the places that a `branch` mark can have. */
+  readonly listStatements: () => readonly Place[];
   /** Returns a step's marks in order, or null if the record is not a server's step or cannot be repeated. */
   readonly marksOf: (record: EventRecord) => readonly Mark[] | null;
 }

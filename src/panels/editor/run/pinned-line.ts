@@ -1,13 +1,22 @@
-/* Keeps a state's first line, with its tokens, at the top of the editor while the rest of that state scrolls under it. */
-import type { EditorState, Extension } from '@codemirror/state';
+/* Keeps a state's first line, with its tokens, at the top of the editor while the rest of that state scrolls under it.
+ * Outside every state, as in the machine's own `on`, it lists the occupied states instead. */
+import type { Extension, Text } from '@codemirror/state';
 import { EditorView, type PluginValue, ViewPlugin, type ViewUpdate } from '@codemirror/view';
+import { uniqBy } from 'es-toolkit/array';
 import { isEqual } from 'es-toolkit/predicate';
 import { createSpan } from './create-span.ts';
 import { drawSign } from './gutter.ts';
 import styles from './PinnedLine.module.css';
 import { reveal, topMarginOf } from './reveal.ts';
 import marks from './StepMarks.module.css';
-import { type Program, type StateRange, shownRunOf } from './state.ts';
+import {
+  occupiedStates,
+  type Program,
+  type ShownRun,
+  type SourceRange,
+  type StateRange,
+  shownRunOf,
+} from './state.ts';
 import { drawSeats, type Seating, seatTokens } from './tokens.ts';
 
 /** The content of the pinned line. */
@@ -22,7 +31,8 @@ interface Pinned {
 
 /** The pinned line with the editor's measurements, in pixels. */
 interface Layout {
-  readonly pinned: Pinned;
+  /** A state's line, or else the tokens of every occupied state. */
+  readonly content: Pinned | Seating[];
   readonly gutterWidth: number;
   readonly width: number;
 }
@@ -42,28 +52,43 @@ export const findEnclosingState = (
       isExact && from < topOffset && /[^\s,)\]}]/.test(source.slice(offset, to)),
   );
 
-const pinnedOf = (state: EditorState, topOffset: number, offset: number): Pinned | null => {
-  const run = shownRunOf(state);
-  const enclosing = run && findEnclosingState(run.program, topOffset, offset);
-  if (!run || !enclosing) return null;
-  const { from, number, text } = state.doc.lineAt(enclosing.from);
+const pinnedOf = (doc: Text, run: ShownRun, topOffset: number, offset: number): Pinned | null => {
+  const enclosing = findEnclosingState(run.program, topOffset, offset);
+  if (enclosing === undefined) return null;
+  const { from, number, text } = doc.lineAt(enclosing.from);
   const mark = run.marks.find((each) => each.kind === 'ignored' && each.from === enclosing.from);
   const ignored = mark ? { from: mark.from - from, to: mark.to - from } : null;
   return { from, number, text, ignored, seating: seatTokens(enclosing.name, run.tokens) };
 };
 
+/** Returns the tokens of every occupied state, without empty seats, or null if the line of any state is in view. */
+const summaryOf = ({ program, tokens }: ShownRun, visible: SourceRange): Seating[] | null => {
+  const occupied = uniqBy(occupiedStates(program, tokens), ({ name }) => name);
+  const showsState = program.states.some(({ from }) => visible.from <= from && from <= visible.to);
+  if (showsState || occupied.length === 0) return null;
+  return occupied.map(({ name }) => {
+    const seating = seatTokens(name, tokens);
+    return { ...seating, seats: seating.seats.filter((each) => each !== null) };
+  });
+};
+
 const measure = (view: EditorView): Layout | null => {
   const { contentDOM, documentPadding, scrollDOM, state } = view;
-  if (shownRunOf(state) === null) return null;
+  const run = shownRunOf(state);
   const top = scrollDOM.scrollTop - documentPadding.top;
+  // Nothing could scroll the file's first line out from under the pinned one.
+  if (run === null || top < view.defaultLineHeight) return null;
   const bottom = top + view.defaultLineHeight;
   const cursor = view.hasFocus ? view.coordsAtPos(state.selection.main.head) : null;
   if (cursor && cursor.top - view.documentTop < bottom && cursor.bottom - view.documentTop > top)
     return null;
   const topLine = view.lineBlockAtHeight(top);
   const topOffset = topLine.top < top ? topLine.to + 1 : topLine.from;
-  const pinned = pinnedOf(state, topOffset, view.lineBlockAtHeight(bottom).from);
-  return pinned && { pinned, gutterWidth: contentDOM.offsetLeft, width: scrollDOM.clientWidth };
+  const lastLine = view.lineBlockAtHeight(top + scrollDOM.clientHeight - view.defaultLineHeight);
+  const content =
+    pinnedOf(state.doc, run, topOffset, view.lineBlockAtHeight(bottom).from) ??
+    summaryOf(run, { from: topOffset, to: lastLine.to });
+  return content && { content, gutterWidth: contentDOM.offsetLeft, width: scrollDOM.clientWidth };
 };
 
 const drawText = ({ ignored, text }: Pinned): HTMLElement => {
@@ -74,6 +99,19 @@ const drawText = ({ ignored, text }: Pinned): HTMLElement => {
     text.slice(ignored.to),
   );
   return element;
+};
+
+const drawContent = (
+  view: EditorView,
+  { content, gutterWidth }: Layout,
+): readonly HTMLElement[] => {
+  if (Array.isArray(content)) return content.map((each) => drawSeats(view, each, true));
+  const gutter = createSpan(styles['number'], String(content.number));
+  gutter.append(content.ignored ? drawSign('ignored') : createSpan());
+  gutter.style.width = `${gutterWidth}px`;
+  const text = drawText(content);
+  text.onclick = () => reveal(view, [{ from: content.from, to: content.from }]);
+  return [gutter, text, drawSeats(view, content.seating, false)];
 };
 
 class PinnedLine implements PluginValue {
@@ -123,14 +161,8 @@ class PinnedLine implements PluginValue {
     this.#dom.hidden = layout === null;
     this.#dom.replaceChildren();
     if (layout === null) return;
-    const { gutterWidth, pinned, width } = layout;
-    const gutter = createSpan(styles['number'], String(pinned.number));
-    gutter.append(pinned.ignored ? drawSign('ignored') : createSpan());
-    gutter.style.width = `${gutterWidth}px`;
-    const text = drawText(pinned);
-    text.onclick = () => reveal(this.#view, [{ from: pinned.from, to: pinned.from }]);
-    this.#dom.style.width = `${width}px`;
-    this.#dom.append(gutter, text, drawSeats(this.#view, pinned.seating, false));
+    this.#dom.style.width = `${layout.width}px`;
+    this.#dom.append(...drawContent(this.#view, layout));
   }
 }
 

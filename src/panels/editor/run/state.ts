@@ -90,3 +90,12 @@ export const showRun = (view: EditorView, run: ShownRun | null): void => {
 
 /** Returns whether two ranges have a character in common. An empty line counts as inside a range that surrounds it. */
 export const overlaps = (a: SourceRange, b: SourceRange): boolean => a.from < b.to && b.from < a.to;
+
+/** Lists the innermost states that any of these servers is in. */
+export const occupiedStates = (
+  { states }: Program,
+  tokens: readonly Token[],
+): readonly StateRange[] =>
+  states.filter(
+    ({ isInnermost, name }) => isInnermost && tokens.some((each) => each.states.includes(name)),
+  );

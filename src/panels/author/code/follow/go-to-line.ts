@@ -8,9 +8,11 @@ import { overlaps, type SourceRange } from '../../../editor/run/state.ts';
 export const lineNumberAt = (source: string, offset: number): number =>
   source.slice(0, offset).split('\n').length;
 
-/** Returns the innermost transitions, actions or handlers on a line. A line such as `[{ … }, { … }]` has several. */
+/** Returns the innermost transitions, actions, handlers or statements on a line. A line such as `[{ … }, { … }]` has several. */
 export const runnableOn = (code: CodeMap, line: SourceRange): readonly SourceRange[] => {
-  const places = [...code.transitions, ...code.actions].filter((each) => overlaps(each, line));
+  const places = [...code.transitions, ...code.actions, ...code.listStatements()].filter((each) =>
+    overlaps(each, line),
+  );
   const beginning = places.filter(({ from }) => from >= line.from);
   return beginning.length > 0 ? beginning : places.toSorted((a, b) => b.from - a.from).slice(0, 1);
 };
@@ -29,8 +31,8 @@ export const runsAny = (
   );
 
 /**
- * Goes to the next step that runs a line, or else to the last. A line inside a transition, an action or a handler stands
- * for the whole of it, so the caption names its first line.
+ * Goes to the next step that runs a line, or else to the last. A line on which nothing begins, such as `target: 'leader',`,
+ * stands for the code around it, so the caption names that code's first line.
  */
 export const goToLine = (code: CodeMap, line: SourceRange): void => {
   const places = runnableOn(code, line);

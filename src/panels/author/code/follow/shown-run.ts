@@ -8,6 +8,7 @@ import type { Run } from '../../../../sim/run/run.ts';
 import { nodeColour } from '../../../../ui/epoch.ts';
 import type { CodeMap, Mark } from '../../../editor/places/types.ts';
 import {
+  occupiedStates,
   overlaps,
   type ShownRun,
   type SourceRange,
@@ -64,21 +65,19 @@ export const tokensOf = ({ protocol, world }: Run, acting: NodeId | null): reado
 /** The kinds of mark, in the order in which they matter to a reader of the step. */
 const PRIORITIES: readonly StepMark['kind'][] = ['taken', 'false', 'ignored', 'branch', 'ran'];
 
-/** Lists the marked ranges, the most important first. Of several transitions that is the last, which decided the result. */
-export const rangesToReveal = (marks: readonly StepMark[]): readonly SourceRange[] =>
-  PRIORITIES.flatMap((kind) => {
+/**
+ * Lists what to scroll to, the most important first. Of several transitions that is the last, which decided the result.
+ * A step without marks, such as a restart, shows the line of its server's state.
+ */
+export const rangesToReveal = ({ marks, program, tokens }: ShownRun): readonly SourceRange[] => {
+  if (marks.length === 0) {
+    const acting = tokens.filter(({ isActing }) => isActing);
+    return occupiedStates(program, acting).map(({ from }) => ({ from, to: from }));
+  }
+  return PRIORITIES.flatMap((kind) => {
     const ranges = marks
       .filter((each) => each.kind === kind)
       .map(({ from, isExact, to }) => ({ from, to: isExact ? to : from }));
     return kind === 'taken' ? ranges.toReversed() : ranges;
   });
-
-/** Lists the definitions of the states, beginning with the acting server's and then the other occupied ones. */
-export const statesToReveal = ({ program, tokens }: ShownRun): readonly SourceRange[] => [
-  ...tokens
-    .toSorted((a, b) => +b.isActing - +a.isActing)
-    .flatMap(({ states }) =>
-      program.states.filter(({ isInnermost, name }) => isInnermost && states.includes(name)),
-    ),
-  ...program.states,
-];
+};

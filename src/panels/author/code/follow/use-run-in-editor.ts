@@ -1,19 +1,14 @@
 import type { EditorView } from '@codemirror/view';
 import { useEffect, useEffectEvent, useMemo, useRef } from 'react';
 import type { FollowedStep } from '../../../../session/follow/followed-step.ts';
+import { useHasAudience } from '../../../../session/page/layout.ts';
 import { session } from '../../../../session/store.ts';
 import type { CodeMap } from '../../../editor/places/types.ts';
 import { reveal } from '../../../editor/run/reveal.ts';
 import { type Program, type ShownRun, showRun } from '../../../editor/run/state.ts';
 import { isInUse } from '../../../editor/run/user-activity.ts';
 import { goToLine } from './go-to-line.ts';
-import {
-  rangesToReveal,
-  stateRangesOf,
-  statesToReveal,
-  stepMarksOf,
-  tokensOf,
-} from './shown-run.ts';
+import { rangesToReveal, stateRangesOf, stepMarksOf, tokensOf } from './shown-run.ts';
 
 const programOf = (code: CodeMap): Program => ({
   source: code.source,
@@ -51,11 +46,12 @@ export const useRunInEditor = (
     const isFirst = introduced.current !== program;
     introduced.current = program;
     if (!mayScroll || isInUse(view, isRequested)) return;
-    if (isFirst) reveal(view, [...rangesToReveal(marks), ...statesToReveal(shown)]);
-    else if (isRequested || step.isChange) reveal(view, rangesToReveal(marks));
+    if (isFirst) reveal(view, [...rangesToReveal(shown), ...shown.program.states]);
+    else if (isRequested || step.isChange) reveal(view, rangesToReveal(shown));
   });
   const isShown = shown !== null;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a pause also reveals the step that Play has left out of view
-  useEffect(() => scrollToStep(), [marks, isRequested, isShown]);
+  const hasAudience = useHasAudience();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a pause reveals a step that Play has left out of view, and Present one that its larger type has pushed out
+  useEffect(() => scrollToStep(), [marks, isRequested, isShown, hasAudience]);
   return shown;
 };
