@@ -3,6 +3,7 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { exitOnOutputError } from '../cli/standard-output.ts';
 import { buildMeasurer, withBuiltPage, withFolder } from './bench/built.ts';
+import { measureOpenCode } from './bench/code.ts';
 import {
   buildCommitSite,
   type Commit,
@@ -50,10 +51,10 @@ Sections: ${sectionNames.join(', ')}; all of them unless named.
   --site=FOLDER      Measure this built site instead of a new build, in the sections
                      ${pageSections.join(', ')}. Repeatable.
   --only=node|page   Measure only in Node or only in the browser. The hour runs in both.
-  --case=TEXT        In Node and in presented, measure only the cases whose name starts
+  --case=TEXT        In Node, presented and code, measure only the cases whose name starts
                      with TEXT, such as "5 nodes", "raft" or "slowed election".
 
-In presented:
+In presented and code:
   --slowdown=N       Slow the CPU N times (default 4). Given a built site's folder, slow it
                      until that site presents at most 30 frames a second in a write.
   --rounds=N         Measure each site N times (default 5).
@@ -108,6 +109,7 @@ const measureSites = async (
   if (asked.includes('drawing'))
     await printEach(async (folder) => drawingTable(await measureDrawing(folder)));
   if (asked.includes('presented')) await measurePresented(sites, presented, print);
+  if (asked.includes('code')) await measureOpenCode(sites, presented, print);
   if (asked.includes('diagram'))
     await printEach(async (folder) => diagramTable(await measureDiagram(folder)));
   if (asked.includes('response')) {

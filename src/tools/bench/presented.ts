@@ -9,7 +9,8 @@ import { type Figures, measureInRounds, withPage } from './rounds.ts';
 /** A pattern of the label of a button or a menu's item to press, or milliseconds to wait. */
 type Step = string | number;
 
-interface Scene {
+/** A page, the steps that prepare it, and the steps whose frames are counted for `millis`. */
+export interface Scene {
   readonly hash?: string;
   readonly before?: readonly Step[];
   readonly steps: readonly Step[];
@@ -35,7 +36,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
 const CALIBRATION = { framesPerSecond: 30, least: 4, most: 16 } as const;
 
 /** Returns a script that takes steps. Its clicks come from within the page, so that they wait for no frame. */
-const scriptOf = (steps: readonly Step[]): string => `(async () => {
+export const scriptOf = (steps: readonly Step[]): string => `(async () => {
   const sleep = (millis) => new Promise((resolve) => setTimeout(resolve, millis));
   const find = (step) =>
     [...document.querySelectorAll(step.startsWith('item:') ? '[role^=menuitem]' : '#root button')].find(
@@ -48,7 +49,8 @@ const scriptOf = (steps: readonly Step[]): string => `(async () => {
   }
 })()`;
 
-const measureScene = (
+/** Returns the frames that a scene presents, and how busy it keeps the main thread. */
+export const measureScene = (
   browser: Browser,
   url: string,
   scene: Scene,
@@ -93,7 +95,7 @@ const calibrate = async (browser: Browser, url: string): Promise<number> => {
   return CALIBRATION.most;
 };
 
-/** The options of the section `presented`. */
+/** The options of the sections `presented` and `code`. */
 export interface PresentedOptions {
   /** Selects the cases whose name starts with it, such as `slowed election` or `unslowed`. */
   readonly prefix: string;
@@ -104,41 +106,51 @@ export interface PresentedOptions {
   readonly protocols: readonly string[];
 }
 
+/** Serves the sites and opens a browser for the duration of `use`, which also gets the factor by which to slow the CPU. */
+export const withSlowdown = (
+  sites: readonly Site[],
+  given: PresentedOptions['slowdown'],
+  use: (browser: Browser, urls: readonly string[], slowdown: number) => Promise<void>,
+): Promise<void> =>
+  withSites(
+    [...sites, ...(typeof given === 'number' ? [] : [given])].map(({ folder }) => folder),
+    async (browser, served) =>
+      use(
+        browser,
+        served.slice(0, sites.length),
+        typeof given === 'number' ? given : await calibrate(browser, served.at(-1) ?? ''),
+      ),
+  );
+
 /** Measures what free play presents, and how soon a click is painted, and prints a table for each case. */
 export const measurePresented = (
   sites: readonly Site[],
   { prefix, protocols, rounds, slowdown: given }: PresentedOptions,
   print: (table: string) => void,
 ): Promise<void> =>
-  withSites(
-    [...sites, ...(typeof given === 'number' ? [] : [given])].map(({ folder }) => folder),
-    async (browser, served) => {
-      const urls = served.slice(0, sites.length);
-      const slowed =
-        typeof given === 'number' ? given : await calibrate(browser, served.at(-1) ?? '');
-      for (const [speed, slowdown] of Object.entries({ slowed, unslowed: 1 })) {
-        const cases = [
-          ...Object.entries(SCENES).map(
-            ([name, scene]) =>
-              [name, (url: string) => measureScene(browser, url, scene, slowdown)] as const,
-          ),
-          ...protocols.map(
-            (id) =>
-              [
-                `clicks in ${id}`,
-                (url: string) => measureClicks(browser, `${url}#/${id}/free-play?t=1`, slowdown),
-              ] as const,
-          ),
+  withSlowdown(sites, given, async (browser, urls, slowed) => {
+    for (const [speed, slowdown] of Object.entries({ slowed, unslowed: 1 })) {
+      const cases = [
+        ...Object.entries(SCENES).map(
+          ([name, scene]) =>
+            [name, (url: string) => measureScene(browser, url, scene, slowdown)] as const,
+        ),
+        ...protocols.map(
+          (id) =>
+            [
+              `clicks in ${id}`,
+              (url: string) => measureClicks(browser, `${url}#/${id}/free-play?t=1`, slowdown),
+            ] as const,
+        ),
+      ];
+      for (const [name, measure] of cases.filter(([each]) =>
+        `${speed} ${each}`.startsWith(prefix),
+      )) {
+        const head = [
+          `${name}, CPU slowed ${slowdown} times: median and range`,
+          ...sites.map((site) => site.name),
         ];
-        for (const [name, measure] of cases.filter(([each]) =>
-          `${speed} ${each}`.startsWith(prefix),
-        )) {
-          const head = [
-            `${name}, CPU slowed ${slowdown} times: median and range`,
-            ...sites.map((site) => site.name),
-          ];
-          print(markdownTable(head, await measureInRounds(rounds, urls, measure)));
-        }
+        print(markdownTable(head, await measureInRounds(rounds, urls, measure)));
       }
-    },
-  );
+    }
+  });

@@ -23,6 +23,7 @@ export const pageSections = [
   'size',
   'drawing',
   'presented',
+  'code',
   'diagram',
   'response',
   'drag',
