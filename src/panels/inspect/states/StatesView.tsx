@@ -41,7 +41,10 @@ import { openerOf, useListing } from './use-listing.ts';
 import { xstateSource } from './xstate-source.ts';
 
 const PRESENTED_FONT_PIXELS = 20;
-/** Nobody has shaped a user's chart to fit, and its author wants to see it whole. */
+/**
+ * The smallest font for the chart of a user's protocol. It is small because such a chart was not designed to fit the
+ * panel, and its author wants to see all of it.
+ */
 const MIN_USER_FONT_PIXELS = 10;
 
 const copyAsXState = async ({ machine }: Chart): Promise<void> => {
@@ -97,7 +100,8 @@ const InstanceView = ({
   }, [chart, hasChanges]);
   const listing = useListing(run, hasAlgorithm);
   const tokens = tokensOf(run, instance);
-  // Strings, so that the chart is laid out again only when its edges change.
+  // The labels, hidden edges and stranded states become JSON strings, which `useMemo` compares by value. The chart is
+  // then laid out again only when one of them changes.
   const labels = JSON.stringify(currentLabels(declared, tokens));
   const graph = useMemo(() => withLabels(declared, JSON.parse(labels)), [declared, labels]);
   const states = describeStates(graph, tokens);
@@ -108,7 +112,8 @@ const InstanceView = ({
       layoutChart(withoutEdges(graph, JSON.parse(hidden), JSON.parse(stranded)), servers.length),
     [graph, hidden, stranded, servers.length],
   );
-  // A selected server's last step takes room from the chart, and names the arrow that it took.
+  // True if the footer shows the selected server's last step. That footer takes space from the chart, and names the
+  // transition that the server took.
   const showsStep = useSession(({ selection }) => selection?.kind === 'node') && !('read' in chart);
   const isUsers = isUserProtocol(run.protocol);
   const fitted =
@@ -179,7 +184,10 @@ const InstanceView = ({
   );
 };
 
-/** The States tab. It follows the latest election, entry or transaction until the user chooses one. */
+/**
+ * The States tab. It shows the chart of the latest election, log entry or transaction, until the user chooses a chart
+ * from its menu.
+ */
 export const StatesView = (props: StatesViewProps) => {
   const { store } = useOwnSession();
   const chosen = useSession((state) => state.chart);

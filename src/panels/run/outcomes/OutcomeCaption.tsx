@@ -21,7 +21,10 @@ const WaitCaption = lazyComponent<{ readonly text: string }>(
   LinkedText,
 );
 
-/** The caption outside a story: Play's sentence, or else the latest outcome, or `fallback` until there is one. */
+/**
+ * The caption outside a story. Shows the caption chosen by Play if there is one, otherwise the latest outcome, and
+ * `fallback` if there is no outcome yet.
+ */
 export const OutcomeCaption = ({ fallback = '' }: { readonly fallback?: string }) => {
   const run = useShownRun();
   const isSeeking = useSession((state) => state.pendingSeek !== null);
@@ -29,7 +32,8 @@ export const OutcomeCaption = ({ fallback = '' }: { readonly fallback?: string }
   const own = useOwnSession();
   const isMoving = useSession(({ mode }) => mode === 'playing' && own.playback.isDriven());
   const outcome = run === null || isSeeking ? null : currentOutcome(run);
-  // Through the store, because React drops the effects of a render in which no state has changed.
+  // Read this through a store selector, so that a change counts as a state change. React drops the effects of a render
+  // in which no state has changed.
   const isComputing = useSession(() => run !== null && (awaitsGuide(run) || isForecasting(run)));
   usePending(isComputing);
   const isLoading = useSession(() => run !== null && awaitsCaptions(run));

@@ -22,7 +22,7 @@ const Popover = lazyComponent(async () => (await import('../../../ui/Popover.tsx
 
 const close = (): void => pageLayout.setSummaryOpen(false);
 
-/** Opens the summary. */
+/** The Summary button, which opens a popover with the full caption and the run's history. */
 export const SummaryButton = ({ className = '' }: { readonly className?: string | undefined }) => (
   <Button
     look="link"
@@ -36,7 +36,10 @@ export const SummaryButton = ({ className = '' }: { readonly className?: string 
   </Button>
 );
 
-/** Speaks what a headline leaves out, and shows it on request: the ending in full, and the history. */
+/**
+ * Provides the details that the short caption omits. Screen readers get them as hidden text, and the Summary popover
+ * shows the full caption and the history of requests and actions.
+ */
 export const Summary = ({ hasButton }: { readonly hasButton: boolean }) => {
   const session = useOwnSession();
   const run = useShownRun();
@@ -46,7 +49,8 @@ export const Summary = ({ hasButton }: { readonly hasButton: boolean }) => {
   useEffect(() => {
     if (anchor === null) return;
     const { opening } = session.store.getState();
-    // It closes with its caption, unless the link of another run has opened it.
+    // Close the popover when this component unmounts, unless another run has been loaded since, whose link may have
+    // asked for the popover to be open.
     return () => {
       if (session.store.getState().opening === opening) close();
     };

@@ -33,7 +33,7 @@ const SpeedPopover = lazyComponent(
   async () => (await import('../playback/Speed.tsx')).SpeedPopover,
 );
 
-/** Returns the steps of the story or experiment, whose operations deserve buttons. */
+/** Returns the script that came with the story or experiment, whose operations get toolbar buttons. */
 const setupScript = (state: SessionState): Run['scenario']['script'] => {
   const scenario = state.run?.scenario;
   const isExperiment = scenario && isFreePlay(scenario) && isPrepared(scenario);
@@ -57,7 +57,8 @@ const Tools = ({ run }: { readonly run: Run }) => {
   };
   const sides = requestSides(run);
   const hasSteps = protocol.namedOperations?.some(({ isStep }) => isStep);
-  // The user's own operations would add buttons.
+  // Arrange the tools from the prepared script only. With the run's full script, the user's own operations would add
+  // buttons.
   const tools = arrangeTools({ protocol, scenario: { ...scenario, script } }, !isWide, object);
   useLayoutEffect(() => clearStaleRequest(session, tools.field));
   const requests = (
@@ -132,7 +133,10 @@ const Tools = ({ run }: { readonly run: Run }) => {
   );
 };
 
-/** The protocol's operations and the common faults, each in a fixed place. The page's own run has its other commands in a menu. */
+/**
+ * The toolbar, with the protocol's operations and the common faults, each in a fixed position. For the page's main
+ * session it ends with the More menu.
+ */
 export const ToolRow = () => {
   const run = useShownRun();
   return run && <Tools run={run} />;
