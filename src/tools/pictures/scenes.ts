@@ -84,6 +84,27 @@ export const SCENES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await press(page, 'Find a run that breaks it');
     await buttonOf(page, /^Step through the run/).waitFor();
   },
+  async code(page) {
+    await open(page, '#/write?open=raft-election');
+    await page.locator('.cm-editor [data-token]').first().waitFor();
+    await press(page, /^Partition/);
+    await choose(page, /^Slow network/);
+    await press(page, 'Done');
+    // The editor draws only the lines near its view.
+    const scroller = page.locator('.cm-scroller');
+    await scroller.evaluate((element) => element.scrollTo({ top: 0.7 * element.scrollHeight }));
+    await scroller.getByText('The term is old, or the vote is taken.').click();
+    await page.keyboard.press('Alt+Enter');
+    await captionOf(page)
+      .filter({ hasText: /runs line/ })
+      .waitFor();
+    await page.getByRole('textbox', { name: 'Your code' }).blur();
+    await step(page, 'Previous step', /^(?!.*runs line)/);
+    await step(page, 'Next step', /Refused/);
+    await scroller.getByText('RequestVote: [').evaluate((line) => line.scrollIntoView());
+    await scroller.evaluate((element) => element.scrollBy({ top: -26 }));
+    await page.mouse.move(0, 0);
+  },
   async cases(page) {
     await open(page, '#/two-phase-commit/free-play?tab=what-if');
     await page.getByText(/^From \d+ runs/).waitFor();
