@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { EXAMPLES } from '../../../tools/slips/examples.testing.ts';
-import { compareMarks } from './compare-marks.testing.ts';
+import { compareMarks } from '../../panels/editor/places/compare-marks.testing.ts';
+import { EXAMPLES } from '../slips/examples.testing.ts';
 
 it.each(EXAMPLES)('marks every step of %s exactly', async (_, source) => {
   const counts = await compareMarks(source, [1, 2]);

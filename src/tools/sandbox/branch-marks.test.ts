@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { parseTyped } from '../../../sandbox/source/compile.ts';
-import { probeStatements } from '../../../sandbox/source/statement-probes.ts';
-import { EXAMPLES } from '../../../tools/slips/examples.testing.ts';
-import { readStatementKeys } from './branches.ts';
-import { parse } from './syntax.ts';
+import { readStatementKeys } from '../../panels/editor/places/branches.ts';
+import { parse } from '../../panels/editor/places/syntax.ts';
+import { parseTyped } from '../../sandbox/source/compile.ts';
+import { probeStatements } from '../../sandbox/source/statement-probes.ts';
+import { EXAMPLES } from '../slips/examples.testing.ts';
 
 const ODD = `function odd(list: number[]) { /* 𝒬\u2028 */ let a = 1
   type Unused = number
