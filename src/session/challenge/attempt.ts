@@ -13,8 +13,8 @@ export interface AttemptState {
   /** The number of moves played. */
   readonly position: number;
   /**
-   * The winning moves, while they are being replayed with the protection (the rule or setting that the challenge
-   * removed) restored. Otherwise null.
+   * The winning moves, while they are being replayed with the challenge's protection against them restored, or with the
+   * original algorithm. Otherwise null.
    */
   readonly attack: readonly string[] | null;
   /** The indices of the moves that the restored protection made impossible. */

@@ -4,7 +4,10 @@ import { Run } from '../../sim/run/run.ts';
 import { writeNow } from '../actions/instant-requests.ts';
 import type { Session } from '../store.ts';
 
-/** Returns to the opening moment, so that the tour is the same for everyone, and sends its first write. */
+/**
+ * Starts the introductory tour. It returns to free play's starting moment, so that the tour is the same for everyone,
+ * and sends the first write.
+ */
 export const startTour = (own: Session): void => {
   const { protocol, scenario } = own.playback.theRun();
   const { opensAtMicros = 0 } = freePlayOf(protocol);

@@ -1,7 +1,10 @@
 import type { Micros } from '../../sim/data/time.ts';
 import type { Scenario, Workload } from '../../sim/scenario/scenario.ts';
 
-/** Ends a workload at a time, which forgets what was planned for later. Returns null if it had not begun. */
+/**
+ * Returns a workload that ends at a time, without anything that was planned for later. Returns null if it had not begun
+ * by then.
+ */
 const endedAt = (workload: Workload, atMicros: Micros): Workload | null => {
   const { breaksMicros = [], fromMicros = 0, untilMicros = atMicros, ...rest } = workload;
   if (fromMicros > atMicros) return null;
@@ -23,8 +26,8 @@ const resumedAfter = (ended: Workload, atMicros: Micros): Workload => {
 };
 
 /**
- * Switches other traffic on, or with null off, after a time. Every request up to then stays as it was.
- * The traffic comes from the last of the scenario's own clients.
+ * Returns the scenario with background traffic switched on after a time, or switched off if `traffic` is null. Every
+ * request up to that time is unchanged. The traffic comes from the last of the scenario's original clients.
  */
 export const withTraffic = (
   scenario: Scenario,

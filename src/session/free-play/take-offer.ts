@@ -3,7 +3,7 @@ import type { Session } from '../store.ts';
 import type { MainOffer } from './rank-offers.ts';
 import { takeStep } from './take-step.ts';
 
-/** Does what the main button offers, unless it is grey or has moved on to another offer. */
+/** Carries out the main button's suggestion, unless the button is disabled or now shows a different suggestion. */
 export const takeOffer = (own: Session, offer: MainOffer): void => {
   const { held, mainOffer, movable } = own.store.getState();
   if (offer !== mainOffer || held?.isGliding) return;

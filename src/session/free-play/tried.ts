@@ -2,7 +2,10 @@ import { hasFreeActions, isPrepared } from '../../protocols/free-play.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { SessionState } from '../state.ts';
 
-/** The rules, bands and experiments that the user has opened in one protocol, by any route. None is offered twice. */
+/**
+ * What the user has already tried in one protocol, by any route: rules switched off, actions moved and experiments
+ * opened. The main button suggests none of these again.
+ */
 export interface Tried {
   readonly protocol: string | null;
   readonly rules: readonly string[];
@@ -10,13 +13,14 @@ export interface Tried {
   readonly experiments: readonly string[];
 }
 
+/** The record before the user has tried anything. */
 export const NOTHING_TRIED: Tried = { protocol: null, rules: [], moves: [], experiments: [] };
 
-/** An experiment's `crash n1` is not the user's own `crash n1`. */
+/** Returns the key of a moved action. It distinguishes an experiment's `crash n1` from the user's own `crash n1`. */
 const moveKeyOf = (scenario: Scenario, actionName: string): string =>
   `${isPrepared(scenario) ? 'prepared' : 'own'} ${actionName}`;
 
-/** Whether the user has opened the band of an action. */
+/** Returns true if the user has already started to move an action with this name. */
 export const hasMoved = ({ moves }: Tried, scenario: Scenario, actionName: string): boolean =>
   moves.includes(moveKeyOf(scenario, actionName));
 
@@ -27,11 +31,13 @@ const add = (
 ): Tried =>
   id === undefined || tried[list].includes(id) ? tried : { ...tried, [list]: [...tried[list], id] };
 
-/** Adds what is open now, and returns the same object if that is nothing new. */
+/**
+ * Adds the comparison, moved action or experiment that is open now. Returns the same object if there is nothing new.
+ */
 export const recordTried = (before: Tried, { compared, held, run }: SessionState): Tried => {
   if (run === null) return before;
   const { protocol, scenario } = run;
-  // A cluster without actions is a new beginning, so that a demonstration can be repeated.
+  // Reset the record in a cluster without actions, so that a demonstration can be repeated.
   if (scenario.freePlay && !hasFreeActions(scenario) && !isPrepared(scenario)) return NOTHING_TRIED;
   const kept =
     protocol.id === before.protocol ? before : { ...NOTHING_TRIED, protocol: protocol.id };

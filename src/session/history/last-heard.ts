@@ -7,7 +7,10 @@ const EVENTS_PER_CALL = 20_000;
 
 const createLog = (): HeardLog => new HeardLog();
 
-/** Returns when a node last heard from some peers. Null if none is silent, or a long run has yet to be read. */
+/**
+ * Returns when a node last heard from some peers. Null if no peer is silent, or if a long run's events have not been
+ * indexed yet.
+ */
 export const lastHeardOf = (run: Run, id: NodeId, peers: readonly NodeId[]): LastHeard | null => {
   if (peers.length === 0 || isSeekingFar(run)) return null;
   const log = readerOf(run).observe(createLog, 0, EVENTS_PER_CALL);

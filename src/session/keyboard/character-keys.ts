@@ -3,7 +3,10 @@ import { readStored, writeStored } from '../storage/local.ts';
 
 const STORAGE_KEY = 'quorate.shortcuts';
 
-/** Whether letters, digits, punctuation and Space are shortcuts. Dictation and stray keys would change the run. */
+/**
+ * The setting for whether letters, digits, punctuation and Space act as shortcuts. They can be switched off, because
+ * dictation and stray key presses would change the run.
+ */
 export const useShortcuts = createGlobalStore(() => ({
   hasCharacterKeys: readStored(STORAGE_KEY) !== 'off',
 }));

@@ -14,7 +14,10 @@ const answerByLetter = (key: string, context: CommandContext): boolean =>
   isRunShown(context) &&
   story.answerLettered(key.charCodeAt(0) - 'A'.charCodeAt(0));
 
-/** Handles a key for the whole page. The focused control, the partition tool and an open question precede the commands. */
+/**
+ * Handles a key for the whole page. The focused control, the partition tool and an open question each get the key
+ * before the commands do.
+ */
 export const handleKey = (event: KeyboardEvent): void => {
   const context = readCommandContext();
   const key = keyNameOf(event, context);
@@ -31,7 +34,10 @@ export const handleKey = (event: KeyboardEvent): void => {
   }
 };
 
-/** Handles keys before the focused control can: a slider would take a remote's keys, and a dialog the arrows. */
+/**
+ * Handles keys in the capture phase, before the focused control can. Otherwise a slider would consume a remote
+ * control's keys, and a dialog the arrow keys.
+ */
 export const captureKey = (event: KeyboardEvent): void => {
   const context = readCommandContext();
   const command = findCommand(keyNameOf(event, context) ?? '', context);

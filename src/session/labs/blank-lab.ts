@@ -1,4 +1,7 @@
-/* The blank lab is for Python and for work that was begun there. Other authors get the whole kit in Write your own. */
+/*
+ * The blank lab is only for Python, and for work that was begun there. Any other new author is sent to "Write your
+ * own", which has the whole protocol kit.
+ */
 import { BLANK_LAB } from '../../labs/catalogue.ts';
 import { loadLab } from '../../labs/load.ts';
 import { listLabVersions, loadLabDraft, saveLabDraft } from './drafts.ts';
@@ -9,7 +12,10 @@ const ADDRESS = `#/labs/${BLANK_LAB}`;
 const hasWork = (): boolean =>
   loadLabDraft(BLANK_LAB) !== null || listLabVersions(BLANK_LAB, '').length > 0;
 
-/** Returns whether a hash names the blank lab, and neither it nor this browser has code for that lab. */
+/**
+ * Returns true if a hash is the blank lab's bare address, with no code, and this browser has no code for that lab
+ * either.
+ */
 export const isNewAuthor = (hash: string): boolean => hash === ADDRESS && !hasWork();
 
 /** Begins the blank lab's draft in Python, if the hash asks for that and there is no draft. */

@@ -3,7 +3,10 @@ import { useSession } from '../store.ts';
 import { shownSlide, useSlideIndex } from './slides.ts';
 import { isAsSaved } from './span.ts';
 
-/** Returns whether a lecture's item is shown and the lecturer has not acted in it. Free play's aids are then hidden. */
+/**
+ * Returns true if a lecture item is on screen and the lecturer has not changed its run. Free play's hints and
+ * suggestions are then hidden.
+ */
 export const useIsBareItem = (): boolean => {
   const isInLecture = useSlideIndex() !== null;
   const span = useCourseContext((context) => (isInLecture ? context.span : undefined));

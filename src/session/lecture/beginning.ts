@@ -7,15 +7,15 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { firstStopMicros, isStory } from '../story/story-state.ts';
 import { runKeyOf } from './span.ts';
 
-/** A run that a lecture has shown, and the time at which it moved on. */
+/** A run that a lecture has shown, and the virtual time at which the lecture left it. */
 export interface ShownRun {
   readonly scenario: Scenario;
   readonly endMicros: Micros;
 }
 
 /**
- * Returns when a run begins, or null if nothing has been done in it. A run that was made for the user begins
- * where it was opened, unless a link has opened it past its first action.
+ * Returns the time at which a run's content begins, usually its first stop or action, or null if nothing has been done
+ * in it. A generated run begins where it was opened, unless a link has opened it past its first action.
  */
 export const beginningOf = (
   { protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>,
@@ -24,7 +24,7 @@ export const beginningOf = (
   if (isStory(scenario)) return firstStopMicros(scenario);
   if (hasAccount({ scenario })) return 0;
   const actionMicros = scenario.script.find(({ atMicros }) => atMicros > 0)?.atMicros;
-  // In the user's own cluster, time 0 holds only the setup.
+  // In the user's own cluster, the actions at time 0 are only the setup.
   if (isFreePlay(scenario) || libraryIdOf(protocol, scenario) !== undefined)
     return actionMicros ?? null;
   return Math.min(openedAtMicros, actionMicros ?? 0);

@@ -32,11 +32,11 @@ interface PairPage {
 
 const NO_CAPTION = { caption: '', subject: undefined };
 
-/** Turns the stills of each cluster into the clusters of each page. */
+/** Transposes a list of still pictures for each cluster into a list of clusters for each page. */
 const toPages = (clusters: readonly (readonly StillSide[])[]): readonly (readonly StillSide[])[] =>
   (clusters[0] ?? []).map((_, page) => clusters.flatMap((stills) => stills[page] ?? []));
 
-/** Lists a moment of a pair, and every later one at which Next stops. */
+/** Returns the moment `from` of a pair, followed by every later moment at which Next stops. */
 export const listPairMoments = async (
   protocol: Protocol,
   partner: Partner,

@@ -6,7 +6,10 @@ import { Run } from '../../sim/run/run.ts';
 import { MAX_REPLAYED_EVENTS } from '../setup/last-ending.ts';
 import type { ShownRun } from './beginning.ts';
 
-/** Lists a run's stops from its first action on, each with a caption that names no node, since another setup may have another leader. */
+/**
+ * Lists a run's stops from its first action on. Server names are removed from the captions, so that runs whose setups
+ * have different leaders can be compared.
+ */
 const listLessons = (run: Run): readonly Stop[] => {
   const stops = [...stopsInOrder(run)];
   const first = stops.findIndex(({ atMicros, type }) => type === 'action' && atMicros > 0);
@@ -16,8 +19,8 @@ const listLessons = (run: Run): readonly Stop[] => {
 };
 
 /**
- * Returns the time of the first action that goes otherwise than in a run that was shown with other settings, or else
- * of the last action. Returns undefined if the runs have nothing to do with each other, or are too long to compare.
+ * Compares a run with one that the lecture has shown with other settings. Returns the time of the first action whose
+ * steps differ, or else of the last action. Returns undefined if the runs are unrelated, or too long to compare.
  */
 export const findFirstChange = async (run: Run, shown: ShownRun): Promise<Micros | undefined> => {
   const { protocol, scenario } = run;

@@ -4,7 +4,10 @@ import type { SessionState } from '../state.ts';
 import { shownSlide } from './slides.ts';
 import { shownSpan } from './span.ts';
 
-/** Returns an item's title if it is a question about a cluster in which nothing has been done. It is then the caption. */
+/**
+ * Returns a lecture item's title if it is a question about a cluster in which nothing has been done. That title then
+ * serves as the caption.
+ */
 export const promptOf = ({
   greeting,
   run,
@@ -15,7 +18,10 @@ export const promptOf = ({
   return isIdle && !touched && greeting !== 'none' && title?.endsWith('?') ? title : undefined;
 };
 
-/** Returns whether an item has its story's title, which often names the outcome, and a question is still to come. */
+/**
+ * Returns true if a lecture item's title could give away an answer: it is the story's own title, which often names the
+ * outcome, and a question is still to come.
+ */
 export const mayTitleSpoil = ({ nowMicros, scenario }: Run): boolean => {
   const endMicros = shownSpan(scenario)?.end?.atMicros ?? scenario.untilMicros;
   return (

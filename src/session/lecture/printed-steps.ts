@@ -1,12 +1,15 @@
 /** The captions of an item, divided at its questions. */
 export interface PrintedSteps<Stop> {
-  /** Each stop that asks, with the captions since the question before. */
+  /** Each stop that asks a question, with the captions since the previous question. */
   readonly questions: readonly { readonly stop: Stop; readonly steps: readonly string[] }[];
   /** The captions after the last question. */
   readonly rest: readonly string[];
 }
 
-/** Divides the stops from the one on screen at `fromMicros` up to `toMicros`. A stop's own caption is left to its question. */
+/**
+ * Divides a story's captions at its questions, from the stop on screen at `fromMicros` up to `toMicros`. The caption of
+ * a stop that asks is not among the `steps`, since it belongs to its question.
+ */
 export const divideSteps = <Stop extends { readonly atMicros: number; readonly text: string }>(
   stops: readonly Stop[],
   fromMicros: number,

@@ -8,8 +8,8 @@ import { shownStep } from '../algorithm/shown-step.ts';
 import type { SessionState } from '../state.ts';
 
 /**
- * Lists the blocks of pseudocode that a slide is about: those that its author has opened, scrolled to or changed,
- * and those of the run's step unless the listing is held at a line.
+ * Lists the blocks of pseudocode that a slide is about: those that its author has opened, scrolled to or changed. The
+ * blocks of the run's current step are included too, unless the author has scrolled to a line.
  */
 export const listReadBlocks = (
   listing: Listing,

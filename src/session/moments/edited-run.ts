@@ -11,7 +11,7 @@ import { runOptions } from '../../scenario/run-options.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 
-/** A run that stands at its last stop, or at a violation after that. */
+/** A run that has been simulated to its last stop, or to a violation after that. */
 export interface EndedRun {
   readonly run: Run;
   readonly lastStop: Stop | undefined;

@@ -5,8 +5,8 @@ import { interventionFacts } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /**
- * Turns an experiment into plain free play without its last repairs. They would hide what the moment decides: once the
- * coordinator has restarted, no moment of its crash ends as Blocked.
+ * Turns an experiment into plain free play without its last repairs, which would hide the effect of moving a fault. In
+ * two-phase commit, for example, once the coordinator has restarted, no timing of its crash ends as Blocked.
  */
 export const withoutLastRepairs = (protocol: Protocol, scenario: Scenario): EditedRun => {
   const { script } = scenario;
@@ -21,7 +21,7 @@ export const withoutLastRepairs = (protocol: Protocol, scenario: Scenario): Edit
   };
 };
 
-/** Adds to the actions that each run of a ruler leaves out. */
+/** Adds `names` to the list of omitted actions in each of a ruler's runs. */
 export const withOmitted = (ruler: Ruler, names: readonly string[]): Ruler => {
   const add = <Edited extends EditedRun>(edited: Edited): Edited => ({
     ...edited,

@@ -2,9 +2,12 @@ import type { MovableAction, Ruler, RulerApi } from '../../narration/moments.ts'
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Queue } from '../../workers/queue.ts';
 
-/** The rulers of one scenario. */
+/** The rulers of one scenario. An action's ruler lists the times to which it can be moved, with the result of each. */
 export interface Rulers {
-  /** Returns an action's ruler, which is filled only once. A request overtakes the queue's other work. */
+  /**
+   * Returns an action's ruler, which is computed only once. With the priority `requested`, it goes ahead of the queue's
+   * other work.
+   */
   readonly load: (action: MovableAction, priority: 'requested' | 'idle') => Promise<Ruler>;
   /** Stops the work. Promises that are still open never settle. */
   readonly cancel: () => void;
@@ -12,12 +15,12 @@ export interface Rulers {
 
 interface Entry {
   readonly ruler: Promise<Ruler>;
-  /** Queues the work again as requested, unless it has begun. */
+  /** Raises the work's priority to `requested`, unless it has already begun. */
   readonly hurry: () => void;
   readonly cancel: () => void;
 }
 
-/** Creates a cache of a scenario's rulers, which a queue's worker fills. */
+/** Creates a cache of a scenario's rulers, which are computed in the queue's worker. */
 export const createRulers = (queue: Queue, scenario: Scenario): Rulers => {
   const entries = new Map<number, Entry>();
   const createEntry = (actionIndex: number): Entry => {

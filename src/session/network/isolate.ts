@@ -17,7 +17,7 @@ const isCutOffFrom = (world: WorldView, node: NodeId, servers: readonly NodeId[]
 export const isIsolated = (world: WorldView, node: NodeId): boolean =>
   isCutOffFrom(world, node, membersOf(world).servers);
 
-/** Cuts a node off from the other servers. A server takes its clients along, as in the toolbar's partitions. */
+/** Cuts a node off from the other servers. A server's clients are cut off with it, as in the toolbar's partitions. */
 export const isolate = (node: NodeId, own: Session): boolean =>
   isServerId(node) ? partitionServers([node], own) : partitionNodes(new Set([node]), own);
 

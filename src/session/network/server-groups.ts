@@ -1,7 +1,10 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 
-/** Returns the rows of a grid, or a protocol's own data centres. Other clusters have none. */
+/**
+ * Returns the groups of servers that a partition should not split: the rows of a grid, or a protocol's own data
+ * centres. Other clusters have none.
+ */
 const groupsOf = (
   { protocol, scenario, world }: Run,
   ids: readonly NodeId[],
@@ -18,7 +21,10 @@ const groupsOf = (
   );
 };
 
-/** Removes from `side` each row or data centre that it holds only in part, so that its boundary is straight. */
+/**
+ * Removes from `side` each grid row or data centre that it contains only in part, so that the partition's boundary is
+ * straight.
+ */
 export const keepWholeGroups = (
   run: Run,
   servers: readonly NodeId[],

@@ -2,7 +2,7 @@ import { type Dial, firstStrengthOf, strengthOf, turnActions } from '../../narra
 import type { Session } from '../store.ts';
 import { openDial } from './open-dial.ts';
 
-/** Opens a dial. If it stands at 0, this also turns it to its first strength. */
+/** Opens a network dial (the slider for loss or delay). If it is at 0, this also turns it to its first step. */
 export const startDial = (session: Session, dial: Dial): void => {
   const run = session.playback.theRun();
   const actions = turnActions(run, dial, firstStrengthOf(run, dial.axis));

@@ -2,7 +2,10 @@ import { listCodeNotices, listUnhandledEvents } from '../../kit/diagnosis/trial.
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { hasAudience, usePageLayout } from '../page/layout.ts';
 
-/** Returns the notices with which a user's protocol opens. While its code is open, the strip names the unhandled events instead. */
+/**
+ * Returns the notices to show when a user's protocol opens. While the code editor is open, those about unhandled events
+ * are left out, because the strip beside the code lists them.
+ */
 export const listOpeningNotices = (protocol: Protocol): readonly string[] => {
   const hasStrip = protocol.code && usePageLayout.getState().occupant === 'code' && !hasAudience();
   const inStrip = hasStrip ? listUnhandledEvents(protocol) : [];

@@ -1,17 +1,20 @@
-/* What the code pane knows about the code on the stage, for the parts of the page that load without the pane. */
+/*
+ * What the code editor knows about the code on the stage. It is kept separately for the parts of the page that load
+ * without the editor.
+ */
 import { stampIn, stampOf } from '../../protocols/stamp.ts';
 import { createGlobalStore } from '../../runtime/stores.ts';
 
-/** A field, key or literal that no member of its type has. */
+/** A type error about an unknown name: a field, key or literal that its type does not have. */
 export interface NameError {
   readonly line: number;
   readonly sentence: string;
 }
 
 interface CodeStatus {
-  /** The first error about a name, by the stamp of code that has run. */
+  /** The first such name error in each version of the code that has run, keyed by the code's stamp (its hash). */
   readonly nameErrors: Readonly<Record<string, NameError>>;
-  /** The code that ran, while the pane has edits of it that have not. */
+  /** The code that is running, if the editor has edits to it that have not been run. Otherwise null. */
   readonly editedCode: string | null;
 }
 
@@ -27,7 +30,7 @@ export const recordNameError = (source: string, error: NameError): void =>
     nameErrors: { ...nameErrors, [stampOf(source)]: error },
   }));
 
-/** Records the code that ran if the pane's text differs from it, and otherwise null. */
+/** Sets `editedCode`. Pass the running code if the editor's text differs from it, and otherwise null. */
 export const recordEditedCode = (editedCode: string | null): void =>
   useCodeStatus.setState({ editedCode });
 

@@ -1,7 +1,7 @@
 import { maxBy } from 'es-toolkit/array';
 import { codeFileNameOf } from './file-name.ts';
 
-/** A line that tells a draft from the other drafts of its file. */
+/** A line of code that distinguishes a draft from the other drafts with the same file name. */
 export interface DraftDifference {
   /** Such as "Line 12" or "Without". */
   readonly label: string;

@@ -6,12 +6,12 @@ const SOURCES = import.meta.glob<string>('../../examples/machines/*.ts', {
   eager: true,
 });
 
-/** The machine that Write your own begins with. One partition breaks it. */
+/** The code with which "Write your own" begins: a primary/backup machine that a single partition breaks. */
 export const STARTER: string = primaryBackup;
 
 /** Returns the code of a short machine, such as `paxos`, or undefined if there is none of that name. */
 export const shortMachineSource = (name: string): string | undefined =>
   SOURCES[`../../examples/machines/${name}.ts`];
 
-/** Whether some code is a short machine that nobody has edited. */
+/** Returns true if some code is exactly one of the short example machines, unedited. */
 export const isShortMachine = (source: string): boolean => Object.values(SOURCES).includes(source);

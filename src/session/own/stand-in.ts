@@ -3,7 +3,10 @@ import { defineProtocol } from '../../kit/protocol/define-protocol.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { ProtocolError } from '../../sim/scenario/errors.ts';
 
-/** The members that name a protocol and make a scenario valid. None reads a server's state. */
+/**
+ * The members that a stand-in keeps from the real protocol. They name it and make its scenarios valid, and none reads a
+ * server's state.
+ */
 const KEPT = [
   'adminActions',
   'behaviours',
@@ -23,8 +26,9 @@ const KEPT = [
 ] as const;
 
 /**
- * Returns a protocol whose servers are empty, and stop the run at once with an error. Code that cannot start its
- * servers has no run, but its link must still open with the code and the actions, so that the user can correct it.
+ * Returns a stand-in for a protocol whose servers cannot start. Its servers are empty, and throw the original error at
+ * once. Such code has no run, but its link must still open with the code and the actions, so that the user can correct
+ * it.
  */
 export const standInFor = (
   protocol: Protocol,

@@ -1,6 +1,9 @@
 import { escapeHtml } from '../../course/export/escape-html.ts';
 
-/** A rich editor takes the anchor. Moodle's filters would cut a bare URL at any activity's name in it. */
+/**
+ * Returns a clipboard item with a URL as both plain text and an HTML anchor. A rich text editor pastes the anchor,
+ * which matters because Moodle's filters would cut a bare URL at any activity's name in it.
+ */
 const linkItem = (url: string): ClipboardItem =>
   new ClipboardItem({
     'text/plain': new Blob([url], { type: 'text/plain' }),

@@ -2,7 +2,7 @@ import type { Run } from '../../sim/run/run.ts';
 
 const MAX_SERVERS = 9;
 const MAX_MESSAGES = 60;
-/** A run always has this many of its latest records at hand. */
+/** The number of latest events that are examined. A run always has this many records cached. */
 const RECENT_EVENTS = 1_000;
 
 /** Returns whether a run has too many servers, or too many messages since its last action, to read round by round. */

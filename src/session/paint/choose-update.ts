@@ -2,16 +2,25 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import { CONSTANT_SPEED_FROM } from '../playback/pace.ts';
 import type { SessionState } from '../state.ts';
 
-/** The time between two updates in Play and in a drag, the longest before a key event is shown, and the longest of all. */
+/**
+ * The time between two updates of the panels during Play (`playing`) and during a drag (`scrubbing`). `keyEvent` is the
+ * longest delay before a key event is shown, and `max` the longest interval of all.
+ */
 const INTERVAL_MILLIS = { playing: 90, scrubbing: 200, keyEvent: 200, max: 600 } as const;
 /** Panels have a row per node, so in a large cluster they update less often to keep the stage smooth. */
 const MILLIS_PER_NODE = 3;
-/** On a slow device, the interval is this many times as long as an update takes to appear. */
+/** On a slow device, the interval between updates is at least this many times the duration of an update's render. */
 const INTERVALS_PER_RENDER = 4;
-/** With more events in one frame, or more servers, key events are too frequent to show each in time. */
+/**
+ * The most events in one frame, and the most servers, for which key events trigger an early update. Beyond these, key
+ * events are too frequent to show each in time.
+ */
 const MAX_FOLLOWED = { events: 32, servers: 9 } as const;
 
-/** How long after their last update the panels show a change. One that `canWait` renders at low priority during Play. */
+/**
+ * When the panels show a change: `intervalMillis` after their last update. If `canWait` is true, they render at low
+ * priority during Play.
+ */
 export interface Update {
   readonly intervalMillis: number;
   readonly canWait: boolean;
@@ -20,7 +29,10 @@ export interface Update {
 const isResult = ({ effects }: EventRecord): boolean =>
   effects.some((each) => each.kind === 'complete' || (each.kind === 'note' && each.outcome));
 
-/** Returns when panels show a step of Play or of a drag from the event `fromEvent`. Null for any other change, which they show at once. */
+/**
+ * Returns when the panels should show a frame of Play or of a drag that began at the event `fromEvent`. Returns null
+ * for any other change, which they show at once.
+ */
 export const chooseUpdate = (
   { pendingSeek, playCaption, run, speed, tree }: SessionState,
   before: SessionState,
@@ -47,7 +59,8 @@ export const chooseUpdate = (
   )
     return { intervalMillis, canWait: true };
   const passed = [...run.records.between(fromEvent, run.eventCount)];
-  // An ending is a result that no single event reports.
+  // Update at once for a result. A changed caption counts too, because an ending is a result that no single event
+  // reports.
   if (speed < CONSTANT_SPEED_FROM && (playCaption !== before.playCaption || passed.some(isResult)))
     return { intervalMillis: 0, canWait: false };
   return passed.some(({ index }) => run.events.matters(index))

@@ -3,7 +3,10 @@ import { usePageLayout } from '../page/layout.ts';
 import type { SessionState } from '../state.ts';
 import type { Relay } from './relay.ts';
 
-/** A user who changes one of these must see the effect, even before the seek has arrived. */
+/**
+ * The fields whose change unfreezes the view. A user who changes one must see the effect, even before the seek has
+ * arrived.
+ */
 const CHOICES = [
   'selection',
   'dialog',
@@ -16,8 +19,8 @@ const CHOICES = [
 ] as const;
 
 /**
- * Creates a function that makes a jump, such as Result or Undo, and keeps the last picture until the run has arrived.
- * Views read the run at different times, so each would otherwise show another moment of the way.
+ * Creates a function that makes a jump, such as Result or Undo, and freezes the view until the run has arrived.
+ * Components read the run at different times, so each would otherwise show a different moment on the way.
  */
 export const createPictureHold = (
   store: StoreApi<SessionState>,

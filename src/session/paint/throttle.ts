@@ -33,7 +33,9 @@ export const createThrottle = (
     frame = requestAnimationFrame(() => (frames > 1 ? publishAfter(frames - 1) : publish()));
   };
 
-  /** Even an update that is due gets a task of its own, so that the stage is painted first. */
+  /**
+   * Schedules an update. Even one that is already due runs in a task of its own, so that the stage is painted first.
+   */
   const schedule = (update: Update): void => {
     const intervalMillis = Math.min(update.intervalMillis, pending?.intervalMillis ?? Infinity);
     const canWait = update.canWait && pending?.canWait !== false;

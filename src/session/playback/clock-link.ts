@@ -9,18 +9,18 @@ export interface ClockLink {
   readonly isFollower: boolean;
   /** Returns the run of the cluster that follows this clock. */
   readonly secondRun: () => Run | undefined;
-  /** Returns the runs of which the slowest sets the pace of Play. */
+  /** Returns the runs that determine the pace of Play. The slowest of them sets it. */
   readonly pacesetters: (own: Run) => readonly Run[];
   /** Brings the second cluster to the time of the first, and draws it. */
   readonly frame: (elapsedMillis: number, strain: Strain) => void;
   readonly isBusy: () => boolean;
   /** Replaces Next and Back: goes to the neighbouring stop of either cluster. Returns false if there is none. */
   readonly step?: (direction: 'next' | 'back') => boolean;
-  /** Returns the clock of the first cluster while the second is at the same time. */
+  /** In the second cluster, returns the first cluster's clock while both are at the same time. Otherwise null. */
   readonly leaderBearing: () => Bearing | null;
-  /** Has the first cluster catch up with the stage. */
+  /** Advances the first cluster to the time that its stage has already shown. */
   readonly catchUpLeader: (options: CatchUpOptions) => void;
-  /** Brings the second cluster to where the first has caught up. */
+  /** Advances the second cluster to the time that the first has reached after catching up. */
   readonly catchUpFollower: () => void;
 }
 

@@ -1,13 +1,22 @@
 import { type Bulletin, setMissedLessons, shownEpisode } from '../../narration/index.ts';
 import type { Run } from '../../sim/run/run.ts';
 
-/** Remembers the steps that Play has passed without showing them, so that a later action tells them. */
+/**
+ * Remembers the steps that Play has passed without showing their captions, so that they are captioned after a later
+ * action.
+ */
 interface LessonLog {
-  /** Turns to a run. One of the same protocol keeps the record, since a new client or Undo replaces the run. */
+  /**
+   * Switches to another run. The record is kept if the protocol is the same, since adding a client or Undo also
+   * replaces the run.
+   */
   readonly follow: (run: Run) => void;
-  /** Notes that Play starts here. The user has stepped through what came before, or chosen to skip it. */
+  /**
+   * Records that Play starts at the run's current time. Earlier steps do not count as missed, since the user has
+   * stepped through them or chosen to skip them.
+   */
   readonly resume: (run: Run) => void;
-  /** Notes one frame's position and caption. */
+  /** Records the run's position and the caption shown in one frame. */
   readonly record: (run: Run, caption: Bulletin | undefined) => void;
 }
 

@@ -32,7 +32,7 @@ export const createStopping = (
   let playedFromEvent = 0;
   const violationStops = new ViolationStops();
 
-  /** The moment at which Play stops by itself. It lapses once the run has passed it or has other actions. */
+  /** The moment at which Play stops by itself. It is discarded once the run has passed it or its script has changed. */
   let plannedStop: PlannedStop | null = null;
 
   const plannedStopOf = (run: Run): PlannedStop | null => {
@@ -44,7 +44,7 @@ export const createStopping = (
     return plannedStop;
   };
 
-  /** Makes Play go on to a moment, past any violation, and pause there as a link does. */
+  /** Makes Play continue to a moment, past any violation, and pause there as if a link had opened that moment. */
   const stopAt = (moment: Moment, awaitsCaption = false): void => {
     const run = requireRun(get());
     plannedStop = { ...moment, awaitsCaption, run, script: run.scenario.script };
@@ -65,7 +65,8 @@ export const createStopping = (
   /** Pauses at the earliest new violation passed while playing. Returns whether it paused. */
   const pauseAtViolation = (run: Run, violations: readonly PropertyViolation[]): boolean => {
     if (plannedStopOf(run) !== null) return false;
-    // An account tells its violation at a stop of its own.
+    // Do not pause during Next's animation, or in the narrated run of a changed algorithm, which has its own stop for
+    // the violation.
     if (isDriven() || accountStopAfter(run, positionOf(player)) !== null) return false;
     const found = violationStops.take(
       run,
@@ -121,7 +122,7 @@ export const createStopping = (
     waitOn,
     arriveAt,
     playToNextStop,
-    /** Lets no violation before this event pause Play. */
+    /** Sets the event from which violations pause Play. Earlier violations are ignored. */
     playFromEvent(eventCount: number): void {
       playedFromEvent = eventCount;
     },

@@ -2,8 +2,9 @@ import type { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /**
- * What the clock will do until the next frame, however late that is. The compositor moves marks by it, and the next
- * frame catches up with it. Real times are those of the page's clock.
+ * The clock's predicted course until the next frame, however late that frame is. The compositor animates the stage's
+ * marks (messages and other moving things) along it, and the next frame advances the run to match. Real times are those
+ * of the page's clock.
  */
 export interface Trajectory {
   readonly atMillis: number;
@@ -17,25 +18,37 @@ export interface Trajectory {
 
 /** How the run catches up with the stage. */
 export interface CatchUpOptions {
-  /** Whether the clock then stops. The marks' halt is painted before anything else. */
+  /** True if the clock stops after catching up. The halted animations are then painted before anything else. */
   readonly isStop?: boolean;
   /** A time that the run must not pass. */
   readonly mostMicros?: number;
 }
 
-/** Play is on, but promises nothing: marks move only with the frames, and never back. */
+/**
+ * The trajectory for when Play is on but its course cannot be predicted. Marks then move only with each frame, and
+ * never backwards.
+ */
 export const STANDING: Trajectory = { atMillis: 0, micros: 0, rate: 0, untilMicros: 0 };
 
-/** Every new trajectory restarts every animation, so a trajectory is kept while it is this close to the truth. */
+/**
+ * How far a trajectory may drift, in relative rate and in real time, before it is replaced. Every new trajectory
+ * restarts every animation, so small errors are tolerated.
+ */
 const TOLERANCE = { rate: 0.03, millis: 4 } as const;
-/** No frame catches up with more real time than this. */
+/** The most real time that a single late frame catches up with. */
 const MAX_CATCH_UP_MILLIS = 1_000;
-/** A late frame is half forgotten after this long. */
+/** The half-life with which a late frame's effect on `latencyMillis` decays. */
 const HALF_LIFE_MILLIS = 3_000;
 const MAX_LATENCY_MILLIS = 400;
-/** Once a frame has taken `fromMillis`, flights are prepared this many such frames ahead. An event's frame is the longest. */
+/**
+ * How far ahead messages are prepared on a slow device. Once a frame has taken `fromMillis`, they are prepared `frames`
+ * such frames ahead, up to `mostMillis`. A frame with an event is the longest.
+ */
 const LEAD = { fromMillis: 40, frames: 4, mostMillis: 300 } as const;
-/** A change reaches the screen after the wait for a frame, this share of a late frame, and raster and display. */
+/**
+ * Estimates how long a change takes to reach the screen: `frameShare` of a late frame spent waiting for the next, and
+ * `displayMillis` for rasterising and display.
+ */
 const DELAY = { frameShare: 0.5, displayMillis: 40 } as const;
 
 /** Returns the virtual time that a trajectory has reached at a real time. */
@@ -54,26 +67,35 @@ const isClose = (old: Trajectory, next: Trajectory): boolean =>
   Math.abs(old.rate - next.rate) <= TOLERANCE.rate * next.rate &&
   Math.abs(microsOn(old, next.atMillis) - next.micros) <= TOLERANCE.millis * next.rate;
 
-/** The virtual time that an animated mark shows at a real time. One that is joining the trajectory may be ahead of it. */
+/**
+ * An animation on the stage, as a function from a real time to the virtual time that it shows. An animation that is
+ * joining the trajectory may be ahead of it.
+ */
 type Mark = (millis: number) => number;
 
-/** What the stage may know of its clock. */
+/** The part of the clock that the stage's animations can use. */
 export interface Bearing {
-  /** Null while the picture must be exactly that of the clock's position. */
+  /** The trajectory to animate along. Null while the stage must show exactly the clock's position. */
   readonly trajectory: Trajectory | null;
   /** The length of the longest recent frame. */
   readonly latencyMillis: number;
-  /** Makes the run catch up with a mark before it changes or stops, until the returned function is called. */
+  /**
+   * Registers an animation, so that the run catches up with it before changing or stopping. Returns a function that
+   * unregisters it.
+   */
   readonly addMark: (mark: Mark) => () => void;
 }
 
-/** What a trajectory is planned for. A frame of Play changes none of it. */
+/** The conditions under which a trajectory was planned, and stays valid. A frame of Play changes none of them. */
 export interface Basis {
   /** The run's setup and actions. */
   readonly scenario: Scenario | undefined;
   readonly run: Run | null;
   readonly jumpCount: number;
-  /** Whether the clock moves the run by itself, is on but leaves the run to something else, or is off. */
+  /**
+   * `free` if the clock moves the run by itself, `held` if Play is on but something else moves or holds the run, and
+   * `off` if Play is off.
+   */
   readonly mode: 'free' | 'held' | 'off';
 }
 
@@ -83,7 +105,7 @@ const isSameBasis = (one: Basis, other: Basis): boolean =>
   one.jumpCount === other.jumpCount &&
   one.mode === other.mode;
 
-/** Holds a clock's trajectory from one frame to the next, for as long as its basis stays the same. */
+/** Keeps a clock's trajectory from one frame to the next, for as long as its `Basis` stays the same. */
 export class Helm implements Bearing {
   latencyMillis = 0;
   readonly #readBasis: () => Basis;
@@ -97,7 +119,10 @@ export class Helm implements Bearing {
     this.#readBasis = readBasis;
   }
 
-  /** Returns the same object until the run, its position or the mode changes. That withdraws the trajectory, and forgets the marks. */
+  /**
+   * Returns the current basis, which is the same object until the run, its position or the mode changes. Such a change
+   * also withdraws the trajectory, and forgets the registered animations.
+   */
   currentBasis(): Basis {
     const basis = this.#readBasis();
     if (this.#basis !== null && isSameBasis(basis, this.#basis)) return this.#basis;
@@ -116,12 +141,14 @@ export class Helm implements Bearing {
     return (this.trajectory?.rate ?? 0) > 0;
   }
 
-  /** The virtual time up to which flights should be ready before they begin. Null while the frames are on time. */
+  /**
+   * The virtual time up to which messages should be prepared before they are sent. Null while the frames are on time.
+   */
   get leadMicros(): number | null {
     const { trajectory } = this;
     if (trajectory === null || this.latencyMillis < LEAD.fromMillis) return null;
     const millis = Math.min(LEAD.mostMillis, LEAD.frames * this.latencyMillis);
-    // A story's stop may lie before the other events of its instant.
+    // Stay just before `untilMicros`, because a story's stop may come before the other events of its instant.
     return Math.min(
       microsOn(trajectory, this.#steeredAtMillis + millis),
       trajectory.untilMicros - 1,
@@ -138,14 +165,20 @@ export class Helm implements Bearing {
     );
   }
 
-  /** Returns the real time since the trajectory was last confirmed, and the virtual time that it promises for now. */
+  /**
+   * Returns the real time since the trajectory was last confirmed, and the virtual time that it predicts for now. Null
+   * if the trajectory is not moving.
+   */
   dueAt(nowMillis: number): { readonly millis: number; readonly micros: number } | null {
     if (this.trajectory === null || !this.isRunning) return null;
     const millis = Math.min(nowMillis - this.#steeredAtMillis, MAX_CATCH_UP_MILLIS);
     return { millis, micros: microsOn(this.trajectory, this.#steeredAtMillis + millis) };
   }
 
-  /** Call at the start of every frame. Only one that held up moving marks counts as late. */
+  /**
+   * Updates the latency estimate, and must be called at the start of every frame. A frame counts as late only if
+   * animations were running.
+   */
   countFrame(frameMillis: number): void {
     const millis = this.isRunning ? Math.max(0, frameMillis - this.#frameMillis) : 0;
     const remembered = this.latencyMillis / 2 ** (millis / HALF_LIFE_MILLIS);
@@ -153,7 +186,7 @@ export class Helm implements Bearing {
     this.#frameMillis = frameMillis;
   }
 
-  /** Confirms the trajectory if the next is close to it, and otherwise replaces it. */
+  /** Keeps the current trajectory if `next` is close to it, and otherwise replaces it. */
   steer(next: Trajectory | null): void {
     const { trajectory } = this;
     if (trajectory === null || next === null || !isClose(trajectory, next)) this.#planned = next;
@@ -161,7 +194,7 @@ export class Helm implements Bearing {
     else this.#steeredAtMillis = next.atMillis;
   }
 
-  /** Promises nothing beyond this frame, while Play goes on. */
+  /** Stops predicting beyond this frame, while Play goes on. */
   stand(): void {
     this.#planned &&= STANDING;
   }

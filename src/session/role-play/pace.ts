@@ -1,13 +1,14 @@
 import { type Micros, milliseconds } from '../../sim/data/time.ts';
 import { glidePosition, MAX_GLIDE_MILLIS } from '../playback/glide.ts';
 
-/** The longest real time for which a consequence plays. */
+/** The longest real time for which the consequence of a choice plays. */
 const MAX_MILLIS = 7_000;
 const DELAY_MICROS = milliseconds(12);
 
 /**
- * Creates a clock that glides from each of these virtual times to the next, so that a long wait does not hurry the
- * events around it. It takes a frame's duration, and returns the time to show, or null after the last.
+ * Creates a clock that animates from each of these virtual times to the next, so that a long wait does not hurry the
+ * events around it. The returned function takes a frame's duration, and returns the virtual time to show, or null after
+ * the last.
  */
 export const createPace = (
   timesMicros: readonly Micros[],

@@ -9,11 +9,14 @@ export interface RolePlayLinks {
   readonly embeddedMoment: string;
   readonly wholeSlide: string;
   readonly restSlide: string;
-  /** Asks the decision on screen, and plays the choice on screen before the correct one. */
+  /** The address of a slide with only the current decision, which plays the choice on screen before the correct one. */
   readonly singleSlide: string;
 }
 
-/** Returns the addresses of what a player shows. The list of first choices is the user's own, and is shared as the start. */
+/**
+ * Returns the addresses for sharing what a role play shows. The final list of first choices is the user's own, so from
+ * there the links lead to the start.
+ */
 export const rolePlayLinksOf = (player: RolePlayer, note?: string): RolePlayLinks => {
   const { index: shownIndex, isOver, question, shown } = player.store.getState();
   const index = isOver ? 0 : shownIndex;

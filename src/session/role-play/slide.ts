@@ -1,6 +1,9 @@
 import type { LinkedRolePlay } from '../../scenario/links/role-play-link.ts';
 
-/** The numbers of decisions in release 1.7.0, whose slides named no last one. They must never change. */
+/**
+ * The number of decisions that each role play had in release 1.7.0, whose slides did not name their last decision.
+ * These numbers must never change.
+ */
 const RELEASED_COUNTS: Readonly<Record<string, number>> = {
   raft: 6,
   paxos: 5,
@@ -16,7 +19,9 @@ const RELEASED_COUNTS: Readonly<Record<string, number>> = {
 export interface DecisionSpan {
   readonly firstIndex: number;
   readonly lastIndex: number;
-  /** Whether it is a slide of one decision, which shows a harm first and has no list of first choices. */
+  /**
+   * True for a slide with a single decision. It shows a harmful choice first, and has no final list of first choices.
+   */
   readonly isSingle: boolean;
 }
 

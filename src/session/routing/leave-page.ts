@@ -13,8 +13,8 @@ export interface LeftPage {
 }
 
 /**
- * Records the page that the user is leaving for another entry. The way back needs no download, because the
- * connection may have stalled.
+ * Records the page that the user is leaving for another history entry, so that it can be restored. Restoring it
+ * downloads nothing, because the connection may have stalled.
  * @param context the course's context before the other entry changed it
  */
 export const leavePage = (router: Router, context: CourseContext): LeftPage => {
@@ -37,7 +37,7 @@ export const leavePage = (router: Router, context: CourseContext): LeftPage => {
 
   const restore = (): void => {
     beginOpening();
-    // The address has nothing to follow until the page is back.
+    // Stop the address from following the session until the page has been restored.
     router.navigation.isArriving = true;
     bar.accept();
     takeFinalAddress(bar.id());

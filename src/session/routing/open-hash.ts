@@ -17,7 +17,7 @@ export const openHash = async (
   if (library !== null) {
     const values = new URLSearchParams(library[1]);
     const page = values.get('page');
-    // Released links name two lists that are now in the course.
+    // Links from earlier releases name two library pages that are now in the course.
     if (page === 'lessons') return openHash('#/exercise', options, signal);
     if (page === 'challenges') return openHash('#/challenges', options, signal);
     return session.navigate({

@@ -4,7 +4,10 @@ import type { Moment } from '../state.ts';
 import type { Session } from '../store.ts';
 import { isStory } from '../story/story-state.ts';
 
-/** Keeps the run that a link has just opened at a moment, if its sender acted in it. A story has its own steps. */
+/**
+ * Stores the run that a link has just opened as `sharedRun`, if its sender acted in it, so that the reader can watch it
+ * from the start. A story is not stored, since it has its own steps.
+ */
 export const rememberSharedRun = (own: Session, moment: Moment): void => {
   const place = own.currentPlace();
   if (place === null || isStory(place.scenario)) return;

@@ -8,9 +8,12 @@ import { type AddressWriter, createAddressWriter } from './address-writer.ts';
 /** The number of history entries whose undo steps are kept for Back and Forward. */
 const MAX_KEPT_ENTRIES = 20;
 
-/** Where the user has last gone. Both directions of the router, to and from the address, change it. */
+/**
+ * The state of the user's latest navigation. The router changes it both when it opens an address and when it writes
+ * one.
+ */
 interface Navigation {
-  /** Owns the link that is loading. */
+  /** Provides the abort signal of the link that is loading. */
   readonly owner: Owner;
   /** Whether a link is still loading. */
   isArriving: boolean;
@@ -25,7 +28,7 @@ export interface Router {
   readonly bar: AddressBar;
   readonly writer: AddressWriter;
   readonly navigation: Navigation;
-  /** The undo steps of the latest entries, by ID. */
+  /** The undo steps of the latest history entries, by entry ID. */
   readonly undoSteps: Map<string, UndoSteps>;
 }
 
@@ -40,7 +43,7 @@ export const createRouter = (): Router => {
   };
 };
 
-/** Files the session's undo steps under the current entry. */
+/** Stores the session's undo steps under the current history entry's ID. */
 export const keepUndoSteps = ({ bar, undoSteps }: Router): void => {
   undoSteps.delete(bar.id());
   undoSteps.set(bar.id(), session.undoSteps());

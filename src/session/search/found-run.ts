@@ -3,7 +3,10 @@ import { loadForRun } from '../playback/for-run.ts';
 import type { SessionState } from '../state.ts';
 import type { Session } from '../store.ts';
 
-/** Whether a run that the search has found stands in for the user's cluster, even if its formula has been reset. */
+/**
+ * Returns true if the page shows a run that the search has found in place of the user's cluster, even if the changed
+ * formula has since been reset.
+ */
 export const showsFoundRun = ({ ownCluster, run }: SessionState): boolean =>
   run !== null &&
   run.scenario.challenge === undefined &&

@@ -7,8 +7,8 @@ import { applySetup } from '../setup/apply-setup.ts';
 import type { Session } from '../store.ts';
 
 /**
- * Leaves a found run for the one from which the search began, or after a reload for free play. The algorithm stays
- * as it is now, since the user may have retyped or reset it meanwhile.
+ * Returns from a run that the search has found to the run from which the search began or, after a reload, to free play.
+ * The current formulas are kept, since the user may have retyped or reset them meanwhile.
  */
 export const returnToOwnCluster = (own: Session): void => {
   const { protocol, scenario: found } = own.playback.theRun();

@@ -5,7 +5,7 @@ import type { Session } from '../store.ts';
 import { applySetup } from './apply-setup.ts';
 import { placementChangesOf } from './region-choices.ts';
 
-/** Moves a node to a region, as the map does, or says why it stays. */
+/** Moves a node to a region, as dragging it on the map does, or announces why it cannot move. */
 export const moveToRegion = (session: Session, id: NodeId, region: WorldRegion): void => {
   const { run } = session.store.getState();
   if (run === null) return;

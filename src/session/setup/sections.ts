@@ -4,7 +4,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { SetupSection } from '../page/layout.ts';
 
-/** Returns whether a setting is among the few with which Setup begins. */
+/** Returns true if a setting is one of the few that the Setup panel shows first. */
 export const isMainSetting = (
   protocol: Protocol,
   scenario: Scenario,

@@ -5,14 +5,18 @@ import { experimentId } from '../../scenario/experiment-id.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
-/** Counts the captions that lie on a step, and again those that have its words. */
+/**
+ * Scores how well a narration matches a story: one point for each caption at a step's time, and one for each with a
+ * step's text.
+ */
 const countMatches = ({ steps }: Narration, { captions = [] }: Scenario): number =>
   captions.filter(({ atMicros }) => steps.some((step) => step.atMicros === atMicros)).length +
   captions.filter(({ text }) => steps.some((step) => step.text === text)).length;
 
 /**
- * Narrates a story as the free play that its captions were copied from. A story does not say whether that was an
- * experiment, which has a scene and an answer of its own. If its script begins like one, the closer narration wins.
+ * Narrates a story as the free play that its captions were copied from. A story does not record whether that was an
+ * experiment, which has its own scene and answer. If the script begins like an experiment, the narration that matches
+ * the captions better is used.
  */
 export function* findNarration(protocol: Protocol, story: Scenario): Task<Narration> {
   const plain = yield* narrate(protocol, story);
@@ -26,7 +30,8 @@ export function* findNarration(protocol: Protocol, story: Scenario): Task<Narrat
     if (found === null) continue;
     const freePlay = { experiment: experimentId(each) };
     const prepared = yield* narrate(protocol, { ...story, freePlay });
-    // Anyone can crash the leader as free play opens, but nobody hits the microseconds of several actions by hand.
+    // A tie goes to the experiment only if it has several actions. A user can match one action by chance, but not the
+    // exact microseconds of several.
     const winsTies = found.run.interventions.filter(({ atMicros }) => atMicros > 0).length > 1;
     if (countMatches(prepared, story) + Number(winsTies) > countMatches(plain, story))
       return { ...prepared, scenario: story };

@@ -4,7 +4,10 @@ import type { Run } from '../../sim/run/run.ts';
 import { findStory } from '../../sim/scenario/origin.ts';
 import { isStory } from './story-state.ts';
 
-/** Returns whether a run has actions other than those of a library's scenario. Its author may have captioned it. */
+/**
+ * Returns true if a run has actions other than those of a library scenario. This includes such a run that its author
+ * has captioned.
+ */
 export const hasOwnActions = ({
   protocol,
   scenario,

@@ -3,11 +3,14 @@ import { type Pictures, pageLayout, usePageLayout } from '../page/layout.ts';
 import { type Session, type SessionState, useSession } from '../store.ts';
 import { isWaitTab } from '../view/wait-tab.ts';
 
-/** The conclusion belongs to one moment of one run, so any action or motion leaves it. */
+/**
+ * Returns the key of a run and moment. A pair's conclusion is shown only while this key is unchanged, so any action or
+ * motion hides it.
+ */
 const keyOf = ({ opening, run }: SessionState, atMicros = run?.nowMicros): string =>
   `${opening} ${run?.scenario.script.length} ${atMicros}`;
 
-/** Brings up a pair's conclusion, which is its whole table, by default at the moment shown. */
+/** Shows a pair's conclusion, which is its whole table of results, by default at the moment shown. */
 export const showConclusion = ({ store }: Session, atMicros?: Micros): void =>
   usePageLayout.setState({ pairConclusion: keyOf(store.getState(), atMicros) });
 
@@ -18,13 +21,16 @@ export const hideConclusion = (): void => usePageLayout.setState({ pairConclusio
 export const isConcluded = ({ store }: Session): boolean =>
   usePageLayout.getState().pairConclusion === keyOf(store.getState());
 
-/** Follows `isConcluded` in a component. */
+/** Returns `isConcluded` as a React hook. */
 export const useIsConcluded = (): boolean => {
   const key = usePageLayout(({ pairConclusion }) => pairConclusion);
   return useSession((state) => key === keyOf(state));
 };
 
-/** Returns what a presented pair shows. A request's waits need the table's place. */
+/**
+ * Returns whether a presented pair shows its stages, its side view or both. A request's waits are drawn in the side
+ * view, so they make it visible.
+ */
 export const usePairPictures = (): Pictures => {
   const chosen = usePageLayout(({ pairPictures }) => pairPictures);
   const hasWait = useSession(({ sideView }) => isWaitTab(sideView));

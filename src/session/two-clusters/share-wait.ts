@@ -5,7 +5,7 @@ import type { SideView } from '../state.ts';
 import type { Session } from '../store.ts';
 import { isWaitTab, requestOfTab, waitTab } from '../view/wait-tab.ts';
 
-/** Returns the row of the request whose wait one cluster's side view names. */
+/** Returns the table row of the request whose wait is shown in one cluster's side view. */
 export const findWaitRow = (
   rows: readonly ActionRow[],
   run: Run,
@@ -16,13 +16,19 @@ export const findWaitRow = (
   return id === undefined ? undefined : rows.find(({ cells }) => cells[side]?.request?.id === id);
 };
 
-/** Returns the side view in which a cluster shows its wait for a row, or the usual one if it has none. */
+/**
+ * Returns the side view's tab that shows a cluster's wait for a row's request, or the figure if the cluster has no such
+ * request.
+ */
 export const viewOfRow = (row: ActionRow | undefined, side: number): SideView => {
   const request = row?.cells[side]?.request;
   return request ? waitTab(request.id) : 'figure';
 };
 
-/** Makes each cluster show the counterpart of the wait that the other shows, until its result is called. */
+/**
+ * When one cluster of a pair shows a request's wait, makes the other show its wait for the same request. Returns a
+ * function that stops doing so.
+ */
 export const shareWait = (first: Session, second: Session): (() => void) => {
   const sessions = [first, second];
   let isCopying = false;

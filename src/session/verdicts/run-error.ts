@@ -9,7 +9,7 @@ export const runErrorOf = ({
   run,
 }: Pick<SessionState, 'actionError' | 'failedAt' | 'run'>): string | undefined => {
   if (run === null || !isUserProtocol(run.protocol)) return undefined;
-  // Only an exception has a cause.
+  // An action error has a cause only if the code threw an exception.
   if (actionError?.cause !== undefined) return actionError.text;
   const isThere =
     failedAt?.run === run &&

@@ -7,8 +7,9 @@ import type { SessionState } from '../state.ts';
 export type SubjectSource = (state: SessionState) => Subject | undefined;
 
 /**
- * Creates the action that derives `subject` from a source, until its result is called. It subscribes before any
- * view does, so no view is built for a new moment with the old subject.
+ * Creates the action that keeps the session's `subject` (what the caption is about) derived from a source, until the
+ * function that it returns is called. It subscribes to the store before any view does, so no view is built for a new
+ * moment with the old subject.
  */
 export const createSubjectFollower = (
   store: StoreApi<SessionState>,
@@ -18,7 +19,7 @@ export const createSubjectFollower = (
     try {
       return sources.at(-1)?.(state) ?? OPEN_SUBJECT;
     } catch {
-      // The caption meets the same error, and its panel reports it.
+      // Ignore the error here. The caption runs into the same error, and its panel reports it.
       return OPEN_SUBJECT;
     }
   };

@@ -16,7 +16,10 @@ export const copiesInBox = (
         holdings.copies.filter(({ label, value }) => text === label || text === value),
     );
 
-/** Returns whether a box of a figure shows the hovered write. A box that is no server's copy is known only by its text. */
+/**
+ * Returns whether a box of a figure shows the hovered write. A box that shows no server's stored value is matched by
+ * its text alone.
+ */
 export const isBoxHovered = (
   hoveredCopy: Copy,
   box: FigureSubject,

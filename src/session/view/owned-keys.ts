@@ -2,7 +2,10 @@ import type { Holdings } from '../../sim/protocol/copies.ts';
 
 const LETTERS = [...'abcdefghijklmnopqrstuvwxyz'];
 
-/** Returns `keys`, followed by a key for each server that stores none of them: the next letter that it owns. */
+/**
+ * Returns `keys`, followed by an example key for each server that owns none of them and stores no other. The example is
+ * the next letter that the server owns.
+ */
 export const withOwnedKeys = (
   keys: readonly string[],
   cluster: readonly Holdings[],

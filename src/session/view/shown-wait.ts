@@ -5,13 +5,19 @@ import type { SessionState } from '../state.ts';
 import { clusterSummaryOf, colourOfValue } from './cluster-summary.ts';
 import { requestOfTab } from './wait-tab.ts';
 
-/** Returns the wait that the side view shows, if any. Tracing it would slow a long seek down. */
+/**
+ * Returns the request's wait that the side view shows, if any. It is null during a seek, which tracing the wait would
+ * slow down.
+ */
 export const shownWaitOf = ({ pendingSeek, run, sideView }: SessionState): RequestWait | null => {
   const request = run && pendingSeek === null && requestOfTab(run, sideView);
   return request ? traceWait(run, request) : null;
 };
 
-/** Returns the colour of a wait on the stage and in its diagram: that of the value written, unless it is grey like the other messages. */
+/**
+ * Returns the colour of a request's wait on the stage and in its diagram. That is the written value's colour, or the
+ * accent colour if the value has none or is grey like the other messages.
+ */
 export const waitColourOf = (state: SessionState, { request }: RequestWait): FigureColour => {
   const summary = clusterSummaryOf(state);
   const [copy] = state.run ? requestCopies(state.run.protocol, request.operation) : [];

@@ -15,9 +15,12 @@ interface Assignment {
 
 /** The number of keys and clients whose latest hues a new value avoids. */
 const MAX_OWNERS = 12;
-/** The number of each server's last copies whose hues a new value avoids. */
+/** The number of each server's last stored values whose hues a new value avoids. */
 const MAX_HELD = 4;
-/** The number of first events that are searched for values that no client wrote. Reading all would slow a long seek down. */
+/**
+ * The number of events, from the start of the run, that are searched for values that no client wrote. Reading all
+ * events would slow a long seek down.
+ */
 const MAX_SEARCHED_EVENTS = 2_000;
 
 /** Gives each value a hue that depends only on the run before it appeared, and so never changes. */
@@ -86,7 +89,10 @@ class ValueHues {
     this.#events = Math.max(this.#events, end);
   }
 
-  /** Lists the hues that a new value avoids. Those of its rivals for one place come last. */
+  /**
+   * Lists the hues that a new value avoids. The hues of other values at the same key or index come last, and so are
+   * avoided most.
+   */
   #takenFor({ place }: Copy): readonly number[] {
     const huesOf = (copies: readonly Copy[]): readonly number[] =>
       copies.flatMap(colouredValue).flatMap((value) => this.assigned.get(value)?.hue ?? []);
@@ -132,7 +138,7 @@ export const valueHues =
     hues.follow();
     const assignment = hues.assigned.get(value);
     if (assignment && assignment.event < run.eventCount) return assignment.hue;
-    // A value that appeared after the search has a hue that depends on itself alone.
+    // A value that appeared after the searched events gets a hue that depends only on the value itself.
     for (const { discarded, holdings } of servers)
       for (const copy of [...holdings.copies, ...discarded])
         if (colouredValue(copy) === value) return hues.newestIn(copy)?.hue ?? chooseHue(value, []);

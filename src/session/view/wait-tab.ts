@@ -2,16 +2,19 @@ import type { OperationId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { SideView } from '../state.ts';
 
-/** The view that follows the most recent request. */
+/** The side view's tab that always shows the wait of the most recent request. */
 export const LATEST_WAIT: SideView = 'wait:latest';
 
-/** Returns the view of a request's wait, with a name that a link can carry: `wait:c1-3`. */
+/**
+ * Returns the side view's tab that shows what a request waited for, with a name that a link can carry, such as
+ * `wait:c1-3`.
+ */
 export const waitTab = (request: OperationId): SideView => `wait:${request.replace('#', '-')}`;
 
-/** Whether a view shows a request's wait. */
+/** Returns true if a tab of the side view shows what a request waited for. */
 export const isWaitTab = (tab: string): boolean => tab.startsWith('wait:');
 
-/** Returns the request whose wait a view shows, if it has been sent by the run's position. */
+/** Returns the request whose wait a tab shows, if it has been sent by the run's current position. */
 export const requestOfTab = (
   { eventCount, operations }: Run,
   tab: SideView,
