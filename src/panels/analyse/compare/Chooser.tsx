@@ -88,7 +88,10 @@ const ContenderSettings = ({ contender, onChange, servers }: ContenderProps) => 
 
 const protocols = catalogue.filter(isComparable);
 
-/** A link can name a protocol that is not otherwise offered. */
+/**
+ * Lists the protocols that can be compared, plus the chosen one, because a link can name a protocol that is not
+ * otherwise offered.
+ */
 const listChoices = (chosen: string) =>
   catalogue
     .filter((each) => isComparable(each) || each.id === chosen)
@@ -103,7 +106,10 @@ interface ContendersProps {
 const Contenders = ({ contenders, onChange, servers }: ContendersProps) => {
   const replace = (place: number, contender: Contender): void =>
     onChange(contenders.with(place, contender));
-  /** Add a protocol that is not listed yet, or else repeat the last one for different settings. */
+  /**
+   * The protocol that "Add protocol" adds: the first that is not listed yet. If all are listed, the button repeats the
+   * first.
+   */
   const next = protocols.find(({ id }) => !contenders.some(({ protocol }) => protocol === id));
   return (
     <fieldset className={styles['contenders']}>
@@ -154,8 +160,8 @@ interface WorkloadProps {
 }
 
 /**
- * Returns the loop of a client that sends requests at its own pace, by default about ten per
- * second.
+ * Returns an open-loop workload, in which a client sends a request every `everyMillis` on average, varying by 40%
+ * either way.
  */
 const paceOf = (everyMillis: number): StoryWorkload['loop'] => ({
   kind: 'open',
@@ -241,7 +247,8 @@ export const Chooser = ({ onClose, shown }: ChooserProps) => {
     setMistake(null);
     setForm({ ...form, order: { ...order, ...changes } });
   };
-  // A pair starts from each protocol's free play, so it would drop chosen settings and rules.
+  // The address for "Open as a pair". It is offered only if no setting or rule was changed, because a pair starts from
+  // each protocol's free play and would lose those changes.
   const pair =
     order.contenders.every(
       ({ parameters = {}, rulesOff = [] }) =>

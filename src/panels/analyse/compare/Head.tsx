@@ -18,7 +18,7 @@ const Chooser = lazyComponent(async () => (await import('./Chooser.tsx')).Choose
 
 interface HeadProps {
   readonly shown: ComparisonView;
-  /** Returns the view with the step shown. */
+  /** Returns the comparison's current state, including the step on screen, for sharing. */
   readonly shownNow: () => ComparisonView;
 }
 

@@ -26,9 +26,12 @@ const measuring = registerGlobal(
 interface MeasuredTableProps {
   readonly shown: ComparisonView;
   readonly isBrief?: boolean;
-  /** By default, other seeds open at their own address. */
+  /**
+   * Called when the user chooses another range of seeds. Without it, the page navigates to the comparison's address
+   * with those seeds.
+   */
   readonly onSeeds?: ((seeds: ComparisonSpec['seeds']) => void) | undefined;
-  /** Further choices for the heading. */
+  /** Extra controls, shown after the heading "Results for". */
   readonly children?: ReactNode;
 }
 
@@ -47,7 +50,8 @@ export const MeasuredTable = ({
     cancel,
     restart,
   } = useKeptJob(measuring, shown.order, { isSearch: true });
-  // Summarising hundreds of runs is slow, and the clusters above must keep playing.
+  // Renders the table at low priority, because summarising hundreds of runs is slow and the clusters above it must keep
+  // playing.
   const deferred = useDeferredValue(comparison);
   const summedUp = useDeferredValue(input) === input ? deferred : null;
   const isRunning = status === 'running';

@@ -32,7 +32,10 @@ import { useSlides } from './use-slides.ts';
 
 interface SideBySideProps {
   readonly shown: Shown;
-  /** Draws the cluster of the enclosing session. */
+  /**
+   * Renders the stage of the session in the enclosing `SessionProvider`. `seating` lists the servers in the order of
+   * their positions on the stage.
+   */
   readonly stage: (seating: readonly NodeId[] | undefined) => ReactNode;
 }
 
@@ -164,7 +167,10 @@ interface PartProps {
   readonly clusters: Clusters;
 }
 
-/** A step's results appear once the clusters have reached it. */
+/**
+ * Returns the index of the last step that the clusters have reached. While they are still moving to a step, this is the
+ * previous one, so that a step's results do not appear early.
+ */
 const useReachedIndex = ({ player }: Clusters): number =>
   useStore(player.store, ({ index, isMoving }) => index - Number(isMoving));
 

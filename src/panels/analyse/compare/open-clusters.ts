@@ -29,10 +29,10 @@ import { type Micros, seconds } from '../../../sim/data/time.ts';
 import { InvariantError } from '../../../sim/scenario/errors.ts';
 import type { Intervention } from '../../../sim/scenario/intervention.ts';
 
-/** How long a run is followed after its last action. */
+/** How long a run is simulated after its last action. */
 const AFTERMATH_MICROS = seconds(2);
 
-/** A comparison and, after an action, the time in each cluster at which it was taken. */
+/** A comparison's state. After the user has acted, `actedAtMicros` has the time of that action in each cluster. */
 export interface ClustersView extends ComparisonView {
   readonly actedAtMicros?: readonly Micros[];
 }
@@ -42,14 +42,15 @@ export interface Clusters extends Pick<ClusterSteps, 'results'> {
   readonly player: ComparisonPlayer;
   /** Returns the page's state with the step shown, for a link. */
   readonly viewNow: () => ComparisonView;
-  /** The session that the toolbar and the keys act on. An action in any cluster reaches all. */
+  /** The session that the toolbar and the keyboard act on. An action in any cluster is repeated in all the others. */
   readonly main: Session;
-  /** Each cluster's servers in the order of their places. */
+  /** For each cluster, its servers in the order of their positions on the stage. */
   readonly seatings: readonly (readonly NodeId[])[];
 }
 
 /**
- * Opens a cluster for each protocol of a valid comparison. A link with a time is about the table's busy runs.
+ * Opens a cluster for each protocol of a valid comparison. If the view has a time (`atMicros`), the clusters show the
+ * runs that the results table measured under a busy workload. Otherwise they show quiet runs.
  * @param onAction receives the views before and after an action of the user, which is repeated in every cluster
  */
 export const openClusters = async (
@@ -108,7 +109,10 @@ export const openClusters = async (
     ),
   });
   const seatings = columns.map(({ seating }) => seating);
-  /** A server that a smaller cluster lacks gets a name beyond its last. */
+  /**
+   * Maps each server of one cluster to the server in the same position in another. If that cluster is smaller, an extra
+   * server maps to an ID beyond its last, which no server has.
+   */
   const mapOf = (from: number, to: number): ServerMap =>
     new Map(seatings[from]?.map((id, index) => [id, seatings[to]?.[index] ?? `n${index + 1}`]));
   let isMirroring = false;
@@ -139,7 +143,8 @@ export const openClusters = async (
     return openSide(title, run, member);
   });
   const members = sides.map(({ session }) => session);
-  // Every protocol has a counterpart of a plain write, but not of a transaction.
+  // The toolbar acts on the first cluster whose write is a plain put. Every protocol can repeat a put, but not every
+  // protocol can repeat a transaction.
   const mainSide = Math.max(
     0,
     runs.findIndex((run) => nextWrite(run)?.kind === 'put'),

@@ -45,7 +45,8 @@ export const DiagramPage = ({ hash }: { readonly hash: string }) => {
     change(openFile(state, dropped));
   });
   const events = useMemo(() => stampEvents(diagram), [diagram]);
-  // Without timestamps the figure is a question, so it does not judge the cut either.
+  // With both kinds of timestamp hidden, the diagram serves as a question. It then also hides whether the cut is
+  // consistent.
   const isSolved = shown.hasLamport || shown.hasVectors;
   const drawing = useMemo(
     () => drawDiagram(diagram, events, { ...shown, marksOrphans: isSolved }),

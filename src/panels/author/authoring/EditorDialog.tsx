@@ -24,7 +24,7 @@ import {
   unappliedText,
 } from './text-draft.ts';
 
-/** The full-size editor for the open scenario as story text. */
+/** The "Edit as text" dialog, which edits the open scenario in the story language. */
 export const EditorDialog = ({ run }: { readonly run: Run }) => {
   const view = useRef<EditorView | null>(null);
   const isFollowing = useRef(false);
@@ -73,7 +73,8 @@ export const EditorDialog = ({ run }: { readonly run: Run }) => {
     },
     [apply, cancel, name, original],
   );
-  // Another tab may edit the same story. Its text is not stored again, which could undo its next key.
+  // Copies into this editor any changes that another tab makes to the same story. `isFollowing` stops this tab from
+  // storing that text again, which could overwrite the other tab's next keystroke.
   useEffect(
     () =>
       watchStorage(() => {

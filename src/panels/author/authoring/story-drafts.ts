@@ -6,7 +6,7 @@ import { createDraftSaver, type Draft, readDrafts } from '../../../session/cours
 import { session } from '../../../session/store.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 
-/** Each draft's text is a scenario file. */
+/** The storage key of the story drafts. Each draft's text is a scenario file. */
 const STORAGE_KEY = 'quorate.stories';
 
 /** Lists the stories that were authored on this device. */
@@ -24,7 +24,10 @@ const wordsOf = ({
   ...captions.flatMap(({ ask, text }) => [text, ask?.question]),
 ];
 
-/** Returns the open story as a draft, or null if it is no story of the author's own or is stored already. */
+/**
+ * Returns the open story as a draft to store. Returns null if it is a built-in story, has neither captions nor a
+ * challenge, or is stored already.
+ */
 const unsavedDraft = (): Draft | null => {
   const { run } = session.store.getState();
   if (run === null) return null;
@@ -36,21 +39,25 @@ const unsavedDraft = (): Draft | null => {
   return { title: `${protocol.title}: ${scenario.title ?? UNTITLED_STORY}`, text };
 };
 
-/** Stores the open story, because the author has worked on its text. */
+/** Stores the open story as a draft. Call it after the author has worked on the story's text. */
 export const saveOpenStory = (): void => {
   const draft = unsavedDraft();
   if (draft !== null) createDraftSaver(STORAGE_KEY)(draft);
 };
 
-/** Stores the open story after every edit, but not when a link, a file or Back opens it. Returns a function that stops. */
+/**
+ * Stores the open story as a draft after every edit, but not when a link, a file or the Back button opens it. Returns a
+ * function that unsubscribes.
+ */
 export const keepStoryDrafts = (): (() => void) => {
   let latest = session.store.getState().run?.scenario;
   let save = createDraftSaver(STORAGE_KEY);
   return session.store.subscribe(({ canUndo, run, visit }, before) => {
-    // An edit is a new undo step. Opening something clears those steps.
+    // An edit is recognised by the undo step that it adds. Opening a link or a file clears the undo history instead.
     const isEdit = visit.isNew && canUndo;
     if (run === null || (run.scenario === latest && visit === before.visit)) return;
-    // A version is replaced only by its own edit, and only if that has all its words.
+    // An edit overwrites the current draft only if it keeps that draft's title, goal, captions and questions, or just
+    // updates outdated captions. Any other change starts a new draft, so that no text is lost.
     const words = wordsOf(run.scenario);
     const isUpdate = before.ownWords?.isOutdated === true && visit === before.visit && isEdit;
     const hasAllWords =
@@ -67,7 +74,8 @@ export const keepStoryDrafts = (): (() => void) => {
 export const loadStoryDraft = async ({ text }: Draft): Promise<() => void> => {
   const { playText, readText } = await import('./story-text.ts');
   const parsed = parseScenarioFile(text);
-  // The page stored the draft, so it keeps its run as a link does.
+  // An earlier version of the page may have stored the draft. Like an old link, it keeps that version's engine
+  // behaviour, so its run does not change.
   const read = await readText(
     parsed.kind === 'problem' ? text : formatScenario(keepFormerEngine(parsed.scenario)),
   );

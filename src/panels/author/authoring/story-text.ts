@@ -20,7 +20,8 @@ export const textOfScenario = (
   scenario: Scenario,
   details: StoryDetails | null = null,
 ): string =>
-  // The rule is left out because it may have been switched since; the expectations say the same.
+  // The story's `rule` line is left out, because the user may have switched that rule since. The story's expectations
+  // carry the same information.
   printStory(
     {
       ...storyOfScenario(scenario),
@@ -42,7 +43,10 @@ const errorsOf = (read: ReadText): readonly StoryProblem[] => {
   return mistakes ?? [{ line, sentence }];
 };
 
-/** Returns all errors in a story's text, sorted by line. It runs after every edit, so it never simulates. */
+/**
+ * Returns all errors in a story's text, sorted by line. It is called after every edit, so it only validates the text
+ * and does not simulate the run.
+ */
 export const findTextErrors = async (text: string): Promise<readonly StoryProblem[]> =>
   errorsOf(await validateFile(text, loadProtocol, 'draft'));
 

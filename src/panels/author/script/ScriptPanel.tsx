@@ -81,7 +81,10 @@ const Script = ({ run }: { readonly run: Run }) => {
   const around = surroundingsOf(run);
   const script = { scenario: branch.scenario, off: branch.off };
   const lines = scriptLines(script, keys);
-  /** Before a line is deleted, passes the focus to the one that replaces it. */
+  /**
+   * Returns a handler to call before the line at this index is deleted. It moves the focus to the next line, or else
+   * the previous line or the Add button.
+   */
   const leave = (place: number) => (): void => {
     const next = lines[place + 1] ?? lines[place - 1];
     if (next === undefined) addButton.current?.focus();

@@ -9,7 +9,7 @@ import { branchAlone, inFormat, type SharedView } from '../../../session/routing
 import { firstStopMicros, isStory } from '../../../session/story/story-state.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 
-/** Where a shared link opens. */
+/** Where a shared link opens: at the current moment, at the start of the run, or as a challenge to play. */
 export type LinkStart = 'moment' | 'start' | 'challenge';
 
 /** Chooses a start that does not give away a story's ending or a challenge's solution. */
@@ -19,7 +19,10 @@ export const defaultLinkStart = (scenario: Scenario | undefined): LinkStart => {
   return scenario && isStory(scenario) ? 'start' : 'moment';
 };
 
-/** Returns the place to share. A story starts at its first stop, and free play at its first action. */
+/**
+ * Returns the view that a link with this `start` opens. Unless `start` is 'moment', it has only the current branch and
+ * no challenge solution, and is at a story's first stop or at free play's first action.
+ */
 export const placeAt = (place: SharedView, start: LinkStart): SharedView => {
   if (start === 'moment') return place;
   const scenario = withoutSolution(place.scenario);

@@ -40,7 +40,10 @@ import { ChallengeTopBar } from './ChallengeTopBar.tsx';
 import { ChangedListing } from './ChangedListing.tsx';
 import { MoveList } from './MoveList.tsx';
 
-/** A phone shows one of these at a time. A wide window always shows the cluster, beside one of the others. */
+/**
+ * The challenge's tabs. A phone shows one tab at a time. A wide window always shows the cluster, beside one of the
+ * other three.
+ */
 const TABS = [
   { id: 'cluster', label: 'Cluster' },
   { id: 'goal', label: 'Goal' },
@@ -52,7 +55,8 @@ type Tab = (typeof TABS)[number]['id'];
 
 const resumeAttempt = (challenge: LinkedChallenge): Attempt => {
   const source = challenge.id ?? challenge.scenario;
-  // A class starts afresh, whatever the lecturer has solved.
+  // The stored moves are ignored while authoring or when answers are not recorded, so that a class does not see the
+  // lecturer's earlier solution.
   const isFresh = useAuthoring.getState().isAuthoring || !recordsAnswers();
   const stored = isFresh ? null : loadResult(challengeKey(source));
   return createAttempt(
@@ -62,7 +66,10 @@ const resumeAttempt = (challenge: LinkedChallenge): Attempt => {
   );
 };
 
-/** In a lecture, a remote's buttons lead to the neighbouring items. */
+/**
+ * Returns the challenge's keyboard handlers. In a lecture or a slide deck, the Next and Back keys go to the
+ * neighbouring item instead of stepping the challenge.
+ */
 const handlersOf = (attempt: Attempt, view: AttemptView): ViewHandlers => ({
   next: () => (viewExit() ?? view.next)('next'),
   back: () => (viewExit() ?? view.undo)('back'),
@@ -89,7 +96,8 @@ const Caption = ({ briefing, children, game, view }: CaptionProps) => {
       (run.nowMicros === game.startMicros && game.positionAt(run.nowMicros) === 0)
     )
       return briefing || 'Make a move on the stage, or press Next to let time pass.';
-    // While time moves, the last caption stays until there is news.
+    // While time is moving, the caption may come from any earlier event, so the last caption stays until a new one
+    // replaces it. When paused, only the events since the current move count.
     const isMoving = mode !== 'paused' || view.isGliding();
     const fromEvent = isMoving ? 0 : game.firstEventOfMoveAt(run.nowMicros);
     return view.caption() ?? captionSince(run, fromEvent, game.status !== 'playing');
@@ -108,7 +116,10 @@ const Caption = ({ briefing, children, game, view }: CaptionProps) => {
   );
 };
 
-/** A challenge, and the parts of the simulator, which draw whichever session they are in. */
+/**
+ * A challenge, and the simulator's views that show it. Each view draws the session of the nearest enclosing
+ * `SessionProvider`.
+ */
 export interface ChallengeProps {
   readonly challenge: LinkedChallenge;
   readonly mode: 'full' | 'presenting' | 'embedded';
@@ -117,7 +128,10 @@ export interface ChallengeProps {
   readonly timeline: ReactNode;
 }
 
-/** A challenge in play: free play's caption, stage and timeline, with a goal and only the allowed moves. */
+/**
+ * The page on which a challenge is played. It has the caption, stage and timeline of free play, adds a goal, and offers
+ * only the moves that the challenge allows.
+ */
 export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: ChallengeProps) => {
   const isAnimated = !useReducedMotion();
   const [attempt] = useState(() => resumeAttempt(challenge));
@@ -139,7 +153,8 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
     useMemo(() => ({ handlers: handlersOf(attempt, view), cluster: view }), [attempt, view]),
   );
   useEffect(() => keepMovesInAddress(attempt), [attempt]);
-  // A challenge continues its story's run, so it shows the outcomes.
+  // Makes the answers to the story's questions final. The challenge continues that story's run, so it reveals the
+  // correct answers.
   useEffect(() => {
     if (!isAuthoring) lockQuestions(challenge);
   }, [challenge, isAuthoring]);

@@ -14,7 +14,10 @@ import styles from './Chapter.module.css';
 import { type LoadedFigure, loadFigure, openFigure } from './load-figure.ts';
 import { WhatIf } from './WhatIf.tsx';
 
-/** The page's pictures, which draw whichever session they are in. */
+/**
+ * The simulator's components that a chapter's figure reuses. Each works on the session of the nearest enclosing
+ * `SessionProvider`.
+ */
 export interface Pictures {
   readonly stage: ReactNode;
   readonly figure: ReactNode;
@@ -27,11 +30,11 @@ export interface FigureProps {
 }
 
 interface LiveFigureProps extends FigureProps {
-  /** A figure that is out of view draws no frames. */
+  /** False while the figure is scrolled out of view, so that it draws no animation frames. */
   readonly isAnimated: boolean;
 }
 
-/** Draws the run of the session that it is in. */
+/** Draws the enclosing session's run as the stage, the diagram or both, according to `part.shows`. */
 export const FigurePictures = ({ part, pictures }: FigureProps) => (
   <div className={styles['pictures']}>
     {part.shows !== 'diagram' && <div>{pictures.stage}</div>}
@@ -39,7 +42,10 @@ export const FigurePictures = ({ part, pictures }: FigureProps) => (
   </div>
 );
 
-/** Opens the changed run at the step shown, or else the whole story. */
+/**
+ * Opens a figure's run in the full simulator. If a control has changed the run, it opens the changed run at the step
+ * shown. Otherwise it opens the story at its first stop.
+ */
 const openInSimulator = (
   { run, stops }: LoadedFigure,
   { sides: [, changed] }: ComparisonPlayer,
@@ -65,7 +71,8 @@ export const FigurePlayer = ({
   );
   const arrangement = useArrangement();
   const isChanged = Boolean(latest?.change);
-  // Two runs, or a phone, leave room for one picture of a run.
+  // With two runs side by side, or on a phone, there is no room for both the stage and the diagram, so a button
+  // switches between them.
   const hasChoice = isChanged || (part.shows === 'both' && arrangement !== 'wide');
   const [prefersStage, setPrefersStage] = useState<boolean>();
   const showsStage =
@@ -115,7 +122,7 @@ export const FigurePlayer = ({
   );
 };
 
-/** A run on the real engine, which the reader steps through and changes. */
+/** An interactive figure in a chapter: a run on the real engine, which the reader steps through and changes. */
 export const LiveFigure = (props: LiveFigureProps) => {
   const { part } = props;
   const { value, error } = useAsync(useCallback(() => loadFigure(part), [part]));

@@ -27,14 +27,14 @@ import { Run } from '../../../sim/run/run.ts';
 import { findName, unknownName } from '../../../story/names.ts';
 import { chooseSideView } from '../../inspect/figure/choose-figure.ts';
 
-/** A figure's story, checked with everything that its block says about it. */
+/** A chapter's figure, with its run loaded and every line of its block in the chapter validated. */
 export interface LoadedFigure extends ControlledFigure {
   readonly tab: SideView;
-  /** The tab in which a change is shown. */
+  /** The side view's tab to show once a control has changed the run. */
   readonly comparedTab: SideView;
-  /** The positions in which its controls start. */
+  /** The initial position of each of the figure's controls. */
   readonly opening: readonly number[];
-  /** The index of the stop at which it opens, if not the first. */
+  /** The index of the stop at which the figure opens. The default is 0. */
   readonly firstIndex?: number;
 }
 
@@ -45,7 +45,7 @@ const findTab = async ({ run, stops }: ShownFigure, name: string): Promise<SideV
   started.advanceTo(stops[0]?.atMicros ?? 0);
   const { tabs } = chooseSideView(figures, figureInput(started), 'figure', false);
   const labels = tabs.map(({ label }) => label);
-  // A chapter names a tab by its label, or by its ID, which outlasts a rewording.
+  // A chapter can name a tab by its label or by its ID. The ID stays valid when the label is reworded.
   const tab = tabs.find(({ id, label }) => findName(name, [label, id.replace(/^figure:/, '')]));
   if (tab === undefined) throw new CourseError(unknownName('tab', name, labels));
   return tab.id;
@@ -80,7 +80,10 @@ export const loadFigure = async (part: FigurePart): Promise<LoadedFigure> => {
   };
 };
 
-/** Opens a figure with its controls in these positions: the story, or a changed run beside it, playing to its result. */
+/**
+ * Creates the player of a figure whose controls are in these positions. If they change nothing, it shows the story
+ * alone. Otherwise it shows the changed run beside the story, and plays to the result.
+ */
 export const openFigure = async (
   figure: LoadedFigure,
   part: FigurePart,
@@ -103,7 +106,10 @@ export const openFigure = async (
   return { change, notices: [...new Set(notices)], player };
 };
 
-/** Loads the steps of a figure that are printed, and the results of the changes that its `when` lines name. */
+/**
+ * Loads what a figure shows on paper: the steps chosen for printing (by default the last), and the result of each
+ * change that its `when` lines name.
+ */
 export const loadPrintout = async (part: FigurePart) => {
   const figure = await loadFigure(part);
   const { controls, run, stops, tab } = figure;

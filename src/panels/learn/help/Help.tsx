@@ -6,7 +6,10 @@ import styles from './Help.module.css';
 import { withSectionLinks } from './markdown.ts';
 import { type HelpAddress, helpHtml, resolveHelpAddress } from './pages.ts';
 
-/** The offline copy and SCORM packages leave the pictures out. */
+/**
+ * Removes the paragraph of an image that failed to load. The offline copy and SCORM packages do not include Help's
+ * pictures.
+ */
 const removeMissingPicture = ({ target }: SyntheticEvent): void => {
   if (target instanceof HTMLImageElement) target.closest('p')?.remove();
 };

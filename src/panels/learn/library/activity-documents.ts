@@ -112,7 +112,7 @@ export const listActivities = () => [
     category: 'Design problem',
     topics: ['design problems', CHOOSING, 'design a system', 'system design'],
     body: ['requirements choosing architecture'],
-    // The problems of one topic are listed in their order.
+    // The design problems share their topics, so a falling weight keeps them in their numbered order in the results.
     weight: 0.9 - index / 100,
   })),
   ...listRolePlays().map(({ protocol, title }, index) => ({

@@ -6,25 +6,31 @@ import { chapterTexts } from './activity-documents.ts';
 import type { Passage, SearchDocument } from './search-documents.ts';
 import { sectionTopicsOf } from './section-topics.ts';
 
-/** A passing mention in the manual ranks below a run or a chapter on the same topic. */
+/**
+ * The score factor for a section of Help, so that a passing mention there ranks below a run or a chapter on the same
+ * topic.
+ */
 const HELP_WEIGHT = 0.7;
 
-/** These sections have many of a topic's words, and explain none of them. */
+/** The titles of the sections that are not indexed. They contain many of a topic's words, but explain none of them. */
 const UNLISTED_SECTIONS = ['References', 'Sources', 'Tests', 'Reference values'];
 
-/** A paragraph that names sources, or says how a story departs from them. */
+/** Matches a paragraph that cites sources, or says how a story departs from them. Such paragraphs are not indexed. */
 const CITATION = /^(?:Sources?|Simplified):|\bchecked against\b/;
 
-/** Six or more IDs in a row have many of a query's words, and explain none of them. */
+/**
+ * Matches a list of six or more IDs in backticks. Such lists are not indexed, because they match many queries and
+ * explain nothing.
+ */
 const ID_LIST = /(?:`[\w-]+`(?:, | and )){5,}`[\w-]+`/g;
 
-/** A table's heading row, which answers nothing. */
+/** Matches a Markdown table's heading row, which is not indexed because it answers no query. */
 const TABLE_HEADING = /^\|.*\n\|[-:| ]+$/gm;
 
-/** A sentence in italics at the start of a section, which says who should read it. */
+/** Matches an italic sentence at the start of a section that says who should read the section. It is not indexed. */
 const READING_ADVICE = /^_[^_\n]*this section[^_\n]*\._ /i;
 
-/** An instruction for the figure above it, which says nothing without that figure. */
+/** Matches a "Try it." paragraph. It is not indexed, because it makes no sense without the figure above it. */
 const INSTRUCTION = /^Try it\./;
 
 const CODE_BLOCK = /^(`{3,}|~{3,}).*?^\1$/gms;
@@ -129,7 +135,8 @@ const listHelp = (page: string, markdown: string): readonly SearchDocument[] =>
         isExplanation: true,
       };
     })
-    // A sheet is found on its protocol's page, and leaves no text under the README's title.
+    // In a protocol's README, leaves out the Summary section, which search finds on the protocol's own page, and any
+    // section without text, such as the one under the title.
     .filter(
       ({ passages, title }) => !sheets.has(page) || (title !== 'Summary' && passages.length > 0),
     );

@@ -26,10 +26,16 @@ import styles from './RolePlay.module.css';
 import { RolePlaySteps } from './RolePlaySteps.tsx';
 import { RolePlayTopBar } from './RolePlayTopBar.tsx';
 
-/** The number of events that have a line each below the stage. More run on as a paragraph, so that none is left out. */
+/**
+ * For each layout, the most events that are listed one to a line below the stage. With more events, all of them are
+ * joined into one paragraph, so that none is left out.
+ */
 const MAX_EVENTS = { full: 6, embedded: 6, presenting: 4, small: 0 } as const;
 
-/** The question has no coloured names, because a colour would tell another server's epoch. */
+/**
+ * The caption: the question, or the result of the user's choice. Server names in the question are not coloured, because
+ * a colour would reveal another server's epoch (its term, view or ballot).
+ */
 const Caption = (state: RolePlayState) => {
   const result = resultOf(state);
   if (result === null) return <Prose text={captionOf(state)} />;
@@ -41,7 +47,7 @@ const Caption = (state: RolePlayState) => {
   );
 };
 
-/** Computes the consequences while the question is read, one in each idle period. */
+/** Precomputes the consequence of each option while the user reads the question, one option in each idle period. */
 const usePreparation = (player: RolePlayer, { question }: RolePlayState): void => {
   useAsync(
     useCallback(
@@ -60,11 +66,11 @@ const usePreparation = (player: RolePlayer, { question }: RolePlayState): void =
 interface RolePlayPageProps extends OpenedRolePlay {
   readonly mode: 'full' | 'presenting' | 'embedded';
   readonly stage: (showsClients: boolean) => ReactNode;
-  /** Leads from Present or an embed to the full page. */
+  /** The control that leaves a presentation or an embed for the full page. */
   readonly wayOut: ReactNode;
 }
 
-/** A role play: the user takes a server's decisions, and the cluster shows what comes of them. */
+/** The page of a role play. The user takes one server's decisions, and the cluster shows their consequences. */
 export const RolePlayPage = ({ leave, mode, note, player, stage, wayOut }: RolePlayPageProps) => {
   const state = useStore(player.store);
   const { index, isOver, knowledge, question, shown } = state;

@@ -45,7 +45,10 @@ interface ExportFormat {
   readonly label: string;
   readonly suffix: string;
   readonly type: string;
-  /** Whether it copies the whole site, of which a package and the offline copy hold only a part. */
+  /**
+   * True if the export includes a copy of the site's files. The format is not offered in a SCORM package or offline,
+   * where only some of those files are available.
+   */
   readonly copiesSite?: true;
   readonly hasOnlyQuestions?: true;
   readonly create: (course: LoadedCourse, passMark: string) => BlobPart | Promise<BlobPart>;
@@ -87,7 +90,10 @@ export const exportFormats: readonly ExportFormat[] = [
   { label: 'Course text file', suffix: '.txt', type: 'text/plain', create: formatCourse },
 ];
 
-/** Loads a draft as a student's link would, downloads it in one format, and returns a confirmation. */
+/**
+ * Downloads a draft course in one format, and returns a confirmation message. The draft is first formatted and parsed
+ * again, as it would be in a student's link.
+ */
 export const downloadExport = async (
   draft: Course,
   { copiesSite, create, hasOnlyQuestions, suffix, type }: ExportFormat,
