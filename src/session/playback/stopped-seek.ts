@@ -14,7 +14,7 @@ export const resumableSeek = ({
     ? stoppedSeek
     : null;
 
-/** Returns the stopped seek, if the run still stands where it was stopped. */
+/** Returns the stopped seek, if the run is still at the moment where that seek was stopped. */
 export const seekStoppedHere = ({ run, stoppedSeek }: SessionState): StoppedSeek | null =>
   stoppedSeek?.run === run &&
   stoppedSeek.script === run.scenario.script &&
