@@ -15,13 +15,13 @@ import { interventionLabel } from '../../run/interventions/labels.ts';
 import { type Flag, momentLabel } from './flags.ts';
 import type { TimeWindow } from './time-scale.ts';
 
-/** The run data that flags are built from. */
+/** The run data from which flags (the labels of events on the space-time diagram) are built. */
 export interface FlagSource {
   readonly protocol: Protocol;
   readonly scenario: Scenario;
   readonly records: Records;
   readonly broken: readonly Finding[];
-  /** The outcome of each of `broken`, which says whether it was expected. */
+  /** For each violation in `broken`, at the same index, whether it was expected and whether it is mild. */
   readonly violations?: readonly Pick<Stop, 'isExpected' | 'isMild'>[];
   readonly history: RunHistory;
 }
@@ -58,7 +58,8 @@ export const collectFlags = (
     );
   const flags = moments
     .filter((_, place) => place % every === 0)
-    // When zoomed out, skip the few events that would need a replay.
+    // When zoomed out so far that events are sampled, skip the few whose records are not cached, since fetching those
+    // would replay the run.
     .filter(({ event }) => every === 1 || momentRecords.has(event))
     .filter((moment) => !isReplaced(moment))
     .flatMap((moment) => momentFlag(protocol, known, history, moment, writes) ?? []);
@@ -124,7 +125,10 @@ const momentFlag = (
   };
 };
 
-/** The label for several links cut or healed together. */
+/**
+ * Returns one label for a group of simultaneous actions, such as cutting several links or destroying several servers.
+ * Returns null if the group needs no special label.
+ */
 const groupLabel = (
   records: Pick<Records, 'at' | 'between'>,
   moment: NotableEvent,

@@ -24,7 +24,10 @@ export interface ReplicaMarks {
 /** A discarded write stays in the figure for this long, or until the next action. */
 const DISCARD_SHOWN_MICROS = 1_000_000;
 
-/** Leaves out the log entries whose requests have succeeded since, at another index. Null if none is left. */
+/**
+ * Removes from `discard` the log entries whose requests have since succeeded, by a retry at another index. Returns null
+ * if no discarded write remains.
+ */
 const withoutRetried = (
   { eventCount, operations }: Run,
   discard: Discard,
@@ -38,7 +41,10 @@ const withoutRetried = (
   return writes.length > 0 ? { ...discard, writes } : null;
 };
 
-/** Returns the marks for a run's figures. They come from the same comparison as the stage's tags. */
+/**
+ * Returns the annotations for a run's figures. They use the same comparison of replicas as the tags on the stage, so
+ * the two agree.
+ */
 export const replicaMarksOf = (
   run: Run,
   nodes: FigureInput['nodes'],
@@ -60,7 +66,10 @@ export const replicaMarksOf = (
 
 const STRUCK = { colour: 'caution', style: 'dashed', isStruck: true } as const;
 
-/** A discarded write is dashed too, so the legend must not give it the figure's own meaning of a dash. */
+/**
+ * Returns a legend that covers discarded writes, or `{}` if no change is needed. Discarded writes are drawn dashed, so
+ * the figure's own meaning for a dashed box would be wrong for them.
+ */
 const legendWithDiscards = (
   { legend }: GridDiagram | GraphDiagram,
   boxes: readonly (FigureBox | null)[],
@@ -75,7 +84,10 @@ const legendWithDiscards = (
   };
 };
 
-/** A dashed vertex stands for a copy that is not there, and so contradicts nothing. */
+/**
+ * Returns whether a vertex is one side of a conflict. A dashed vertex never is, because it represents a copy that the
+ * server does not have.
+ */
 const isRival = (conflicts: readonly Conflict[], { id, style, text }: GraphVertex): boolean =>
   style !== 'dashed' &&
   conflicts.some(({ position, sides }) =>
@@ -84,7 +96,10 @@ const isRival = (conflicts: readonly Conflict[], { id, style, text }: GraphVerte
     ),
   );
 
-/** Returns the conflict in the log that a grid shows, and its column. That is -1 if it is out of view. */
+/**
+ * Returns the first conflict in the log that a grid shows, with its column index, or null if there is none. The column
+ * is -1 if the conflict is outside the visible columns.
+ */
 export const conflictIn = (grid: GridDiagram, comparison: ReplicaComparison | null) => {
   const conflict = comparison?.conflicts.find(
     ({ position }) => position.kind !== 'versions' && position.name === grid.log,
@@ -163,7 +178,7 @@ const hasStruckBox = (diagram: Diagram): boolean =>
     ? diagram.rows.some(({ cells }) => cells.some((cell) => cell?.isStruck))
     : diagram.kind === 'graph' && diagram.vertices.some(({ isStruck }) => isStruck);
 
-/** Shows discarded writes below a figure that has no place for them. */
+/** Returns a one-row grid of discarded writes, which goes below a figure that cannot show them itself. */
 const discardRow = ({ nodes, writes }: Discard): GridDiagram => ({
   kind: 'grid',
   columns: writes.map(() => ({ label: '' })),

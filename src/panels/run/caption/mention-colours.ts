@@ -15,7 +15,9 @@ import {
 
 export type ShownRun = Pick<SessionState, 'run' | 'revision' | 'subject' | 'harm'>;
 
-/** A mention with its CSS colour; null if the picture gives it none. */
+/**
+ * A mention of a node, value or epoch in a caption, with its CSS colour. The colour is null if the stage gives it none.
+ */
 export type ColouredMention = Mention & { readonly colour: string | null };
 
 /** Returns the colours of the values on the stage. */
@@ -29,7 +31,9 @@ export const paletteOf = (state: ShownRun): Palette => {
     : EMPTY_PALETTE;
 };
 
-/** Finds the nodes, values and epochs in a text, with the colours that they have on the stage. */
+/**
+ * Finds the nodes, values and epochs (terms, views or ballots) in a text, with the colours that they have on the stage.
+ */
 export const colourMentions = (state: ShownRun, text: string): readonly ColouredMention[] => {
   const summary = clusterSummaryOf(state);
   if (state.run === null || summary === null) return [];
@@ -56,7 +60,7 @@ export const colourMentions = (state: ShownRun, text: string): readonly Coloured
   };
   return findMentions(text, known).map((mention) => {
     const colour = colourOf(mention);
-    // Grey would make a name weaker than the words around it.
+    // Leave neutral names uncoloured, because grey would make them fainter than the words around them.
     return { ...mention, colour: colour === cssColour('neutral') ? null : colour };
   });
 };

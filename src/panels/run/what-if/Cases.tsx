@@ -30,13 +30,19 @@ import type { TableJob } from './table-job.ts';
 interface CasesProps extends Omit<AnswersProps, 'table'> {
   readonly job: TableJob;
   readonly question: Question;
-  /** Set while nobody looks at the table, which then only takes its room. */
+  /**
+   * True while the table is not being looked at. Only its rows and columns are computed, to reserve its space, and no
+   * cases are run.
+   */
   readonly isOutline?: boolean;
-  /** Set if the blue words lead to no other kind of question. */
+  /** True if the editable words of the question offer no other kind of question. */
   readonly hasOneQuestion?: boolean;
-  /** Renders more controls. The table is undefined until its rows are known, and null if it failed. */
+  /**
+   * Renders extra controls below the table. Its argument is undefined until the table's rows are known, and null if
+   * computing the table failed.
+   */
   readonly children?: (table: CaseTable | null | undefined) => ReactNode;
-  /** Renders the map of a table of failures, on a page that has no stage to show the regions. */
+  /** Renders a map of the regions above a table of failures, for a page that has no stage to show them. */
   readonly renderMap?: (table: CaseTable) => ReactNode;
   readonly onAsk: (question: Question) => void;
 }
