@@ -9,7 +9,10 @@ import { useIsScreenLoading } from '../ui/screen.tsx';
 import styles from './Stage.module.css';
 import { stageViewOf } from './use-stage.ts';
 
-/** Returns the partition tool's prompt, which describes the typed partition once there is one. */
+/**
+ * Returns the instructions for drawing a partition, or null if that tool is off. Once the user has typed node numbers,
+ * they describe the partition that Enter would create.
+ */
 const promptOf = (state: SessionState, own: Session): string | null => {
   const { run, slicing, sideTyped: typed } = state;
   const view = stageViewOf(state);
@@ -24,7 +27,7 @@ const promptOf = (state: SessionState, own: Session): string | null => {
   return `Press Enter to partition ${formatList([...all])} from ${formatList(others)}. ${formatShortcut(CANCEL)} cancels.`;
 };
 
-/** Long enough to notice and read a short sentence. */
+/** How long the feedback on an action is shown: long enough to notice and read a short sentence. */
 const SHOWN_MILLIS = 5_000;
 
 /** Returns the feedback on the last action until its reading time has passed; otherwise null. */
@@ -38,7 +41,10 @@ const usePassingNote = (): string | null => {
   return note === null || note === read || !note.isShown ? null : note.text;
 };
 
-/** Returns whether the marks are still loading. The untouched home page has nothing to mark. */
+/**
+ * Returns whether the code for captions and annotations is still loading. Always false on the untouched home page,
+ * which has nothing to annotate.
+ */
 const useLacksMarks = (): boolean => {
   const lacksScreen = useIsScreenLoading();
   const lacksCaptions = useSession(({ run }) => run !== null && awaitsCaptions(run));
@@ -61,7 +67,7 @@ export const StageNotes = () => {
       )
     );
   return (
-    // The live region announces temporary notes.
+    // A temporary note is hidden from screen readers here, because the page's live region announces it.
     <p
       className={styles['note']}
       {...(passing === null ? { role: 'status' } : { 'aria-hidden': true })}

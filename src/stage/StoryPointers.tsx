@@ -52,7 +52,7 @@ const PointerLine = ({ pointer, layout, cuts }: PointerLineProps) => {
       );
     }
     case 'link': {
-      // A cut link is already red, or hidden by a boundary.
+      // Do not highlight a cut link. It is already red, or hidden because it crosses a partition's boundary.
       const isCut =
         cuts.has(linkKey(pointer.from, pointer.to)) || cuts.has(linkKey(pointer.to, pointer.from));
       return !isCut && layout.points.has(pointer.from) && layout.points.has(pointer.to) ? (

@@ -46,7 +46,10 @@ interface Lighting {
 /** The last highlight of each run. */
 const lightings = new WeakMap<Run, Lighting>();
 
-/** The evidence of a lab's failed check is often concurrent with the step that is blamed, so it must not fade. */
+/**
+ * Returns whether the selected event is the step that a lab's failed check blames. Nothing is faded in that case,
+ * because the check's evidence is often concurrent with that step.
+ */
 const showsBlamedStep = ({ run, selection, stoppedAt }: SessionState): boolean =>
   selection?.kind === 'event' &&
   stoppedAt?.eventCount === run?.eventCount &&
@@ -66,7 +69,9 @@ export const stageHighlightOf = (state: SessionState): StageHighlight | null => 
   return light;
 };
 
-/** Returns whether a mark is highlighted or faded, or undefined if nothing is highlighted. */
+/**
+ * Returns `lit` or `faded` for something on the stage, according to `isLit`, or undefined if nothing is highlighted.
+ */
 export const useEmphasis = (isLit: (light: StageHighlight) => boolean): Emphasis | undefined =>
   useSession((state) => {
     const light = stageHighlightOf(state);

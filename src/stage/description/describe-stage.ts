@@ -17,7 +17,7 @@ import type { StageView } from '../stage-view.ts';
 import { describeVotes } from '../votes/vote-words.ts';
 import { votesOf } from '../votes/votes.ts';
 
-/** The most sentences on one topic. */
+/** A long list of sentences on one topic is cut to this many, followed by a count of the rest. */
 const MOST_SENTENCES = 6;
 
 const limited = (sentences: readonly string[], noun: string): readonly string[] =>
@@ -150,7 +150,10 @@ const describeValues = ({ labels, summary }: StageView): readonly string[] => {
   return limited(listByLabel([...held, ...dropped]), 'values');
 };
 
-/** A set or a text can be long, and its client's own name has all of it. */
+/**
+ * The text of a client's card is cut to this length. A set or a text can be long, and the client's accessible name has
+ * all of it.
+ */
 const MAX_CARD_CHARACTERS = 100;
 
 const describeCards = (run: Run, view: StageView, hidesTags: boolean): readonly string[] =>
@@ -179,7 +182,7 @@ const describeWaiting = (
   );
   const quorums = undrawn.flatMap(({ id, quorums: meters }) =>
     meters
-      // With a note, the number of replies is not what is needed.
+      // Skip a quorum count that has a note, because its condition is not simply a number of replies.
       .filter(({ have, needed, note }) => have.length < needed && note === undefined)
       .map(
         ({ have, label, needed, quorum }) =>

@@ -10,7 +10,10 @@ import {
 import { laneX, laneY } from '../links/lanes.ts';
 import { PILL_HEIGHT, pillBox } from './pill-box.ts';
 
-/** Positions to try along a lane, and then beside it, best first. A label near the far end would seem to be the receiver's. */
+/**
+ * The fractions of a message's path at which to try its label, best first. `OFFSETS` then tries positions beside the
+ * path. A label near the far end would seem to belong to the receiver.
+ */
 const FRACTIONS: readonly number[] = [0.5, 0.42, 0.34, 0.58, 0.26, 0.66, 0.18, 0.74, 0.82];
 const OFFSETS: readonly (readonly [widths: number, heights: number])[] = [
   [0, 0],
@@ -34,9 +37,9 @@ const OFFSETS: readonly (readonly [widths: number, heights: number])[] = [
 export interface LabelRequest {
   readonly text: string;
   readonly lane: Lane;
-  /** The place of the message's own shape while it stands still, which the label leaves visible. */
+  /** The box of the message's own symbol while the run is paused. The label must not cover it. */
   readonly shape?: Box | undefined;
-  /** The centre that it has had so far, which it keeps while that is free. */
+  /** The label's previous centre, which it keeps while that position is free. */
   readonly previous?: Point | undefined;
 }
 
@@ -49,7 +52,8 @@ export const placeLabels = <Request extends LabelRequest>(
   const placed = new Map<Request, Point>();
   const taken = [...obstacles];
   const waiting = new Map(requests.map(({ text }) => [text, pillBox({ x: 0, y: 0 }, text).right]));
-  // Neighbouring positions mostly fail on the same obstacle, and a large cluster has hundreds.
+  // The last obstacle that blocked a position, which is tested first. Neighbouring positions mostly fail on the same
+  // obstacle, and a large cluster has hundreds.
   let blocker: Box | undefined;
   const tryAt = (request: Request, { x, y }: Point): void => {
     const half = waiting.get(request.text);
@@ -84,7 +88,7 @@ export const placeLabels = <Request extends LabelRequest>(
   };
   for (const request of requests) if (request.previous) tryAt(request, request.previous);
   for (const text of waiting.keys()) {
-    // Two labels on one arrow would read as one message.
+    // Prefer an arrow that has no label yet, because two labels on one arrow would read as one message.
     const isLabelled = ({ lane }: Request): boolean =>
       [...placed.keys()].some((other) => distance(other.lane.end, lane.end) === 0);
     const fan = requests
@@ -100,8 +104,9 @@ export const placeLabels = <Request extends LabelRequest>(
 };
 
 /**
- * Places labels, and tries again if one has no room: in the `tightObstacles`, which leave the room that nodes
- * reserve but do not fill, and then with each refusal's reason alone.
+ * Places labels clear of `obstacles`. If a label has no room, tries again with `tightObstacles`, which leave free the
+ * room that nodes reserve but do not fill. If a refusal's label still has no room, tries once more with each refusal
+ * shortened to its reason.
  */
 export const fitLabels = <Request extends LabelRequest & { readonly reason?: string | undefined }>(
   requests: readonly Request[],

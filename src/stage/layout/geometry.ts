@@ -1,18 +1,21 @@
 import { clamp } from '../../sim/data/arithmetic.ts';
 
-/** A position on the stage in CSS pixels, from its top left corner. */
+/**
+ * A position on the stage, measured from its top left corner. It is in stage units (the SVG's coordinates) unless
+ * stated otherwise.
+ */
 export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
-/** A width and height in CSS pixels. */
+/** A width and height, in stage units unless stated otherwise. */
 export interface Size {
   readonly width: number;
   readonly height: number;
 }
 
-/** An axis-aligned rectangle on the stage, in CSS pixels. */
+/** An axis-aligned rectangle on the stage, in stage units unless stated otherwise. */
 export interface Box {
   readonly left: number;
   readonly top: number;
@@ -84,7 +87,7 @@ export const insideBox = (inner: Box, outer: Box): boolean =>
   inner.top >= outer.top &&
   inner.bottom <= outer.bottom;
 
-/** So that a line through the joint of two segments crosses one of them in spite of rounding. */
+/** A tolerance for rounding errors, so that a line through the joint of two segments crosses at least one of them. */
 const ROUNDING = 1e-9;
 
 /** Returns the intersection of the segments ab and cd, or null. Collinear segments do not intersect. */
@@ -117,7 +120,10 @@ export const firstIntersection = (a: Point, b: Point, line: readonly Point[]): P
   return first;
 };
 
-/** Returns the x at which the segment ab crosses a height, or null. It is the same in either direction. */
+/**
+ * Returns the x at which the segment ab crosses the horizontal line at `y`, or null. Swapping `a` and `b` gives exactly
+ * the same result.
+ */
 export const crossingAt = (y: number, a: Point, b: Point): number | null => {
   if (a.y > y === b.y > y) return null;
   const upper = a.y < b.y ? a : b;
@@ -165,7 +171,7 @@ export const segmentMeetsBox = (a: Point, b: Point, box: Box): boolean => {
     Math.max(a.y, b.y) < top ||
     Math.min(a.y, b.y) > bottom;
   if (isBeside) return false;
-  // Otherwise it misses the box only if all four corners lie on one side of its line.
+  // The bounding boxes overlap, so the segment misses the box only if all four corners lie on one side of its line.
   const sideOf = (x: number, y: number): number =>
     Math.sign((b.x - a.x) * (y - a.y) - (b.y - a.y) * (x - a.x));
   const side = sideOf(left, top);

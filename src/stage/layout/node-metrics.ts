@@ -2,8 +2,8 @@ import { clamp } from '../../sim/data/arithmetic.ts';
 import type { Box, Point, Size } from './geometry.ts';
 
 /**
- * The level of detail of a node, from chips with a note (`full`) through chips alone (`compact`, `small`),
- * chips without role (`marked`) and name (`tiny`) to a plain disc (`dot`).
+ * How much of a server is drawn. From most to least: its chips (stored values) with a note (`full`), chips without a
+ * note (`compact`, `small`), chips without the role (`marked`), only the name (`tiny`), and a plain disc (`dot`).
  */
 export type Detail = 'full' | 'compact' | 'small' | 'marked' | 'tiny' | 'dot';
 
@@ -15,13 +15,13 @@ export interface NodeMetrics {
   readonly box: Box;
 }
 
-/** The room reserved for a row of chips. A longer one uses the free space beside it. */
+/** The width reserved for a server's row of chips. A longer row uses the free space beside it. */
 const VALUE_PIXELS = 128;
 
 /** Room for `x=3 y=4` below a small disc. */
 export const MIN_VALUE_PIXELS = 98;
 
-/** Smaller discs reserve less room below them. */
+/** Discs with a smaller radius than this reserve a narrower row of chips below them. */
 const MIN_RADIUS_FOR_VALUE = 24;
 const TWO_CHIPS_PIXELS = 76;
 const ONE_CHIP_PIXELS = 55;
@@ -118,7 +118,7 @@ const widthOf = (words: string): number =>
 /** The part of the ring that labels must not touch. */
 const RING_PIXELS = 3;
 
-/** A longer word for an epoch fits no disc, so it is abbreviated. */
+/** A word for an epoch (such as "term") with more letters than this fits no disc, so it is abbreviated. */
 const MAX_WORD_LENGTH = 10;
 
 /** An epoch's label may be this much longer than its room, and is then condensed. */
@@ -132,7 +132,7 @@ export const fitEpoch = (
   y: number,
 ): { readonly text: string; readonly length: number | undefined } => {
   const names = word.length > MAX_WORD_LENGTH ? [word.slice(0, 6), word.slice(0, 4)] : [word];
-  // `c2` and `n2` are the names of nodes.
+  // Abbreviate with `#` instead of `c` or `n`, because `c2` and `n2` would read as the names of nodes.
   const initial = word.charAt(0).replace(/[cn]/, '#');
   const inner = radius - RING_PIXELS;
   const chord = inner > y ? 2 * Math.sqrt(inner * inner - y * y) : 0;

@@ -12,7 +12,10 @@ const USUAL: Size = { width: 760, height: 420 };
  */
 const PRESENTED = 1.12;
 
-/** The scale at which the smallest type has 20 px. A presentation keeps it if the stage is at least `MIN_PRESENTED` units large. */
+/**
+ * The scale at which the smallest type is 20 px. A presentation uses at least this scale, provided that the stage is
+ * still `MIN_PRESENTED` units large.
+ */
 const LEGIBLE_IN_HALL = 20 / 14;
 const MIN_PRESENTED: Size = { width: 320, height: 300 };
 
@@ -21,13 +24,13 @@ const BESIDE_FIGURE: Size = { width: 470, height: 400 };
 
 const GREATEST = 4;
 
-/** With more servers than this, the search over many scales is skipped. */
+/** With more servers than this, only three scales are tried. */
 const MAX_TRIED = 12;
 
 /** The factor by which text may shrink so that nodes can also show their last log entries. */
 const MIN_FOR_LOGS = 0.88;
 
-/** Nodes this detailed show their value. */
+/** Returns whether nodes at this level of detail show their value. */
 const showsValue = (detail: Detail): boolean => detail === 'full' || detail === 'compact';
 
 /** Returns the scales to try, from the largest down to the least. */
@@ -37,7 +40,10 @@ const scalesFrom = (most: number, least: number, servers: number): readonly numb
   return Array.from({ length: steps + 1 }, (_, step) => most - ((most - least) * step) / steps);
 };
 
-/** A presented cluster of this many servers needs this height in units, for its circle and for two sides. */
+/**
+ * A cluster with at least this many servers needs a stage this high in units, both for its circle and for the two sides
+ * of a partition. That limits its scale.
+ */
 const TALL_CLUSTER = { servers: 7, height: 390 };
 
 const greatestScale = ({ height }: Size, servers: number): number =>
@@ -46,21 +52,21 @@ const greatestScale = ({ height }: Size, servers: number): number =>
 const scaleToFit = (pixels: Size, units: Size): number =>
   Math.min(pixels.width / units.width, pixels.height / units.height);
 
-/** The height in units at which five servers still stand on a circle. */
+/** The least height in stage units at which five servers still fit on a circle. */
 const MIN_CIRCLE_HEIGHT = 339;
 
 const leastScaleInHall = (pixels: Size, servers: number): number => {
   if (servers > MAX_TRIED) return 1;
   const legible = Math.min(LEGIBLE_IN_HALL, greatestScale(pixels, servers));
-  // A wide stage that lends some height to a question shrinks its type only in proportion.
+  // If a wide stage gives up some height to a question, reduce the scale only in proportion to the lost height.
   if (pixels.width >= USUAL.width) return clamp(pixels.height / MIN_CIRCLE_HEIGHT, 1, legible);
   const room = scaleToFit(pixels, MIN_PRESENTED);
   return pixels.width >= LEGIBLE_IN_HALL * MIN_PRESENTED.width ? clamp(room, 1, legible) : 1;
 };
 
-/** How large a stage is drawn for its viewers. */
+/** The rules that choose a stage's scale for one kind of viewing: at a desk or in a lecture hall. */
 export interface Sizing {
-  /** The size in units that a circle needs with the rows beside it. */
+  /** The size in stage units that a circle of servers needs, with their rows of chips beside it. */
   readonly circle: Size;
   readonly leastScale: (pixels: Size, servers: number) => number;
   readonly wantedScale: (pixels: Size) => number;
@@ -73,7 +79,7 @@ export const DESK: Sizing = {
   wantedScale: (pixels) => scaleToFit(pixels, USUAL),
 };
 
-/** The sizing for a presentation, whose rows are shorter. */
+/** The sizing for a presentation, in which the servers' rows of chips are shorter. */
 export const HALL: Sizing = {
   circle: { width: 740, height: 420 },
   leastScale: leastScaleInHall,
@@ -81,10 +87,16 @@ export const HALL: Sizing = {
     Math.max(scaleToFit(pixels, USUAL) * PRESENTED, scaleToFit(pixels, BESIDE_FIGURE)),
 };
 
-/** A page that fills a full HD screen may be projected, so its values have 28 px. */
+/**
+ * A stage at least this large fills a full HD screen and may be projected, so it gets this scale, at which values are
+ * 28 px high.
+ */
 const FULL_HD = { width: 1_260, height: 750, scale: 1.65 };
 
-/** Returns the scale that leaves room for rows beside a circle, as far as the text stays legible. */
+/**
+ * Returns the scale that leaves room for the servers' rows of chips beside their circle, but no less than keeps the
+ * text legible.
+ */
 export const circleScale = (pixels: Size, servers: number, sizing: Sizing): number =>
   Math.max(
     sizing.leastScale(pixels, servers),
@@ -116,7 +128,7 @@ export const stageScale = (
     width: pixels.width / scale,
     height: pixels.height / scale,
   });
-  // Each scale tried costs a whole layout, and they come largest first.
+  // Stop as early as possible, because each scale tried costs a whole layout. The scales come largest first.
   let withValues: number | undefined;
   for (const scale of scales) {
     const mayShowLogs = scale >= most * MIN_FOR_LOGS;

@@ -56,7 +56,11 @@ const DETOURS: readonly number[] = [0, 28, -28, 56, -56, 90, -90, 130, -130];
 const MAX_NODES_FOR_DETOURS = 10;
 const CLEARANCE = 8;
 const SAMPLE_SHARES = Array.from({ length: 17 }, (_, sample) => sample / 16);
-/** The bends to try round rows, and where each begins: a late one arrives above or below a row, and an early one sweeps between two servers. */
+/**
+ * The bends to try so that a client's line avoids the servers' rows of chips. `bow` is the sideways offset, and `from`
+ * is the fraction of the line at which the bend begins. A late bend arrives above or below a row, and an early one
+ * sweeps between two servers.
+ */
 const ROW_DETOURS = [
   { bow: 0, from: 0 },
   ...[0.8, 0.4].flatMap((from) =>
@@ -79,7 +83,10 @@ const curve = (start: Point, end: Point, bow: number): Lane => {
   };
 };
 
-/** Returns the headings and the gap that a client's line avoids. A routed layout confines its lines itself. */
+/**
+ * Returns the reserved boxes (a partition's headings and gap) that a client's line avoids. There are none if the layout
+ * has `confine`, which reroutes lines itself.
+ */
 const barredFor = (
   { confine, points, reserved = [] }: StageLayout,
   client: NodeId,
@@ -112,7 +119,10 @@ export const straightLane = (layout: StageLayout, from: NodeId, to: NodeId): Lan
   return curve(borderPoint(layout, from, target), borderPoint(layout, to, origin), 0);
 };
 
-/** Returns a client's line to a docked server that misses all discs, rows and headings, if there is one. */
+/**
+ * Returns a line from a client to a server that misses all discs, rows of chips and headings. Returns undefined if
+ * there is none, or if the server has no row slot.
+ */
 const lineAroundRows = (layout: StageLayout, client: NodeId, server: NodeId): Lane | undefined => {
   const { docks, points, size } = layout;
   if (!docks?.has(server)) return undefined;
@@ -178,11 +188,14 @@ const confined = (layout: StageLayout, from: NodeId, to: NodeId, lane: Lane): La
 export const lineBetween = (layout: StageLayout, from: NodeId, to: NodeId): Lane =>
   confined(layout, from, to, directLine(layout, from, to));
 
-/** Like `lineBetween`, but a line that skips a server in a row bends, so that it does not seem to pass through it. */
+/**
+ * Like `lineBetween`, but a line between two servers bends around any server between them, so that it does not seem to
+ * pass through that server.
+ */
 export const lineAroundServers = (layout: StageLayout, from: NodeId, to: NodeId): Lane =>
   confined(layout, from, to, lineOverRow(layout, from, to));
 
-/** The lane from one node to another. */
+/** Returns the curve that messages follow from one node to another. The two directions bow to opposite sides. */
 export const laneBetween = (layout: StageLayout, from: NodeId, to: NodeId): Lane => {
   const line = lineOverRow(layout, from, to);
   const { start, end } = line;

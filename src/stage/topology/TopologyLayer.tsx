@@ -51,7 +51,10 @@ const Ring = ({ layout, ring, texts }: LayerProps & { readonly ring: RingTopolog
   );
 };
 
-/** Cut links are left out, because the link layer draws them broken. */
+/**
+ * Draws the edges of a topology such as a chain or star. Cut links are left out, because the link layer draws them
+ * broken.
+ */
 const Graph = ({ layout, graph, texts }: LayerProps & { readonly graph: GraphTopology }) => {
   const cuts = useStageView((view) => view.cuts);
   return (
@@ -71,7 +74,10 @@ const Graph = ({ layout, graph, texts }: LayerProps & { readonly graph: GraphTop
   );
 };
 
-/** An overlay can have hundreds of edges that change often, so each kind is a single path. Cut links are left out. */
+/**
+ * Draws an overlay network. It can have hundreds of edges that change often, so the primary edges are a single path,
+ * and so are the backup edges. Cut links are left out.
+ */
 const Overlay = ({ layout, graph }: Props & { readonly graph: GraphTopology }) => {
   const cuts = useStageView((view) => view.cuts);
   // Edges run between centres, because in a dense grid the gaps alone are too short to read as lines.
