@@ -4,8 +4,9 @@ import { trackPending } from '../../ui/pending.ts';
 import { whenIdle } from '../../ui/when-idle.ts';
 
 /**
- * Records whether focus came from the pointer or Tab; `:focus-visible` changes at the next key press. It also notes
- * a key on a control, which may lose the focus before the code that keeps it has loaded.
+ * Records two facts in attributes of the root element. `data-focus-by` says whether the focus came from the pointer or
+ * from Tab, which `:focus-visible` cannot tell once another key is pressed. `data-key-on-control` says whether the last
+ * input was a key pressed on a control, which may lose the focus before `keep-focus.ts` has loaded.
  */
 const noteFocus = (event: Event): void => {
   const { dataset } = document.documentElement;
@@ -35,7 +36,8 @@ const listenToKeys = (): (() => void) => {
   window.addEventListener('keydown', onKeyDown);
   window.addEventListener('keydown', noteFocus, true);
   window.addEventListener('pointerdown', noteFocus);
-  // The handlers come with the simulator's tools, which other pages should not wait for.
+  // The key handlers are bundled with the simulator's tools. A page without a run loads them only when idle, so that it
+  // does not wait for them.
   void trackPending(
     session.store.getState().run === null ? whenIdle().then(loadHandlers) : loadHandlers(),
   );

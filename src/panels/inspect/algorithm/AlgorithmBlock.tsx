@@ -15,7 +15,10 @@ import { EditableCode } from './EditableCode.tsx';
 import { RuleReasons } from './RuleReasons.tsx';
 import type { ListingContext } from './use-algorithm.ts';
 
-/** A line's rules: their switches, and their reasons while it is chosen, switched off or asked about. */
+/**
+ * Shows a switch for each protocol rule on a pseudocode line, and a Reason button. The rules' reasons appear when that
+ * button is pressed, when the line is chosen, or when one of its rules is off.
+ */
 const LineRules = ({
   line,
   context,
@@ -58,7 +61,11 @@ const LineRules = ({
 const decidingStepAt = (line: Line, { decidingSteps }: ListingContext): DecidingStep | undefined =>
   decidingSteps.find(({ blank }) => hasBlank(line, [blank]));
 
-/** The values that decided a line, or else its note's sentence. Notes assume the original, so a changed run shows only where it differs. */
+/**
+ * Shows, beside a line that has just run, the values that decided it, or else the text of the note that it emitted.
+ * Notes assume the original algorithm, so with an edited formula this shows only where the result differs from the
+ * original.
+ */
 const Values = ({ context, line }: Pick<LineProps, 'context' | 'line'>) => {
   const { step } = context;
   if (isChanged(context)) {
@@ -81,7 +88,10 @@ interface LineProps {
   readonly number: number;
   readonly state: LineState;
   readonly canRun: boolean;
-  /** The part that adds this line to its block. */
+  /**
+   * The name of the optional part of the pseudocode, such as retries, that adds this line to its block. Undefined if
+   * the line belongs to the block itself.
+   */
   readonly part: string | undefined;
   readonly context: ListingContext;
 }
@@ -89,7 +99,8 @@ interface LineProps {
 const AlgorithmLine = ({ canRun, context, line, number, part, state }: LineProps) => {
   const Text = isSwitchedOff(line, context.rulesOff) ? 'del' : 'span';
   const isDeciding = decidingStepAt(line, context) !== undefined;
-  // A declaration cannot be chosen, and a changed line's comment is about the original.
+  // Show a line's comment if the line has just run or is chosen, and always for a declaration, which cannot be chosen.
+  // Hide it on an edited line, because it describes the original.
   const hasComment =
     (!canRun || state === 'ran' || line === context.chosen) &&
     !hasBlank(line, Object.keys(context.changes));

@@ -34,7 +34,10 @@ const CopyButton = ({
   );
 };
 
-/** Reports on the chosen line, and copies the listing. */
+/**
+ * The footer of the Algorithm tab. It shows a status message about the chosen pseudocode line, and buttons to follow
+ * the run, expand the listing and copy it.
+ */
 export const AlgorithmFooter = ({ algorithm }: { readonly algorithm: AlgorithmState }) => {
   const { elsewhere, lineId, message } = useChosenLine();
   const { changes, chosen, rulesOff, step, unfolded } = algorithm.context;

@@ -28,7 +28,7 @@ import { useListingScroll } from './use-listing-scroll.ts';
 
 const foldOfPart = (part: string): string => `part-${slugOf(part)}`;
 
-/** What all blocks of the view share. */
+/** The state and callbacks shared by all pseudocode blocks in the Algorithm tab. */
 export interface ListingContext {
   readonly step: AlgorithmStep | null;
   readonly chosen: Line | undefined;
@@ -36,9 +36,12 @@ export interface ListingContext {
   readonly rulesOff: readonly RuleId[];
   readonly blanks: readonly Blank[];
   readonly changes: Readonly<Record<string, string>>;
-  /** Where the step's changed blanks have decided otherwise than the original. */
+  /** The points in the current step at which an edited formula (a blank) gave a different result from the original. */
   readonly decidingSteps: readonly DecidingStep[];
-  /** The parts beyond the core that are shown. */
+  /**
+   * The names of the optional parts that are shown. An optional part is pseudocode beyond the core algorithm, such as
+   * retries.
+   */
   readonly unfolded: readonly string[];
   readonly onChoose: (line: Line) => void;
   readonly onSwitch: (rule: RuleId, isOn: boolean) => void;
@@ -46,23 +49,26 @@ export interface ListingContext {
 
 /** The state of the Algorithm view. */
 export interface AlgorithmState {
-  /** The variant that the run's parameters select. */
+  /** The variant of the pseudocode that the run's parameters select. */
   readonly variant: Listing;
   readonly context: ListingContext;
   readonly isOpen: (block: Block) => boolean;
   readonly toggle: (block: Block) => void;
-  /** The parts beyond the core. */
+  /** The names of all optional parts of the pseudocode. */
   readonly parts: readonly string[];
   readonly togglePart: (part: string) => void;
   readonly isAllOpen: boolean;
   readonly toggleAll: () => void;
-  /** Follows the run again. Null unless the reader holds the listing at a line. */
+  /** Makes the listing scroll with the run again. Null unless the user has scrolled the listing to a line. */
   readonly follow: (() => void) | null;
   /** The props of the scrolling list of blocks. */
   readonly list: ComponentProps<'ul'>;
 }
 
-/** Follows the run through a listing. A block or a part is open while it runs, unless the user has opened or closed it. */
+/**
+ * Returns the state of the Algorithm tab, which follows the run through the pseudocode. A block or an optional part
+ * opens while it executes, unless the user has explicitly opened or closed it.
+ */
 export const useAlgorithm = (run: Run, listing: Listing): AlgorithmState => {
   const { protocol, scenario } = run;
   const variant = useMemo(
@@ -140,7 +146,8 @@ export const useAlgorithm = (run: Run, listing: Listing): AlgorithmState => {
     togglePart: (part) => {
       const { [foldOfPart(part)]: _, ...others } = folds;
       const opens = !unfolded.includes(part);
-      // A part that is merely closed again still opens when it runs.
+      // When closing a part that would be closed by default, delete its entry instead of storing false, so that the
+      // part still opens when it executes.
       const isDefault = !opens && ![...needed, ...partsOf(read)].includes(part);
       setState({ folds: isDefault ? others : { ...others, [foldOfPart(part)]: opens } });
     },

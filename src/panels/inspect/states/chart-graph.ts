@@ -6,7 +6,7 @@ import { wordsOf } from '../../../session/text/format.ts';
 
 /** A state and its substates. */
 export interface ChartState {
-  /** Its path from the root, joined by dots. The root's is empty. */
+  /** The state's path from the root, joined by dots, such as `prepared.blocked`. The root's ID is empty. */
   readonly id: string;
   readonly label: string;
   readonly description?: string | undefined;
@@ -22,7 +22,10 @@ export interface ChartEdge {
   /** Each transition's description, or else `event [guard]`. */
   readonly labels: readonly string[];
   readonly events: readonly string[];
-  /** Whether all its transitions are rare. It is then drawn only while a token has taken it. */
+  /**
+   * True if all of the edge's transitions are marked as rare. Such an edge is drawn only while it is the last one that
+   * some server took.
+   */
   readonly isRare: boolean;
 }
 
@@ -32,7 +35,7 @@ export interface ChartGraph {
   readonly edges: readonly ChartEdge[];
 }
 
-/** The origin of the transitions that every state has. */
+/** A pseudo-state, drawn as the source of the transitions that every state shares. */
 const ANY_STATE: ChartState = {
   id: '*',
   label: 'any state',
@@ -83,7 +86,10 @@ const transitionText = (transition: AnyTransitionDefinition): string => {
   return `${triggerText(transition)} ${condition ? `[${condition}]` : ''}`.trim() || 'at once';
 };
 
-/** Returns the words that an author gave a transition. The machine that wraps handlers has them as its guards' names. */
+/**
+ * Returns the label that the machine's author gave a transition, which is normally its description. A machine generated
+ * from handlers stores the label as the guard's name instead.
+ */
 const captionOf = ({ description, guard, source }: AnyTransitionDefinition): string | undefined =>
   source.machine.config.meta?.definition ? inWords(nameOf(guard) ?? '') : description;
 
@@ -98,7 +104,10 @@ const stateOf = (node: AnyStateNode): ChartState => ({
 
 const unique = (texts: readonly string[]): readonly string[] => [...new Set(texts)];
 
-/** Returns the messages and timers that lead to a transition. For a raised event, those are the ones that raise it. */
+/**
+ * Returns the names of the messages and timers that trigger a transition. If its event is raised internally, the list
+ * includes the events whose transitions raise it.
+ */
 const causesOf = (transition: AnyTransitionDefinition): readonly string[] => {
   const { eventType, meta, source } = transition;
   const raising = transitionsOf(source).filter(({ actions }) =>
@@ -149,7 +158,10 @@ export const chartGraph = (machine: AnyStateMachine): ChartGraph => {
   return { root: hasAny ? { ...root, children: [...root.children, ANY_STATE] } : root, edges };
 };
 
-/** Removes the edges at these indices, and each outer state that thereby loses its last edge and is not `occupied`. */
+/**
+ * Removes the edges at `indices`. Also removes each top-level state that loses its last edge as a result, unless it is
+ * initial or contains a state in `occupied`.
+ */
 export const withoutEdges = (
   graph: ChartGraph,
   indices: readonly number[],
@@ -165,7 +177,7 @@ export const withoutEdges = (
   return { edges, root: { ...graph.root, children } };
 };
 
-/** Gives each edge the labels at its index. */
+/** Returns the graph with the labels of edge `i` replaced by `labels[i]`. */
 export const withLabels = (
   { edges, root }: ChartGraph,
   labels: readonly (readonly string[])[],
@@ -181,7 +193,7 @@ export const withoutConditions = (graph: ChartGraph): ChartGraph => withLabels(g
 export const statesIn = ({ children }: ChartState): readonly ChartState[] =>
   children.flatMap((child) => [child, ...statesIn(child)]);
 
-/** Whether a state is another one or is nested in it. */
+/** Returns whether state `id` is state `outer` or is nested in it. */
 export const isWithin = (id: string, outer: string): boolean =>
   id === outer || id.startsWith(`${outer}.`);
 
@@ -205,7 +217,11 @@ export const edgeBetween = <Edge extends ChartEdge>(
       from !== to && edge.from !== edge.to && isWithin(from, edge.from) && isWithin(to, edge.to),
   ) ?? edges.find((edge) => from !== to && edge.from === ANY_STATE.id && isWithin(to, edge.to));
 
-/** Returns the edge between two innermost states, if it takes the `note`, or else the two by way of a state that a step passes through. */
+/**
+ * Returns the edges of a move from one innermost state to another. That is the direct edge, if `note` is empty or is
+ * one of its events. Otherwise it is two edges through an intermediate state, falling back to the direct edge if there
+ * is no such path.
+ */
 export const pathBetween = <Edge extends ChartEdge>(
   edges: readonly Edge[],
   from: string,
@@ -222,7 +238,7 @@ export const pathBetween = <Edge extends ChartEdge>(
   return paths[0] ?? (direct ? [direct] : []);
 };
 
-/** Names a state with those that enclose it: `prepared, blocked`. */
+/** Returns a state's name, preceded by the names of the states that enclose it, as in `prepared, blocked`. */
 export const stateText = (id: string): string =>
   id === ANY_STATE.id ? ANY_STATE.label : id.split('.').map(inWords).join(', ');
 

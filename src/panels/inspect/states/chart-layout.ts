@@ -33,7 +33,7 @@ export const CHART = {
 
 /** A state's box. */
 export interface PlacedState extends ChartState, Rectangle {
-  /** Whether it is a region of a parallel state. */
+  /** True if this state is one region of a parallel state. */
   readonly isRegion: boolean;
 }
 
@@ -50,22 +50,25 @@ interface Drawing extends Size {
 
 interface Style {
   readonly direction: 'TB' | 'LR';
-  /** The direction inside compound states, if it differs. */
+  /** The layout direction inside compound states, if it differs from `direction`. */
   readonly innerDirection?: 'LR';
   readonly seats: Seats;
-  /** Whether the seats are beside a state's name instead of below it. */
+  /**
+   * True if a state's slots (the positions for the tokens that represent servers) are beside its name instead of below
+   * it.
+   */
   readonly isInline: boolean;
   /** The width at which labels wrap. Zero leaves them out. */
   readonly labelWidth: number;
 }
 
-/** One way to draw a chart. */
+/** One candidate layout of a state chart: the positioned states and edges, and the style that produced them. */
 export type ChartLayout = Drawing & Style;
 
 const nameWidth = ({ label }: ChartState): number =>
   textWidth(label, CHART.nameFont) + 3 * CHART.padding;
 
-/** Whether tokens can rest in a state. */
+/** Returns whether a state has slots for servers' tokens. Only innermost states do. */
 export const hasSeats = ({ type }: ChartState): boolean => type === 'atomic' || type === 'final';
 
 const leafSize = (state: ChartState, { root }: ChartGraph, { isInline, seats }: Style): Size => {
@@ -82,7 +85,7 @@ const leafSize = (state: ChartState, { root }: ChartGraph, { isInline, seats }: 
       };
 };
 
-/** Returns the upper left corner of a state's seats. */
+/** Returns the upper left corner of the area in a state's box that contains its token slots. */
 export const seatsCorner = (
   { x, y, width, height }: Rectangle,
   { isInline, seats }: Style,
@@ -164,7 +167,10 @@ const drawState = (
   return { ...size, states: [box, ...states], edges: [...edges, ...ownEdges] };
 };
 
-/** Draws a loop and its label in the room that Dagre has left beside their state. */
+/**
+ * Positions a self-transition and its label in the space that Dagre, the graph layout library, has left beside the
+ * state.
+ */
 const placeLoop = (edge: ChartEdge, box: Rectangle, style: Style): PlacedEdge => {
   const label = labelOf(edge, style);
   const gap = LOOP_REACH + CHART.padding;
@@ -179,7 +185,10 @@ const placeLoop = (edge: ChartEdge, box: Rectangle, style: Style): PlacedEdge =>
   };
 };
 
-/** Lays out one level. Dagre cannot end an edge at a group, so each child is a finished box to it. */
+/**
+ * Lays out the children of one state. Dagre cannot end an edge at a group of nodes, so each child is laid out first and
+ * given to Dagre as a box of fixed size.
+ */
 const drawChildren = (parent: ChartState, graph: ChartGraph, style: Style): Drawing => {
   const { children } = parent;
   const direction = (parent.id !== '' && style.innerDirection) || style.direction;
@@ -209,7 +218,8 @@ const drawChildren = (parent: ChartState, graph: ChartGraph, style: Style): Draw
       ? source.x + (source.width - width) / 2
       : source.y + (source.height - height) / 2;
   };
-  // Dagre lines up parallel edges in reverse, and one from a substate belongs on that substate's side.
+  // Add the edges in descending order of their source's offset. Dagre places parallel edges in reverse order, so an
+  // edge from a substate then ends up on that substate's side.
   for (const { edge, from, key, to } of links.toSorted((a, b) => offsetOf(b) - offsetOf(a))) {
     const label = labelOf(edge, style);
     const across = direction === 'TB' ? 'width' : 'height';
@@ -250,7 +260,7 @@ const drawChildren = (parent: ChartState, graph: ChartGraph, style: Style): Draw
     };
   });
   const states = placed.flatMap((part) => part.states);
-  // Dagre's own size leaves out edges that pass outside the boxes.
+  // Compute the bounding box here, because Dagre's own size omits edges that pass outside the boxes.
   const extremes = [
     ...[...states, ...routed.flatMap(({ label }) => label ?? [])].flatMap(
       ({ x, y, width, height }) => [
@@ -275,7 +285,7 @@ const drawChildren = (parent: ChartState, graph: ChartGraph, style: Style): Draw
 
 const LABEL_WIDTHS = [150, 100, 64, 0];
 
-/** Lays out a chart for a number of servers in several shapes, the most readable first. */
+/** Returns several candidate layouts of a chart with slots for `servers` tokens, the most readable first. */
 export const layoutChart = (graph: ChartGraph, servers: number): readonly ChartLayout[] => {
   const [strip, block] = [arrangeSeats(servers, false), arrangeSeats(servers, true)];
   const shapes = [
@@ -292,18 +302,30 @@ export const layoutChart = (graph: ChartGraph, servers: number): readonly ChartL
     .map((style) => ({ ...style, ...drawChildren(graph.root, graph, style) }));
 };
 
-/** A later shape is chosen only if it is larger by this factor. */
+/**
+ * Layouts are ordered by readability. Once one reaches the wanted size, a later layout replaces it only if it can be
+ * drawn this many times larger.
+ */
 const WORTHWHILE = 1.08;
 const MAX_ENLARGEMENT = 2;
 const MIN_FONT_PIXELS = 12;
-/** Labels may shrink to this share of the wanted size before they are left out. */
+/** Edge labels may shrink to this fraction of the wanted font size before they are omitted. */
 const MIN_LABEL_SHARE = 0.75;
-/** A chart may be this many times the height of its space, and scroll, rather than lose its labels. Width counts twice. */
+/**
+ * Rather than lose its labels, a chart may scroll, up to this many times the height of its space. Overflow in width is
+ * squared, so it counts for more.
+ */
 const MAX_OVERFLOW = 2;
-/** A narrower space, as on a phone, shows the chart whole. */
+/**
+ * The narrowest space in which a chart scrolls to keep its labels. A narrower space, as on a phone, shows the whole
+ * chart instead.
+ */
 const MIN_SCROLLING_PIXELS = 400;
 
-/** Chooses the layout that is largest in a space. Labels go if their type would be well under `fontPixels`, or if at `minFontPixels` much of the chart would be out of view. */
+/**
+ * Returns the layout that can be drawn largest in `space`, with its scale. Edge labels are omitted if their font would
+ * be well under `fontPixels`, or if much of the chart would be out of view even at `minFontPixels`.
+ */
 export const fitChart = (
   layouts: readonly ChartLayout[],
   space: Size,
@@ -334,7 +356,7 @@ export const fitChart = (
       : plain;
   const overflowOf = ({ height, width }: Size): number =>
     Math.max(1, (width * least) / space.width) ** 2 * Math.max(1, (height * least) / space.height);
-  // A chart that scrolls even without its labels gains little by losing them.
+  // If the chart must scroll even without labels, omitting them gains little, so allow any overflow.
   const maxOverflow = plain.scale < least ? Number.POSITIVE_INFINITY : MAX_OVERFLOW;
   const [scrolling] = layouts
     .filter((each) => each.labelWidth > 0 && overflowOf(each) <= maxOverflow)

@@ -52,7 +52,7 @@ interface FindingProps {
 
 const play = (comparison: RunComparison): void => {
   session.compare(comparison);
-  // The explanation waits behind the comparison.
+  // Keep the Why dialog open. It is hidden during the comparison, and reappears when the comparison closes.
   session.openDialog('why');
 };
 
@@ -64,7 +64,7 @@ const firstComparisonOf = (
   return cause ? comparisonOf(explanation, cause) : alternative && comparisonOfSetups(alternative);
 };
 
-/** A fault, setting or mode, with the two runs that show its effect. */
+/** One fault, setting or mode in the explanation, with a button that compares the runs with and without it. */
 const Finding = ({ label, comparison, sentence }: FindingProps) => {
   const link = comparisonLink(comparison);
   return (
@@ -142,7 +142,8 @@ const Why = ({ run }: { readonly run: Run }) => {
   const hasRemote = useHasAudience();
   const [hasCompared, setHasCompared] = useState(false);
   if (isComparing && !hasCompared) setHasCompared(true);
-  // A remote goes through the first comparison, and then back to the run.
+  // Handles Next on a presenter's remote control. The first press plays the first comparison, and the next closes the
+  // dialog to return to the run.
   const next = (): void => {
     const comparison =
       progress.kind === 'done' && !hasCompared && firstComparisonOf(progress.explanation);
@@ -197,7 +198,10 @@ const Why = ({ run }: { readonly run: Run }) => {
   );
 };
 
-/** Shows the faults, switched-off rules and settings that a result needs, as found by replay. */
+/**
+ * The "Why did this happen?" dialog. It replays the run with variations, and shows the faults, switched-off rules and
+ * settings without which the result would not occur.
+ */
 export const WhyDialog = () => {
   const run = useSession((state) => state.run);
   return run && <Why run={run} />;

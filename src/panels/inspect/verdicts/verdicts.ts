@@ -22,7 +22,10 @@ import { CRITERIA } from '../../../sim/protocol/criteria.ts';
 import type { Monitor } from '../../../sim/protocol/monitor.ts';
 import type { Run } from '../../../sim/run/run.ts';
 
-/** A property's status at the moment shown; `judging` while the worker's result is pending. */
+/**
+ * A property's status at the moment shown. It is `judging` while a worker is still checking the property. `seen` and
+ * `unseen` apply to coverage checks.
+ */
 export type VerdictStatus =
   | 'holds'
   | 'broken'
@@ -44,28 +47,34 @@ export interface ShownVerdict {
   /** The source that defines the property. */
   readonly source: string;
   readonly status: VerdictStatus;
-  /** Missing for a changed algorithm, for a coverage check, and for a property that does not apply or is still being checked. */
+  /**
+   * Whether the protocol guarantees this property. Undefined for a changed algorithm, for a coverage check, and for a
+   * property that does not apply or is still being checked.
+   */
   readonly isGuaranteed?: boolean;
   /**
    * Describes the violation, the evidence or the coverage hit, why the check does not apply, or its progress. Null if
    * there is nothing to report.
    */
   readonly sentence: string | null;
-  /** For a violated invariant: the step and the servers' states, as lines. */
+  /** For a violated invariant, lines of text that describe the violating step and the servers' states. */
   readonly details?: readonly string[];
   /** For a violation outside the fault model, the assumption that was violated. */
   readonly assumption?: string | null;
-  /** Set if it is judged as a requirement on a changed algorithm. */
+  /**
+   * True if the user has changed the algorithm, so that the property is checked as a requirement of the problem and not
+   * as a guarantee.
+   */
   readonly isRequirement?: true;
-  /** Set if it is violated. */
+  /** Why the property was violated, such as `rule` for a rule that was switched off. Set only if it is violated. */
   readonly cause?: ViolationCause;
-  /** Set for a property with a deadline, which says nothing about safety. */
+  /** True for a property with a deadline, whose violation says nothing about safety. */
   readonly isLiveness?: boolean;
-  /** Set if its violation corrupts no data by itself. */
+  /** True if violating this property corrupts no data by itself. */
   readonly sparesData?: true | undefined;
-  /** Set if loss or another condition that it excludes explains the violation. */
+  /** True if the violation is explained by a condition that the property excludes, such as message loss. */
   readonly isExcused?: true;
-  /** Set if lists leave it out, because it has nothing to say about this protocol. */
+  /** True if the property says nothing about this protocol, so lists omit it. */
   readonly isIrrelevant?: true;
   /** The step that violated the property or satisfied the coverage check. */
   readonly at: { readonly event: number; readonly micros: Micros } | null;
@@ -118,7 +127,7 @@ const propertiesOf = ({ protocol, scenario }: JudgedRun): readonly Property[] =>
 export const isExpected = ({ cause }: Pick<ShownVerdict, 'cause'>): boolean =>
   isExpectedCause(cause);
 
-/** Whether a violation is amber instead of red. */
+/** Returns whether a violation is minor enough to be shown in amber instead of red. */
 export const isMild = ({ cause, isLiveness, sparesData }: ShownVerdict): boolean =>
   isMildViolation(cause, sparesData ?? isLiveness);
 
@@ -151,7 +160,10 @@ export const verdictsOf = (run: JudgedRun, known: AsyncResults): readonly ShownV
   });
 };
 
-/** Returns the broken guarantees, then the expected violations with the red ones first, then the expected coverage checks that were not seen. */
+/**
+ * Returns the verdicts that count as failures, most serious first: broken guarantees, expected violations (red before
+ * amber), and then the coverage checks in `missed` that were not seen.
+ */
 export const failedVerdicts = (
   verdicts: readonly ShownVerdict[],
   missed: ReadonlySet<string>,
@@ -162,7 +174,9 @@ export const failedVerdicts = (
   ...verdicts.filter(({ id, status }) => missed.has(id) && status === 'unseen'),
 ];
 
-/** Returns the properties that a scenario has expectations of, once its run has ended. */
+/**
+ * Returns the IDs of the properties named in the scenario's expectations, or an empty set if the run has not ended yet.
+ */
 export const expectedAtEnd = ({
   scenario,
   nowMicros,

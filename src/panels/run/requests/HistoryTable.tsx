@@ -103,11 +103,14 @@ interface HistoryTableProps {
   readonly onStepThrough: (atMicros: Micros) => void;
   /** Whether the run has older rows that cannot be listed. */
   readonly omitsOlder: boolean;
-  /** Follows the heading. */
+  /** Content to render after the "What happened" heading. */
   readonly children?: ReactNode;
 }
 
-/** What happened: requests with their results and holders, and the faults, repairs and elections among them. */
+/**
+ * The What happened table. It lists requests with their results and the servers that store each value, interleaved with
+ * faults, repairs and elections.
+ */
 export const HistoryTable = ({
   children,
   entries,

@@ -17,22 +17,22 @@ import { useStepThrough } from './StepThrough.tsx';
 import { SummaryButton } from './Summary.tsx';
 import { useRowRoom } from './use-row-room.ts';
 
-/** More rows would crowd out the figure. */
+/** The maximum number of rows shown. More would take too much height from the figure above. */
 const ROWS = { spacious: 5, compact: 3 } as const;
 
 export interface RequestsProps {
-  /** Keeps to fewer rows even in a tall window. */
+  /** True to show the smaller number of rows even in a tall window. */
   readonly isCompact: boolean;
 }
 
-/** The end of the history, below the side view, kept current while the run plays. */
+/** The latest rows of the What happened table, shown below the side view and updated while the run plays. */
 export const Requests = ({ isCompact }: RequestsProps) => {
   const run = useShownRun();
   const view = useSession(({ sideView }) => sideView);
   const size = useIsSpacious() && !isCompact && view !== 'states' ? 'spacious' : 'compact';
   const [showsAll, setShowsAll] = useState(false);
   const [rowRoom, observe] = useRowRoom();
-  // A phone has Summary beside the caption.
+  // Only the wide layout has the Summary button here. On a phone it is beside the caption.
   const isWide = useArrangement() === 'wide';
   const stepThrough = useStepThrough();
   const isSeeking = useSession(({ pendingSeek }) => pendingSeek !== null);

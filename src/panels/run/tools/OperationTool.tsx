@@ -24,10 +24,13 @@ interface OperationToolProps {
   readonly hasField: boolean;
 }
 
-/** Sends an operation to the selected node or the leader. In a partition, it asks for the side instead. */
+/**
+ * A toolbar button that sends an operation to the selected node, or else to the leader. During a partition with no node
+ * selected, it opens a menu of the sides instead.
+ */
 export const OperationTool = ({ run, named, sides, hasField }: OperationToolProps) => {
   const session = useOwnSession();
-  // `selected` reads the selection without subscribing to it.
+  // Re-render when the selection changes, because `selected` below reads it without subscribing.
   useSession((state) => state.selection);
   const typed = useSession((state) => typedFor(state, named)?.text);
   const button = useRef<HTMLButtonElement>(null);
@@ -35,7 +38,8 @@ export const OperationTool = ({ run, named, sides, hasField }: OperationToolProp
   const node = asked.server ?? asked.client;
   const operation = defaultRequest(run, named, asked.server ?? sides[0]?.target ?? null);
   const argument = named.opensForm ? '' : (typed ?? argumentText(operation, named));
-  // The first argument sets the width, so that only a longer one moves a button.
+  // The first argument shown fixes the button's minimum width, so that other buttons move only if a later argument is
+  // longer.
   const [firstArgument] = useState(argument);
   const label = (
     <>
@@ -57,7 +61,8 @@ export const OperationTool = ({ run, named, sides, hasField }: OperationToolProp
   const hasShortcut = named.kind === 'get' || named.kind === writeKindOf(run, named.object);
   const sender: ButtonProps = {
     tip: `Send ${typed ?? operationText(operation)} ${route}`,
-    // Orca speaks a changed description, so the next value would sound like the one just sent.
+    // The description omits the value. The Orca screen reader speaks a description that changes, so the next value
+    // would be mistaken for the one just sent.
     'aria-description': `Send the request ${route}`,
     shortcut: hasShortcut ? shortcut : undefined,
     onClick: () => sendNamed(run, named, asked, session),

@@ -18,9 +18,9 @@ import styles from './Cases.module.css';
 import { Grid, type GridProps, ResultLink } from './Grid.tsx';
 
 export interface AnswersProps extends Omit<GridProps, 'chosen' | 'onChoose'> {
-  /** The scenario whose case is marked. */
+  /** The current scenario. If it is one of the table's cases, that case is highlighted. */
   readonly scenario: Scenario;
-  /** Plays a result in place. Without it, the reason links to the run. */
+  /** Plays a result's run on this page. If undefined, the explanation of the result links to the run instead. */
   readonly onPlay?: ((table: CaseTable, result: CaseResult) => void) | undefined;
 }
 
@@ -28,7 +28,10 @@ const NO_CHOICE = 'The reason for the case that you choose appears here.';
 const MUST_LEGEND =
   'A result marked “must” follows from the algorithm; the others are what these runs happened to do.';
 
-/** Returns how many cells before the last revealed one came with it, because they have its reason. */
+/**
+ * Returns how many cells were revealed together with the last one, just before it, because they have the same
+ * explanation.
+ */
 const countRepeats = (table: CaseTable, revealed: readonly number[]): number => {
   const repeats = listRepeats(table);
   const first = revealed.findLastIndex(
@@ -37,14 +40,15 @@ const countRepeats = (table: CaseTable, revealed: readonly number[]): number => 
   return revealed.length - 1 - first;
 };
 
-/** A table's results, and the reason for the chosen one. */
+/** A What if table's results, with the explanation of the chosen case. */
 export const Answers = ({ onPlay, scenario, ...props }: AnswersProps) => {
   const { onReveal, protocol, revealed, table } = props;
   const [picked, setPicked] = useState<Scenario>();
   const frame = useRef<HTMLDivElement>(null);
   const lastRevealed = revealed?.at(-1);
   const isShown = cellsOf(table)[lastRevealed ?? -1]?.results[0] !== undefined;
-  // A remote can reveal a cell that is scrolled out of view. One that the user has chosen has the focus, and stays still.
+  // Scroll to the last revealed cell, which a presenter's remote control can reveal while it is out of view. Do not
+  // scroll if the cell is hovered or focused, because the user chose it.
   useEffect(() => {
     if (lastRevealed === undefined || !isShown) return;
     const cell = frame.current?.querySelectorAll('tbody td')[lastRevealed];
@@ -55,13 +59,15 @@ export const Answers = ({ onPlay, scenario, ...props }: AnswersProps) => {
   const onChoose = (result: CaseResult): void => {
     if (onPlay) onPlay(table, result);
     else setPicked(scenarioOf(table, result.trials[0]));
-    // This also keeps the cells revealed if the case has other settings.
+    // Move the chosen cell to the end of `revealed`. Setting the list again also keeps the cells revealed if the chosen
+    // case has different settings.
     const index = cellsOf(table).findIndex(({ results }) => results.includes(result));
     if (revealed) onReveal([...revealed.filter((each) => each !== index), index]);
   };
   const common = revealed ? null : commonResult(table);
   const grid = { ...props, chosen: chosen?.result, onChoose };
-  // A failure's run ends on its reason, so the grid can have the room.
+  // A table of failures omits the explanation, which is the last caption of the case's run anyway, so the grid gets all
+  // the space.
   if (onPlay && failureScopeOf(table.question))
     return (
       <div ref={frame} className={styles['alone']}>

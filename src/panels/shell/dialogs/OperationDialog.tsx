@@ -23,7 +23,10 @@ import {
 } from '../../run/interventions/operation-form.ts';
 import styles from './OperationDialog.module.css';
 
-/** Chooses automatically: an idle client, and the leader or the client's preferred server. */
+/**
+ * The value of the client and server fields that means "choose automatically": an idle client, and the leader or the
+ * client's preferred server.
+ */
 const ANYONE = '';
 
 const nodesOf = (run: Run, kind: 'server' | 'client'): readonly string[] =>
@@ -69,7 +72,8 @@ const DraftDialog = ({ run, draft }: { readonly run: Run; readonly draft: Draft 
     client: client === ANYONE ? null : client,
     server: to === ANYONE ? null : to,
   };
-  // The run may continue while the form is open, so idle clients and cut links are recomputed.
+  // Why the request cannot be sent now, or null. It is recomputed on every update, because the run may continue while
+  // the form is open and change which clients are idle and which links are cut.
   const obstacle = useSession(({ revision: _revision }) => {
     const asking = routeRequest(run, asked, form.kind);
     return asking.kind === 'nobody' ? asking.why : null;
