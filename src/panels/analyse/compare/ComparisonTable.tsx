@@ -19,7 +19,7 @@ import styles from './MeasuredTable.module.css';
 
 interface ComparisonTableProps {
   readonly comparison: Comparison;
-  /** Keeps to the rows and titles that fit a slide. */
+  /** If true, the table has only the main rows and short column titles, so that it fits a slide. */
   readonly isBrief: boolean;
 }
 

@@ -6,7 +6,10 @@ import {
 import { replicationTour, sceneOf } from '../../../compare/table/replication.ts';
 import type { PagePart, SharedPage } from '../../author/share/SharePage.tsx';
 
-/** Returns a comparison's links. In a lecture, the tour's first scene stands for all of them, unless the user has acted in it. */
+/**
+ * Describes a comparison for the Share dialog. If the first scene of the replication tour is added to a lecture, the
+ * lecture plays the whole tour, unless the user has acted in that scene.
+ */
 export const sharedComparison = (title: string, view: ComparisonView): SharedPage => {
   const { shownMicros, showsResults, step, ...start } = view;
   const [hash, startHash] = [comparisonHash(view), comparisonHash(start)];

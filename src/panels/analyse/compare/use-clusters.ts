@@ -3,9 +3,12 @@ import type { ComparisonView } from '../../../compare/table/address.ts';
 import { useAsync } from '../../common/use-async.ts';
 import { type ClustersView, openClusters } from './open-clusters.ts';
 
-/** Opens the clusters of a comparison, and opens them again after each action. `undo` is null before the first. */
+/**
+ * Opens the clusters of a comparison, and opens them again after each action of the user. `undo` is null until the user
+ * has acted.
+ */
 export const useClusters = (shown: ComparisonView) => {
-  // Changing the table's seeds does not restart the clusters.
+  // The key leaves out the results table's seeds, so that changing them does not restart the clusters.
   const key = JSON.stringify({ ...shown, order: { ...shown.order, seeds: null } });
   const [history, setHistory] = useState<{ key: string; views: readonly ClustersView[] }>({
     key,

@@ -18,7 +18,11 @@ import { goTo } from '../../../session/routing/opening.ts';
 import { session } from '../../../session/store.ts';
 import type { Clusters } from './open-clusters.ts';
 
-/** Returns the action that opens the next scene at its start or the previous one at its results, or else a lecture's neighbouring item. */
+/**
+ * Returns a function that opens the tour's next scene at its start (`offset` 1), or its previous scene at the results
+ * (`offset` -1). If there is no such scene, the function goes to the lecture's neighbouring item. Outside a lecture,
+ * the result is then undefined.
+ */
 const sceneOpener = ({ order }: ComparisonView, offset: 1 | -1): (() => void) | undefined => {
   const leave = lectureExit();
   const { scenes } = replicationTour;
@@ -45,8 +49,8 @@ const firstStepOf = ({ player }: Clusters): number => {
 };
 
 /**
- * Leads a presentation through a comparison's steps, then its results, then the next scene. The address follows,
- * for a reload. `clusters` is undefined while they open.
+ * Steps a presentation through a comparison's steps, then its results, then the next scene. It keeps the page's address
+ * up to date, so that a reload returns to the same step. `clusters` is undefined while they are loading.
  */
 export const useSlides = (
   shown: ComparisonView,

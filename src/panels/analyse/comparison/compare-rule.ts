@@ -6,7 +6,10 @@ import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { omitFields } from '../../../sim/scenario/fields.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 
-/** A long run is compared only for this long after its last intervention. */
+/**
+ * A run up to this long is compared in full. A longer one is compared until `WHILE_MICROS` after its last action or the
+ * time played, whichever is later.
+ */
 const LONGEST_MICROS: Micros = 20_000_000;
 const WHILE_MICROS: Micros = 3_000_000;
 
@@ -58,7 +61,7 @@ export const ruleComparisonOf = (
 export const compareRule = (...setup: Parameters<typeof ruleComparisonOf>): void =>
   session.compare(ruleComparisonOf(...setup));
 
-/** Opens the run on the stage beside the same actions with its missing rule on. */
+/** Opens the current run beside a run with the same actions, in which its first switched-off rule is on. */
 export const compareWithRuleOn = (): void => {
   const { nowMicros, protocol, scenario } = session.playback.theRun();
   const [rule] = scenario.rulesOff ?? [];

@@ -57,7 +57,10 @@ const search: Work<Search, Progress, HuntResult> = (
   });
 };
 
-/** Returns the result of a search that has ended. A stopped one keeps the smallest violating run that it has found. */
+/**
+ * Returns the result of a search that has ended, or undefined while it runs. If the user stopped it, the result has the
+ * smallest violating run found so far.
+ */
 const resultOf = ({ status, progress, result }: SearchState): HuntResult | undefined => {
   if (result !== undefined || status === 'running') return result;
   const { runs = 0, events = 0, finds = 0, best = null } = progress?.progress ?? {};

@@ -17,7 +17,9 @@ import { formatCount, formatInteger } from '../../../kit/presentation/words.ts';
 import { capitalised } from '../../../scenario/wording.ts';
 import { MAX_TYPED_CHARACTERS } from './recorded-store.ts';
 
-/** The sentences that say how a text was read, and those that say what was ignored. */
+/**
+ * An explanation of how a typed text was parsed: `sentences` say how it was read, and `ignored` says what was left out.
+ */
 interface Account {
   readonly sentences: readonly string[];
   readonly ignored: readonly string[];
@@ -56,11 +58,17 @@ const clausesOf = ({
   ],
 });
 
-/** A clause that starts with the name of a register keeps its case. */
+/**
+ * Turns a clause into a sentence. A clause that starts with a register's name is not capitalised, since that would
+ * change the name.
+ */
 const toSentence = (clause: string): string =>
   `${/^\S+ (?:starts at|and) /.test(clause) ? clause : capitalised(clause)}.`;
 
-/** A note that applies to only some of a text's parts gets their labels. */
+/**
+ * Merges the notes on all of a text's histories or schedules. A note that applies to only some of them is prefixed with
+ * the label of each.
+ */
 const accountOf = (parts: readonly Clauses[]): Account => {
   const notes = parts.flatMap(({ label, notes }) =>
     notes.map((note) =>
@@ -73,7 +81,7 @@ const accountOf = (parts: readonly Clauses[]): Account => {
   };
 };
 
-/** Returns the table in a typed text, if any. Of several, it is the one with the given line. */
+/** Returns the table in a typed text, if any. If there are several, returns the one that contains `line`. */
 export const findTypedTable = (
   text: string,
   isForSchedules: boolean,
@@ -96,7 +104,9 @@ export const findTypedTable = (
   return { table: table ?? tables[0] ?? null, isSchedule: hasSchedules };
 };
 
-/** Reads a history while it is typed. */
+/**
+ * Parses the histories or schedules in a text that the user is typing. A mistake in the text is returned, not thrown.
+ */
 export const readTyped = (
   text: string,
   isForSchedules = false,

@@ -60,7 +60,10 @@ const Account = ({ ignored, sentences }: Extract<Reading, { readonly ignored: un
   </dl>
 );
 
-/** The frame of every typed problem: its text and link, how it was read, what was ignored, and then its answer. */
+/**
+ * The layout shared by the pages where a user types a problem, such as a history or a diagram. It has the text field,
+ * the "Copy link" button, a report of how the text was read and what was ignored, and then the answer.
+ */
 export const ProblemFrame = ({
   page,
   label,

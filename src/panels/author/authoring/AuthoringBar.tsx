@@ -44,13 +44,17 @@ const DraftsButton = () => {
   );
 };
 
-/** The authoring tools below the stage, and the way into the open scenario's challenge. */
+/**
+ * The bar below the stage with the authoring tools. If the open scenario has a challenge, it also has the "Play
+ * challenge" button.
+ */
 export const AuthoringBar = () => {
   const { form, isAuthoring } = useAuthoring();
   const scenario = useSession(({ run }) => run?.scenario);
   const revision = useSession(({ run }) => run?.protocol.revision);
   const isAssigned = useCourseContext(isAssignedItem);
-  // The forms show the correct options, and an assignment lists the challenge as an item of its own.
+  // An item of an assignment gets neither the tools nor the "Play challenge" button. The forms would show the correct
+  // options, and the assignment lists the challenge as a separate item.
   if (isAssigned)
     return (
       isAuthoring && (

@@ -40,7 +40,7 @@ export const useForm = (name: string, initial: FormValues) => {
 
 export type Form = ReturnType<typeof useForm>;
 
-/** A labelled line of text. */
+/** A labelled single-line text input. */
 export const TextField = ({
   label,
   ...input

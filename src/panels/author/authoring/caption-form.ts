@@ -10,7 +10,10 @@ import { insertStep } from './story-steps.ts';
 const CORRECT = 'Correct.';
 const INCORRECT = 'Not quite.';
 
-/** Converts a caption to form values. Default feedback stays blank, so that it follows the correct option. */
+/**
+ * Converts a caption to form values. The default feedback ("Correct." or "Not quite.") is left blank, so that it is
+ * right again if the author marks another option as correct.
+ */
 export const captionValues = ({ atMicros, text, ask }: Caption): FormValues => {
   const values: Record<string, string> = {
     time: formatSeconds(atMicros),
@@ -31,7 +34,10 @@ export const captionValues = ({ atMicros, text, ask }: Caption): FormValues => {
   };
 };
 
-/** Suggests when a story should end. A playground lasts an hour, which is too long to play to the end. */
+/**
+ * Suggests when a story should end. A scenario without captions ends 5 s after its last action or the current time,
+ * because a playground lasts an hour, which is too long to play to the end.
+ */
 export const suggestedEndMicros = (
   { captions = [], script, untilMicros }: Scenario,
   nowMicros: Micros,
@@ -58,7 +64,8 @@ const readQuestion = (values: FormValues, before: Prediction | undefined): Predi
       readText(values, `reply${row}`, computed && 'Enter feedback for each option.') ||
       (index === correct ? CORRECT : INCORRECT);
     const old = computed?.options[row];
-    // A reworded option must still match the same computed answer.
+    // Computed answers are matched against an option's `value`, or else its text. So a reworded option keeps its old
+    // text as its `value`.
     const value = old?.value ?? (old?.text === text ? undefined : old?.text);
     return { text, reply, ...(value !== undefined && { value }) };
   });
@@ -88,20 +95,25 @@ export const applyCaption = (
   }
   const caption = { ...before, atMicros, text, ...(ask && { ask }) };
   const others = changeCaption(scenario, index, null);
-  // The order of a stop and an action at one instant is known only from the borrowed steps.
+  // Carries the list of steps over to the edited scenario. If a stop and an action are at the same instant, only that
+  // list records their order.
   keepSteps(scenario, others);
   const edited =
     before?.atMicros === atMicros
       ? { ...scenario, captions: scenario.captions?.with(index, caption) ?? [] }
       : insertStep(others, { kind: 'stop', atMicros, captions: [caption] });
-  // A story that has ended shows its answers instead of asking.
+  // Extends the run if a question is at its very end, because a story that has ended shows its answers instead of
+  // asking.
   const asksAtEnd = edited.captions?.some(
     (each) => each.ask && each.atMicros === edited.untilMicros,
   );
   return asksAtEnd ? { ...edited, untilMicros: edited.untilMicros + seconds(1) } : edited;
 };
 
-/** Removes the question of a caption, keeping any text of its own, or else removes the caption. */
+/**
+ * Removes the question from the caption at an index. Removes the whole caption if it has no question, or no text
+ * besides the question.
+ */
 export const removeQuestionOrCaption = (scenario: Scenario, index: number): Scenario => {
   const { ask, ...caption } = scenario.captions?.[index] ?? { atMicros: 0, text: '' };
   return changeCaption(

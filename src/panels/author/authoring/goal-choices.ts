@@ -12,7 +12,10 @@ import type { Run } from '../../../sim/run/run.ts';
 import { type Allowance, moveKinds, type WinCondition } from '../../../sim/scenario/challenge.ts';
 import { printAllowance } from '../../../story/print-challenge.ts';
 
-/** Identifies a condition, apart from the value that a field must have. */
+/**
+ * Returns the key of a winning condition. Conditions that differ only in the value that a node's field must have share
+ * a key.
+ */
 export const conditionKey = (condition: WinCondition): string =>
   'node' in condition
     ? `node ${condition.node} ${condition.field}`
@@ -90,7 +93,10 @@ const standardMoves = (run: Run): readonly (Allowance & { readonly label: string
   ].filter(({ moves }) => moves.length > 0);
 };
 
-/** Lists the challenge's own allowances, followed by the standard ones that it lacks. */
+/**
+ * Lists the rows of permitted moves for the goal form: those that the challenge already allows, and then the remaining
+ * standard ones.
+ */
 export const moveChoices = (run: Run): readonly MoveChoice[] => {
   const standard = standardMoves(run).map((choice) => ({
     ...choice,

@@ -143,7 +143,10 @@ const readScript = (
     : others;
 };
 
-/** Returns the run's scenario with the form's challenge. Throws a FieldError if it is incomplete or wins by itself. */
+/**
+ * Returns the run's scenario with the challenge that the form describes. Throws a FieldError if the form is incomplete,
+ * or if the challenge is won without any move.
+ */
 export const applyGoal = (run: Run, values: FormValues): Scenario => {
   if (run.scenario.rulesOffFromMicros)
     throw new FieldError(
@@ -159,7 +162,8 @@ export const applyGoal = (run: Run, values: FormValues): Scenario => {
     run.scenario,
     readText(values, 'title', 'Enter a title.'),
   );
-  // A challenge is not free play, but it can still be a library story.
+  // Drops `freePlay` and the expectations, which do not apply to a challenge. The other fields stay, since a challenge
+  // can still be a library story.
   const { freePlay: _freePlay, clients, captions, ...before } = omitFields(renamed, 'expectations');
   const script = readScript(run.scenario, values, challenge.fromMicros);
   const scenario = {

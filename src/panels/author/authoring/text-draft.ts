@@ -9,22 +9,29 @@ const printOpenScenario = (hasDetails: boolean): string => {
   const { run, storyDetails } = session.store.getState();
   if (run === null) return '';
   const { protocol, scenario } = run;
-  // The bare text identifies stored drafts, so it must stay as earlier releases printed it.
+  // The text without details is compared with the `printed` field of stored drafts, so it must stay exactly as earlier
+  // releases printed it.
   return hasDetails
     ? textOfScenario(protocol, withRevision(protocol, scenario), storyDetails)
     : textOfScenario(protocol, scenario);
 };
 
-/** Returns the name of the open story's draft. */
+/** Returns the name under which the open story's text draft is stored. */
 export const textDraftName = (): string => {
   const scenario = session.store.getState().run?.scenario;
   return `text.${scenario?.protocol}.${scenario?.title ?? ''}`;
 };
 
-/** Earlier releases kept one draft for all stories. It goes to the first story in which it is edited. */
+/**
+ * The name of the single draft that earlier releases kept for all stories. It moves to the first story in which the
+ * user edits it.
+ */
 const SHARED_DRAFT = 'text';
 
-/** Drafts without a version predate the sizes of real systems. */
+/**
+ * The format version that is stored with each draft. A draft without one was written before the models of real systems
+ * changed their cluster sizes, so `textOf` adds a line that keeps the old size.
+ */
 const version = '2';
 
 const textOf = (draft: FormValues | null): string | undefined => {
@@ -32,7 +39,10 @@ const textOf = (draft: FormValues | null): string | undefined => {
   return text === undefined || draft?.['version'] ? text : keepFormerSize(text);
 };
 
-/** Returns the open scenario as text. The author's comments and layout are kept while they still describe it. */
+/**
+ * Returns the open scenario as story text. If the scenario has not changed since the author applied a text, returns
+ * that text, with its comments and layout.
+ */
 export const currentText = (): string => {
   const draft = loadDraft(`applied.${textDraftName()}`) ?? loadDraft('applied');
   const text = textOf(draft);
@@ -48,7 +58,7 @@ export const unappliedText = (name: string): string | undefined =>
 /** Stores unapplied text, or deletes it if null. Returns false if the browser refuses. */
 export const saveUnappliedText = (name: string, text: string | null): boolean => {
   const isSaved = saveDraft(name, text === null ? null : { text, version });
-  // The text is found again through its story.
+  // Also stores the story, because the draft can be reached again only by opening that story.
   saveOpenStory();
   if (isSaved) saveDraft(SHARED_DRAFT, null);
   return isSaved;

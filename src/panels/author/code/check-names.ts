@@ -8,9 +8,9 @@ import type { TypeConnection } from '../../editor/type-connection.ts';
 import { checkTypes } from '../../editor/type-support.ts';
 
 /**
- * Checks all code that runs, and records an unknown name in it for the verdicts. The type checker is large, so its
- * first use waits until the page has loaded and is idle, and a presentation or an embed starts it only for editing.
- * Returns a function that stops.
+ * Type-checks the user's code each time it is run, and records the first unknown name in it for the verdicts. The type
+ * checker is large, so its first use waits until the page has loaded and is idle. A presentation or an embed starts it
+ * only for editing. Returns a function that stops the checks.
  */
 export const checkNames = (
   store: StoreApi<EditorState>,

@@ -14,7 +14,8 @@ const ScaleTimeouts = lazyComponent(
 export const Notices = () => {
   const mistakes = useSession(({ run }) => run?.protocol.mistakes);
   const isCodeInView = useIsCodeInView();
-  // The code pane shows these at their lines.
+  // Notices about mistakes in the user's code are left out while the Code pane is visible, because it shows them at
+  // their lines.
   const inPane = (isCodeInView && mistakes) || [];
   const notices = useSession((state) => state.notices).filter(
     (notice) => !inPane.some(({ message }) => notice.endsWith(message)),

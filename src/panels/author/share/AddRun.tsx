@@ -13,7 +13,10 @@ interface AddRunProps {
   readonly shared: SharedView;
 }
 
-/** Offers “For all n3 knows…” as two slides: the first run, and then the other. */
+/**
+ * If an indistinguishable run (“For all n3 knows…”) is shown, returns a menu choice that adds two slides: the user's
+ * original run, and then the indistinguishable one. Otherwise null.
+ */
 const offerBothRuns = (shared: SharedView): SlidePart | null => {
   const first = firstRunOf(shared);
   const title = `For all ${currentBranch(shared.tree).twin?.observer} knows…`;

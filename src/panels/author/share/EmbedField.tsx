@@ -5,18 +5,18 @@ import { embedCode } from './embed-code.ts';
 import type { EmbedLinks } from './embed-links.ts';
 import { StartChoice } from './StartChoice.tsx';
 
-/** The link that Share offers. */
+/** The link that the Share dialog offers. */
 export interface SharedLink {
   readonly hash: string;
   readonly embeds?: EmbedLinks | undefined;
-  /** Embedded in place of `hash`, where there is no choice. */
+  /** The hash to embed instead of `hash`. It is used only if `embeds` offers no choice of links. */
   readonly embeddedHash?: string;
   readonly label: string;
-  /** Ends the sentence "The link opens". */
+  /** Completes the tooltip "The link opens …", as in "this run at its beginning". */
   readonly opens: string;
-  /** Names an embedded frame. */
+  /** The `title` attribute of the embedded frame. */
   readonly title: string;
-  /** Whether a newer link is on its way. */
+  /** True while a newer link is being computed. */
   readonly isStale?: boolean;
   readonly onCopied?: () => void;
 }

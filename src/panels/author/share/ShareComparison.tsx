@@ -42,7 +42,7 @@ const sharedPageOf = (
   };
 };
 
-/** The Share button of two runs. Runs that are too long for a link have none. */
+/** The Share button of two runs side by side. It renders nothing if the runs are too long for a link. */
 export const ShareComparison = ({
   comparison,
   opened,

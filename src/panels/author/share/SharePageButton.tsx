@@ -13,7 +13,7 @@ export interface SharePlacement {
   readonly onClose: () => void;
 }
 
-/** The Share button of a page other than a run. It calls `open` at each click, for the dialog to show. */
+/** The Share button of a page other than a run. Each click calls `open`, which returns the dialog to show. */
 export const ShareButton = ({
   open,
 }: {
@@ -39,11 +39,11 @@ export const ShareButton = ({
 
 interface SharePageButtonProps {
   readonly pageNow: () => SharedPage;
-  /** Set for a page that keeps its own address up to date. */
+  /** True if the page keeps the browser's address up to date itself. Otherwise a click on Share updates it. */
   readonly keepsAddress?: boolean;
 }
 
-/** Shares a page as it is at the click. */
+/** A Share button that shares the page in the state that it has at the click. */
 export const SharePageButton = ({ keepsAddress, pageNow }: SharePageButtonProps) => (
   <ShareButton
     open={(placement) => {

@@ -15,7 +15,8 @@ import type { Opening } from '../../../standalone/page.ts';
 import { fileNameOf, saveFile } from '../../../ui/save-file.ts';
 
 const read = async (path: string): Promise<Uint8Array> => {
-  // Only an asset's name changes with its content.
+  // A file under `assets/` can come from the cache, because its name changes with its content. Other files must be
+  // revalidated.
   const cache = path.startsWith('assets/') ? 'default' : 'no-cache';
   const response = await fetch(path, { cache }).catch(() => null);
   // Some hosts answer with the page itself for a missing file.
@@ -26,7 +27,7 @@ const read = async (path: string): Promise<Uint8Array> => {
   );
 };
 
-/** Downloads one HTML file made from this site's own files, and returns a sentence that says so. */
+/** Downloads a self-contained HTML file that is built from this site's own files. Returns a confirmation message. */
 export const download = async (opening: Opening): Promise<string> => {
   const html = await exportHtml({ read, custom: readCustomSite() }, opening);
   const name = `${fileNameOf(opening.title)}.html`;
@@ -34,7 +35,11 @@ export const download = async (opening: Opening): Promise<string> => {
   return `Saved ${name}, which opens without a server or network. Its size is ${formatSize(html.length)}.`;
 };
 
-/** A file opens the view's link. A plain run is stored as it is, because it may be too large for one. */
+/**
+ * Describes what the exported file opens. That is normally the view's link. A plain run (without a second cluster,
+ * branches, a setup change, a note or an open panel) is stored directly instead, because it may be too large for a
+ * link.
+ */
 const openingOf = async (shared: SharedView): Promise<Opening> => {
   const { tree, view } = shared;
   const plain = openingOfRun(shared);
@@ -50,7 +55,7 @@ const openingOf = async (shared: SharedView): Promise<Opening> => {
   return { title, protocols, address: link.hash };
 };
 
-/** Downloads a run that opens at a place. */
+/** Downloads an HTML file that opens the run at the shared view. Returns a confirmation message. */
 export const downloadRun = async (place: SharedView): Promise<string> =>
   `${await download(await openingOf(place))}${place.scenario.challenge ? ' It has the run but not its challenge.' : ''}`;
 

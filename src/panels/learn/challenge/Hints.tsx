@@ -6,7 +6,7 @@ import styles from '../design/Goal.module.css';
 
 interface HintsProps {
   readonly challenge: Challenge;
-  /** The key of the student's work on it. */
+  /** The key under which the student's work on the challenge is stored. */
   readonly workKey: string;
   readonly onShowSolution: () => void;
 }

@@ -7,18 +7,24 @@ import { stopIndexAt, stopsOf } from '../../../scenario/stories/story-stops.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 
-/** Returns the caption in force when the player takes over, unless it only repeats a question. */
+/**
+ * Returns the caption that is shown at the moment when the player takes over. Returns '' if there is none, or if it
+ * only repeats a question.
+ */
 export const briefingOf = ({ captions, challenge }: Scenario): string => {
   const stops = stopsOf(captions);
   const stop = stops[stopIndexAt(stops, challenge?.fromMicros ?? 0)];
   return stop === undefined || stop.text === stop.ask?.question ? '' : stop.text;
 };
 
-/** Formats the move count with the par. */
+/** Formats the number of moves with the challenge's par (its target number of moves), such as "3 moves (par 2)". */
 export const scoreText = ({ challenge: { par }, moveCount }: Game): string =>
   `${formatCount(moveCount, 'move')}${par === undefined ? '' : ` (par ${par})`}`;
 
-/** Lists what restoring the protection changes. */
+/**
+ * Describes the challenge's protection: the rules and settings that "Replay with protection" restores to stop the
+ * player's attack.
+ */
 export const protectionText = ({ protocol, scenario }: LoadedChallenge): string => {
   const protection = scenario.challenge?.protection;
   if (protection === undefined) return 'The servers run the original algorithm.';

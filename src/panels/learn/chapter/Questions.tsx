@@ -7,7 +7,7 @@ import { Inline } from '../../common/Markdown.tsx';
 import styles from './Chapter.module.css';
 
 interface Answerable {
-  /** Whether it opens with its answer, for a reader who searched for that. */
+  /** If true, the question starts with its answer shown. This is for a reader who came from a search result for it. */
   readonly isAnswered?: boolean;
 }
 

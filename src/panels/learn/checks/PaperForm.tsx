@@ -14,11 +14,14 @@ interface PaperFormProps {
   readonly sitting: Sitting;
   readonly onChange: (sitting: Sitting) => void;
   readonly onMarked: (result: PaperResult) => void;
-  /** Follows the marked questions. */
+  /** Content to show after the questions that earn points. */
   readonly children?: ReactNode;
 }
 
-/** Questions that are marked together. An unreadable answer is asked for again, and blanks need a confirmation. */
+/**
+ * A form of quiz questions that are marked together. On submit, an answer that cannot be parsed must be corrected, and
+ * blank answers need a confirmation.
+ */
 export const PaperForm = ({ children, onChange, onMarked, questions, sitting }: PaperFormProps) => {
   const { isMarked, responses } = sitting;
   const [showsProblems, setShowsProblems] = useState(false);

@@ -114,7 +114,7 @@ const ChoiceBody = (props: BodyProps<ChoiceQuestion>) => {
   );
 };
 
-/** One question of a paper and, once it is marked, its feedback. */
+/** One question of a quiz and, once it is marked, its feedback. */
 export const QuestionView = (props: QuestionProps) => {
   const { isMarked, isPractice, number, question } = props;
   const { value: proofLinks = [] } = useAsync(

@@ -49,7 +49,9 @@ interface ResultProps {
   readonly onRetake: () => void;
 }
 
-/** The marks of a paper by objective. Until the check is passed, the main action is to retake it. */
+/**
+ * The result of a quiz, with a score for each learning objective. Until the quiz is passed, the main button retakes it.
+ */
 export const Result = ({ check: { id, unitNumber }, onRetake, paper, sitting }: ResultProps) => {
   const next = useCourseContext((context) => context.next);
   const { score } = markPaper(paper.questions, sitting.responses);
@@ -65,7 +67,7 @@ export const Result = ({ check: { id, unitNumber }, onRetake, paper, sitting }: 
   );
   return (
     <section className={`${frame['card']} ${styles['result']}`} aria-label="Result">
-      {/* Orca follows the focus in silence when the focused button has just been removed. */}
+      {/* `data-spoken` announces the heading, because the Orca screen reader says nothing when the focus comes from a button that was just removed. */}
       <h2 ref={focus} tabIndex={-1} data-spoken>
         {isPass(score)
           ? `${name} passed`

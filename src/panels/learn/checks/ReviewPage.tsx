@@ -69,7 +69,10 @@ const Practice = ({ item, wrong }: PracticeMistakes) => (
   </div>
 );
 
-/** The questions that the student got wrong: those from checks to answer again, and links to the others. */
+/**
+ * The "Your mistakes" page. Missed quiz questions can be answered again here, and wrong predictions and exercises are
+ * listed as links.
+ */
 export const ReviewPage = () => {
   const { value, error } = useAsync(loadMistakes);
   return (

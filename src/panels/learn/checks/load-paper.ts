@@ -19,7 +19,10 @@ const loadBuiltInChapter: ChapterLoader = (id) => loadChapter(chapterAddress(id)
 /** Returns a seed that differs from one call to the next. */
 export const freshSeed = (): number => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
 
-/** Draws a paper for the check at an address. A paper of version 1 does not count. Throws a `CourseError`. */
+/**
+ * Draws a paper (one set of questions) for the quiz at an address. If the address is that of a version 1 quiz, `counts`
+ * is false and the score is not recorded. Throws a `CourseError`.
+ */
 export const loadPaper = async (address: string, seed: number, version: number) => {
   const check = checkAt(address);
   const released = readReleasedAddress(check.id, address);
@@ -32,14 +35,17 @@ export const loadPaper = async (address: string, seed: number, version: number) 
   return { check, seed, counts: released === null, ...paper };
 };
 
-/** Loads the questions that the student has missed in checks. */
+/** Loads the quiz questions that the student has answered wrongly. */
 export const loadMissedQuestions = async (): Promise<readonly Question[]> => {
   const random = createRandom('review', freshSeed());
   const found = listCheckMistakes().map((id) => findQuestion(id, loadBuiltInChapter, random));
   return (await Promise.all(found)).filter((question) => question !== null);
 };
 
-/** Returns the link to the run behind each of a question's answers. A chapter's question has none. */
+/**
+ * Returns, for each of a question's answers, a link to the run that demonstrates it. A question from a chapter's text
+ * has none.
+ */
 export const loadProofLinks = async (
   question: Question,
 ): Promise<readonly (string | undefined)[]> => {

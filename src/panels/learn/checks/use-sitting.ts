@@ -10,10 +10,13 @@ import { useWork } from '../../../session/course/use-work.ts';
 import { saveWhenHidden } from '../../../session/storage/page-hidden.ts';
 import { freshSeed } from './load-paper.ts';
 
-/** Sharing makes a learning platform save, so it does not follow every key. */
+/**
+ * How often the quiz in progress is passed to `shareSitting`. That makes a learning platform save, so it is not done on
+ * every keystroke.
+ */
 const SHARE_INTERVAL_MILLIS = 3_000;
 
-/** Starts an attempt at a new paper. */
+/** Starts an attempt at a quiz, with a new seed and so new questions. */
 export const newSitting = (): Sitting => ({
   version: PAPER_VERSION,
   seed: freshSeed(),
@@ -21,11 +24,12 @@ export const newSitting = (): Sitting => ({
   isMarked: false,
 });
 
-/** Returns the current attempt at a check, and a function that replaces it. */
+/** Returns the current attempt at the quiz with this address, and a function that replaces it. */
 export const useSitting = (address: string): readonly [Sitting, (sitting: Sitting) => void] => {
   const key = address.slice('#/'.length);
   const [first] = useState(newSitting);
-  // A student may work on paper and type nothing, so the questions are kept from the start.
+  // Stores the attempt before the first answer, so that the same questions come back. A student may work on paper and
+  // type nothing for a while.
   useEffect(() => {
     if (loadSitting(key) === null) saveSitting(key, first);
   }, [key, first]);

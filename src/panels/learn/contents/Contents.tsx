@@ -37,7 +37,10 @@ const RivalTables = lazyComponent(
   async () => (await import('../sheet/RivalTables.tsx')).RivalTables,
 );
 
-/** The IDs of the pages that cover all protocols. No protocol ID has a colon. */
+/**
+ * The IDs of the library's pages that are not about a single protocol. Their colon keeps them distinct from protocol
+ * IDs.
+ */
 export const SHARED_PAGES = {
   map: ':map',
   glossary: ':glossary',
@@ -53,7 +56,7 @@ interface ContentsProps {
   readonly chosen: string;
   readonly query: string;
   readonly field: RefObject<HTMLInputElement | null>;
-  /** Shown above the map. */
+  /** Content to show above the map of protocols. */
   readonly introduction?: ReactNode;
   /** Shown in place of the chosen protocol's entry. */
   readonly protocolPage?: ReactNode;
@@ -63,7 +66,7 @@ interface ContentsProps {
   readonly onLeave?: () => void;
 }
 
-/** The protocols, their stories, the glossary and search. */
+/** The library's body: the search field, and below it the results, a protocol's page or one of the shared pages. */
 export const Contents = ({
   chosen,
   query,
@@ -90,7 +93,8 @@ export const Contents = ({
       (link) => link.closest('details:not([open])') === null,
     );
 
-  // Enter or an arrow key can come before the results.
+  // Handles an Enter or Down key that was pressed before the results arrived, by opening or focusing the first result
+  // once they do.
   useEffect(() => {
     if (awaited === null || isStale || found === undefined) return;
     setAwaited(null);
@@ -111,7 +115,8 @@ export const Contents = ({
   };
 
   const type = (text: string): void => {
-    // A link arrives all at once. One that is being typed opens at Enter.
+    // Opens a pasted link at once, which is recognised because many characters arrive together. A link that is typed
+    // opens only on Enter.
     if (!query.startsWith(text.slice(0, -1)) && openLink(text)) return;
     setAwaited(null);
     onType(text.slice(0, MAX_QUERY_LENGTH));
@@ -127,7 +132,10 @@ export const Contents = ({
     event.preventDefault();
   };
 
-  /** Arrow keys move between cards, and from the first back to the search field. Related questions join them once Tab has reached one. */
+  /**
+   * Moves the focus between results on the arrow keys, and from the first result back to the search field. The related
+   * questions are included only while the focus is on one of them.
+   */
   const onResultKey = (event: KeyboardEvent): void => {
     const step = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
     if (step === 0) return;

@@ -29,7 +29,10 @@ const leave = (): void => {
     session.store.setState({ answers: loadAnswers(run.protocol.scenarios, run.scenario) });
 };
 
-/** Keeps the course's context in step with the screen. Returns the position, and that of the item that was open last. */
+/**
+ * Keeps the course context's `next` and `opened` in step with what is on screen. Returns the user's position in the
+ * course, and the position of the item that was open last.
+ */
 const usePositions = (): readonly [now: Position | null, last: Position | null] => {
   const context = useCourseContext(
     useShallow(({ course, isDetour = false, lesson, opened, scope }) => ({
@@ -45,8 +48,9 @@ const usePositions = (): readonly [now: Position | null, last: Position | null] 
   const position = useMemo(() => findPosition(context, screen), [context, screen]);
   useEffect(() => useCourseContext.setState({ next: position?.next ?? null }), [position]);
   useEffect(() => {
-    // An item can also be reached by the browser's Back button, or by a link to a later moment.
-    // A lecture repeats runs, so its place is recorded, and never guessed.
+    // Infers which item is open from the screen, because the browser's Back button or a link to a later moment can also
+    // reach an item. This is skipped in a lecture, which may show the same run several times and so records its
+    // position explicitly.
     if (
       !isOpeningLink &&
       context.opened === undefined &&
@@ -81,7 +85,10 @@ const useBar = (): CourseBar | null => {
   }, [position, isAssigned, isOnPlatform, last, problem]);
 };
 
-/** Follows the user through a course or lesson, and gives the top bar its links. An embed has no top bar, so it gets a strip. */
+/**
+ * Tracks the user's position in a course or lesson, and gives the top bar its links. An embed has no top bar, so there
+ * it renders the links in a strip.
+ */
 export const CourseFollower = () => {
   const bar = useBar();
   const isEmbedded = usePageLayout((layout) => layout.isEmbedded);
@@ -96,7 +103,8 @@ export const CourseFollower = () => {
   if ('scorm' in document.documentElement.dataset && !isEmbedded) return <AttemptNotices />;
   if (isPresenting) return null;
   if (!isEmbedded) {
-    // The course has many items that an assignment can list too.
+    // Outside an assignment, warns if the open item belongs to the last assignment. This applies in the built-in course
+    // too, since an assignment can list many of the same items.
     const path = isAssigned ? null : lastAssignment();
     return path && <AssignmentReminder path={path} />;
   }

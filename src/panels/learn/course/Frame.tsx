@@ -20,7 +20,8 @@ interface FrameProps {
 export const Frame = ({ title, help, navigation, actions, children }: FrameProps) => {
   useEffect(() => {
     document.title = `${title} · Quorate`;
-    // A page that loads its content gets its heading together with its title.
+    // A page that loads its content gets its heading only when its title changes. If the focus is still waiting on
+    // `main`, it moves to that heading now.
     const main = document.querySelector('main');
     if (main === document.activeElement) focusHeading(main);
   }, [title]);

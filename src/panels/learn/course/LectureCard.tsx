@@ -12,13 +12,15 @@ import { Card } from './Frame.tsx';
 import { PresentButton } from './PresentButton.tsx';
 
 interface LectureCardProps {
-  /** The last version that loaded, which in the editor can be an edit behind. */
+  /**
+   * The latest version of the course that loaded successfully. In the editor, it can be one edit older than `course`.
+   */
   readonly loaded: LoadedCourse;
   readonly course: Course;
   readonly address: string;
 }
 
-/** Presents a list of items, here or from one file. */
+/** The Lecture card, whose buttons present a course's items on this site or download them as one HTML file. */
 export const LectureCard = ({ address, course, loaded }: LectureCardProps) => {
   const unpresented = describeUnpresented(loaded);
   const omitted = describeOmitted(loaded);

@@ -72,7 +72,10 @@ export const BuiltInLectures = () => {
   );
 };
 
-/** A deleted lecture keeps its tile while the page is open, and Undo takes the place of Delete. */
+/**
+ * The tile of one of the user's lectures. After a deletion the tile stays until the page is left, with Undo in place of
+ * Delete.
+ */
 const OwnLecture = ({ course, id }: StoredLecture) => {
   const [deletion, setDeletion] = useState<{ readonly undo: () => void } | null>(null);
   const toggle = (): void => {

@@ -7,7 +7,10 @@ import { followCourse } from '../../../session/course/follow.ts';
 
 /** A course as its page shows it. */
 export interface OpenCourse extends ListedCourse {
-  /** Null for the built-in course and lessons, which are listed without loading their protocols. */
+  /**
+   * The fully loaded course. It is null for the built-in course and its lessons, which are listed without loading their
+   * protocols.
+   */
   readonly loaded: LoadedCourse | null;
 }
 
@@ -24,7 +27,10 @@ export const listBuiltIn = async (source: Course): Promise<OpenCourse> => ({
   loaded: null,
 });
 
-/** Lists the course at an address and makes this tab follow it, unless the signal aborts first. */
+/**
+ * Loads the list of items of the course at an address, and makes it this tab's current course. If `signal` aborts
+ * first, it rejects and the current course stays.
+ */
 export const openCourse = async (address: string, signal: AbortSignal): Promise<OpenCourse> => {
   if (isBuiltIn(address)) {
     const source =

@@ -60,7 +60,8 @@ const UserTimes = ({ cell }: { readonly cell: FailureCell | undefined }) => (
 export const DesignMap = ({ design, onChange, report, servers, users }: DesignMapProps) => {
   const map = useRef<HTMLDivElement>(null);
   const [target, setTarget] = useState<WorldRegion>();
-  // A server that moves or goes takes the focus with it, so the region's nearest control gets it.
+  // The region to focus after a server is moved or removed. That server's button is unmounted and would lose the focus,
+  // so the region's last server, or else its Add button, takes it.
   const [focus, setFocus] = useState<{ readonly region: WorldRegion }>();
   useEffect(() => {
     const site = focus && map.current?.querySelector(`[data-region="${focus.region}"]`);

@@ -106,7 +106,10 @@ const ServerOrder = ({ design, onChange, servers }: DesignSetupProps) => (
   </ol>
 );
 
-/** The line that chooses a design's protocol, size, modes, and its first leader or order. */
+/**
+ * The line of controls above the map. They choose the design's protocol, number of servers, modes, and either the first
+ * leader's region or the order of the servers.
+ */
 export const DesignSetup = (props: DesignSetupProps) => {
   const { design, onChange, servers } = props;
   const [{ title }, roles] = [OFFERS[design.protocol], rolesOf(design)];

@@ -12,18 +12,21 @@ interface DesignStepsProps extends Help {
   readonly draft: Draft;
   readonly isSolved: boolean;
   readonly score: Score | undefined;
-  /** Missing once all the hints are shown. */
+  /** The next hint to reveal, or undefined once all hints are shown. */
   readonly nextHint: Help['hints'][number] | undefined;
   readonly onHint: () => void;
   readonly onShowSolution: (solution: Solution) => void;
-  /** Opens the requirements and the solution. Missing while they are already shown. */
+  /** Opens the Requirements tab, which also describes the solution. Undefined while that tab is already shown. */
   readonly onReview: (() => void) | undefined;
-  /** Missing while no requirement is known to be unmet. */
+  /** Plays the run that violates the first unmet requirement. Undefined while no requirement is known to be unmet. */
   readonly onWatch: (() => void) | undefined;
   readonly onWatchSlowest: () => void;
 }
 
-/** Hint, which becomes Show solution except in homework, and the main button. A course can go on without a record. */
+/**
+ * A design problem's Hint button and main button. After the last hint, Hint becomes "Show solution", except in
+ * homework. In a course, a student whose solution is slower than the best known one also gets a Continue button.
+ */
 export const DesignSteps = (props: DesignStepsProps) => {
   const { hints, isSolved, nextHint, onHint, onReview, onShowSolution, onWatch, solution } = props;
   const { draft, onWatchSlowest, score } = props;

@@ -18,7 +18,7 @@ const listProblems = () =>
     onSelect: () => goTo(designAddress({ problem })),
   }));
 
-/** The top bar of a design problem, whose title leads to the others. */
+/** The top bar of a design problem. Its title opens a menu of all the problems. */
 export const DesignTopBar = ({
   draft,
   pageNow,

@@ -41,7 +41,10 @@ const listRows = ({ dropped, problem }: Draft, { error, report }: Judgement): Re
     return { ...row, status: 'pending', detail: 'Testing…' };
   });
 
-/** The first unmet requirement, or else the reason for the score, for a screen on which the map hides the list. */
+/**
+ * Shows the first unmet requirement or, if all are met, the explanation of the score. It is used on a small screen,
+ * where the map hides the list of requirements.
+ */
 export const NextRequirement = ({
   draft,
   judgement,
@@ -63,7 +66,10 @@ export const NextRequirement = ({
   );
 };
 
-/** The requirement whose run is on the stage, while that run's diagram hides the list. */
+/**
+ * Shows the requirement whose run is on the stage. It is used while that run's diagram replaces the list of
+ * requirements.
+ */
 export const WatchedRequirement = ({
   draft,
   index,
@@ -81,7 +87,10 @@ export const WatchedRequirement = ({
 
 const reveal = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
 
-/** The requirements and their verdicts, with the hints, the solved state, This cannot be done and the editor. */
+/**
+ * A design problem's Requirements tab. It lists the requirements with their verdicts, shows the hints and the solution,
+ * and has the "This cannot be done" and "Edit problem" buttons.
+ */
 export const Goal = ({
   draft,
   hints,
@@ -102,7 +111,7 @@ export const Goal = ({
   const panel = useRef<HTMLDivElement>(null);
   const close = (): void => setTask('design');
   const finishEditing = (): void => {
-    // Closing would silently keep the value that the field had before.
+    // Keeps the editor open if a field is invalid, because closing it would silently keep that field's previous value.
     const invalid = panel.current?.querySelector<HTMLElement>('[aria-invalid="true"]');
     if (invalid) invalid.focus();
     else close();
@@ -118,7 +127,7 @@ export const Goal = ({
         {task === 'edit' && <ProblemEditor draft={draft} onChange={workbench.editProblem} />}
         {task === 'conflict' && (
           <Impossible
-            // Undo can change the requirements under a choice.
+            // The key clears the user's selection when the requirements change, as they can after Undo.
             key={JSON.stringify([problem.requirements, dropped])}
             {...{ draft, met }}
             onClose={close}

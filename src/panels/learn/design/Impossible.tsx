@@ -12,15 +12,21 @@ interface ImpossibleProps {
   readonly draft: Draft;
   /** The indices of the requirements that the design meets. */
   readonly met: readonly number[];
-  /** Reports the indices of a correctly named conflict. */
+  /** Called with the requirements' indices when the user has picked a real conflict. */
   readonly onNamed: (indices: readonly number[]) => void;
   readonly onDrop: (index: number) => void;
-  /** Returns to the list with the reason why the picked requirements do not conflict. */
+  /**
+   * Called with the reason why the picked requirements do not conflict. The caller returns to the list of requirements
+   * and shows it there.
+   */
   readonly onRefuted: (text: string) => void;
   readonly onClose: () => void;
 }
 
-/** Asks which requirements conflict. If an argument needs exactly those, it offers to drop one. */
+/**
+ * The "This cannot be done" form, which asks which requirements conflict. If a known impossibility argument needs
+ * exactly those, it shows that argument and offers to drop one of them.
+ */
 export const Impossible = ({
   draft,
   met,
@@ -106,7 +112,10 @@ interface DroppedProps {
   readonly onChange: (dropped: readonly number[]) => void;
 }
 
-/** Keeps the argument for each dropped requirement at hand, and lets the learner drop another in place of the last. */
+/**
+ * Shows, for each dropped requirement, the argument why it conflicts with others. The learner can swap the last dropped
+ * requirement for another in the same conflict.
+ */
 export const Dropped = ({ draft: { dropped, problem }, onChange }: DroppedProps) => {
   const { requirements } = problem;
   const earlier = dropped.slice(0, -1);

@@ -1,15 +1,18 @@
 import { Icon } from '../../../ui/icons.tsx';
 import styles from './RequirementList.module.css';
 
-/** One line of a goal. */
+/** One requirement of a design problem, or one winning condition of a challenge. */
 export interface RequirementRow {
   readonly text: string;
-  /** The rest of its sentence, in plain type. */
+  /** The rest of the sentence after `text`. It is not shown in bold. */
   readonly condition?: string;
   readonly status: keyof typeof STATUSES;
-  /** Says why it is met or not. */
+  /** Says why the requirement is met or not. */
   readonly detail: string;
-  /** Qualifies a tick. It is always shown, and the row's run is then the one that shows it. */
+  /**
+   * A reservation about a requirement that is met. It is shown even in a compact list, and the row's Watch button then
+   * plays the run that demonstrates it.
+   */
   readonly caveat?: string | undefined;
   /** Whether there is a run to watch. */
   readonly hasRun: boolean;
@@ -28,12 +31,15 @@ interface RequirementListProps {
   readonly rows: readonly RequirementRow[];
   /** The index of the row whose run is on the stage. */
   readonly watched?: number | undefined;
-  /** Leaves out the reasons. */
+  /** If true, the rows leave out their `detail`. */
   readonly isCompact?: boolean;
   readonly onWatch?: (index: number) => void;
 }
 
-/** A list of requirements, each with its verdict and reason. A row that has a run plays it. */
+/**
+ * A list of requirements, each with its verdict and reason. With `onWatch`, a row that has a run gets a button to play
+ * it.
+ */
 export const RequirementList = ({ isCompact, onWatch, rows, watched }: RequirementListProps) => (
   <ul className={styles['list']} aria-label="Requirements" data-compact={isCompact}>
     {rows.map(({ caveat, condition = '', detail, hasRun, status, text }, index) => (

@@ -29,7 +29,8 @@ export const Solved = ({ draft, onShow, report, score }: SolvedProps) => {
   const shown = prepared?.solutions.find(
     (each) => each.dropped === dropped[0] && describeDesign(each.design) === describeDesign(design),
   );
-  // With a record to beat, the lesson and the other solutions would give it away.
+  // If the problem has a best time to beat, the lesson is hidden until the user matches it, and no other solution is
+  // shown. Both would give the best design away.
   const hasLesson = prepared && (!score || score.isRecord);
   const other = prepared && !score ? findOtherSolution(prepared, design) : undefined;
   const otherDrop = problem.requirements[other?.dropped ?? -1];

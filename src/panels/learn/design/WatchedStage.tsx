@@ -13,7 +13,10 @@ import styles from './Design.module.css';
 const hasEnded = ({ run }: SessionState): boolean =>
   run !== null && !['phase', 'outcome'].includes(nextStepOf(run).kind);
 
-/** Returns what the keys do to a watched run. A step beyond either end returns to the design. */
+/**
+ * Returns the keyboard handlers for watching one of a design's test runs. Stepping past either end of the run returns
+ * to the design.
+ */
 export const watchingHandlers = (
   { session, trial }: WatchedRun,
   onReturn: () => void,
@@ -32,7 +35,7 @@ interface WatchingStepsProps {
   readonly onReturn: () => void;
 }
 
-/** Steps through a watched run, or leaves it. */
+/** The buttons that step through one of a design's test runs, or return to the design. */
 export const WatchingSteps = ({ onReturn, watched }: WatchingStepsProps) => {
   const { protocol, session, trial } = watched;
   const isOver = useSession(hasEnded);
@@ -66,13 +69,16 @@ const LastWait = () =>
 interface WatchedStageProps {
   readonly stage: ReactNode;
   readonly timeline: ReactNode;
-  /** Set if the last request's diagram covers the stage at the end, because there is no room beside it. */
+  /**
+   * If true, the diagram of the last request's wait covers the stage when the run ends. It is used where there is no
+   * room beside the stage.
+   */
   readonly endsOnWait: boolean;
   /** The buttons that follow the timeline. */
   readonly children: ReactNode;
 }
 
-/** The ordinary stage and its timeline, for the session in context. */
+/** The simulator's stage and timeline, which show the session of the nearest enclosing `SessionProvider`. */
 export const WatchedStage = ({ children, endsOnWait, stage, timeline }: WatchedStageProps) => (
   <>
     <div className={styles['stage']}>

@@ -11,13 +11,13 @@ import { createJob } from '../../../workers/job.ts';
 import { useAsync } from '../../common/use-async.ts';
 import { useKeptJob } from '../../common/use-job.ts';
 
-/** The progress of judging a draft. It never holds an earlier draft's results. */
+/** The state of testing a draft design against its requirements. It never contains the results of an earlier draft. */
 export interface Judgement {
-  /** Missing while the protocol loads, and if the design cannot run. */
+  /** The design, built into a scenario. Undefined while the protocol loads, or if the design cannot run. */
   readonly built?: BuiltDesign & { readonly protocol: Protocol };
   readonly report?: DesignReport | undefined;
   readonly error?: string | undefined;
-  /** Set if the error may be temporary. */
+  /** Judges the design again. Set only if the error may be temporary. */
   readonly retry?: () => void;
 }
 
@@ -41,7 +41,7 @@ export const useJudgement = ({ design, problem }: Draft): Judgement => {
     }
   }, [protocol, users, design]);
   const [job] = useState(createJudgingJob);
-  // A new title needs no new verdicts.
+  // The request has no title, so that renaming the problem does not restart the job.
   const request = {
     problem: { title: '', users, requirements: listJudged(problem) },
     design,

@@ -11,7 +11,9 @@ interface TermPopoverProps {
   readonly onClose: () => void;
 }
 
-/** A custom protocol's term replaces a built-in one with its ID. */
+/**
+ * Finds a glossary entry by its ID. A custom protocol's entry takes precedence over a built-in one with the same ID.
+ */
 const findEntry = (id: string) =>
   [...listEntries(readCustomSite()?.catalogue ?? []), ...glossary].find((each) => each.id === id);
 

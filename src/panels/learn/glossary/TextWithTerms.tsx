@@ -12,7 +12,10 @@ import { listTermsFor, termIndexOf } from './protocol-terms.ts';
 
 const TermPopover = lazyComponent(async () => (await import('./TermPopover.tsx')).TermPopover);
 
-/** A link rather than a button, because a button cannot wrap across lines. */
+/**
+ * An underlined glossary term that opens its definition. It is a link rather than a button, because a button cannot
+ * wrap across lines.
+ */
 const Term = ({
   entry,
   children,
@@ -22,7 +25,7 @@ const Term = ({
 }) => {
   const link = useRef<HTMLAnchorElement>(null);
   const [isOpen, setOpen] = useState(false);
-  // Otherwise the next caption would replace the definition while it is being read.
+  // Suspends playback while the definition is open. Otherwise the next caption would remove it while it is being read.
   useHold(isOpen);
   const open = onPlainClick((event) => {
     event.preventDefault();
@@ -45,7 +48,7 @@ const Term = ({
   );
 };
 
-/** A text, and any other spans to mark in it. */
+/** A text, and optional spans to mark in it besides the glossary terms. */
 export interface MarkedText {
   readonly text: string;
   readonly spans?: readonly Span[];

@@ -11,7 +11,10 @@ import { normalisePhrase } from './normalise.ts';
 
 const custom = indexGlossary(readCustomSite()?.catalogue ?? []);
 
-/** Returns the index that has a protocol's terms. Null stands for the general terms. */
+/**
+ * Returns the glossary index with a protocol's terms: the custom site's or the built-in one. An ID of null means the
+ * general terms.
+ */
 const indexOf = (id: string | null) =>
   id !== null && Object.hasOwn(custom.buildsOn, id) ? custom : glossaryIndex;
 
@@ -31,7 +34,10 @@ const listUserNames = (protocol: Protocol): readonly string[] => {
   ];
 };
 
-/** Returns the index of a protocol's terms, which its captions and rows share. A user's name is no term, unless the user defines it. */
+/**
+ * Returns the lookup table of the terms to underline in a protocol's captions and rows. A general term is left out if a
+ * user's protocol has a state, event or property of the same name, unless that protocol defines the term itself.
+ */
 export const termIndexOf = memoizeLast((protocol: Protocol) => {
   const names = new Set(listUserNames(protocol).map(normalisePhrase));
   const terms = [...indexTerms(listTermsFor(protocol.id))];

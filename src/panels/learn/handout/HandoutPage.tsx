@@ -29,7 +29,10 @@ const readLecture = (hash: string): Course => {
   );
 };
 
-/** An item is loaded by its own slide, so that one that fails leaves the others readable. */
+/**
+ * Lists a lecture's slides without loading their items. Each slide loads its own item later, so that one failure leaves
+ * the others readable.
+ */
 const listSlides = (course: Course): readonly Slide[] =>
   mergeSlides(
     itemBlocksOf(course).map(({ link, title }) => ({ address: link, title, topic: '' })),
@@ -47,7 +50,8 @@ interface HandoutProps {
 const Handout = ({ course, pictures }: HandoutProps) => {
   const [printing, startPrinting] = usePrinting(hasSettled);
   const slides = listSlides(course);
-  // The title slide is the handout's own heading.
+  // Skips the title slide, which a lecture has if it has a description, because the handout's heading shows the same
+  // text.
   const firstIndex = course.description === '' ? 0 : 1;
   return (
     <article className={styles['handout']}>

@@ -34,7 +34,10 @@ const INVITATIONS: Readonly<Record<Item['kind'], string>> = {
   sweep: 'Run this sweep to see its chart',
 };
 
-/** Nobody would type a longer address from paper. A PDF still has the link. */
+/**
+ * The length of the longest URL that is printed as text, since nobody would type a longer one from paper. A PDF still
+ * has the clickable link.
+ */
 const MAX_PRINTED_CHARACTERS = 120;
 
 const ItemAddress = ({ address, kind, topic }: Item) => {

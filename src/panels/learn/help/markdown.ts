@@ -36,7 +36,7 @@ export const renderPage = (markdown: string, page: string): string =>
       },
       image({ href, text }): string {
         const url = pictures[`../../../docs/${href}`];
-        // The link gives the full size, which a phone needs.
+        // The image links to itself at full size, because it is too small to read on a phone.
         return `<a href="${url}" target="_blank"><img loading="lazy" src="${url}" alt="${escapeHtml(text)}"></a>`;
       },
       link({ href, tokens }): string {

@@ -26,13 +26,13 @@ interface ScenarioCardProps {
   readonly href: string;
   readonly title: string;
   readonly summary: string;
-  /** Replaces the summary and the link in a search result. */
+  /** In a search result, the matching passage. Its text and link replace `summary` and `href`. */
   readonly quote?: Passage;
   readonly category?: string | undefined;
-  /** Absent for a comparison or a sweep. */
+  /** The story that the card opens. It is absent for other pages, such as a comparison or a sweep. */
   readonly scenario?: CatalogueScenario;
   readonly isCurrent?: boolean;
-  /** Whether Enter in the search field opens it. */
+  /** True for the first search result, which Enter in the search field opens. */
   readonly isBestMatch?: boolean;
   /** The normalised words to highlight. */
   readonly words?: readonly string[];

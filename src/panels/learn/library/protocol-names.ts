@@ -17,10 +17,13 @@ interface ProtocolName {
 /** The score for belonging to a protocol that the query names, which is about that of a rare word in the title. */
 const PROTOCOL_SCORE = 4;
 
-/** Scales a mere mention of the protocol. */
+/** The factor for a document that only mentions the protocol, without being about it. */
 const MENTION_WEIGHT = 0.7;
 
-/** Scales a document of the protocol whose title or summary has the very system that the query names. */
+/**
+ * The factor for one of the protocol's documents if the query names a real system, such as MySQL, and the document's
+ * title or summary names it too.
+ */
 const SYSTEM_WEIGHT = 1.3;
 
 const MOST_COMPARED = 4;
@@ -31,7 +34,7 @@ const ownNamesOf = ({ id, title }: CatalogueProtocol): readonly string[] => [
   ...(PROTOCOL_ALIASES[id] ?? []),
 ];
 
-/** Returns the names of the protocols and of the systems that they model, by key. */
+/** Returns the names of the protocols and of the real systems that they model, keyed by `phraseKey`. */
 export const indexProtocols = (
   catalogue: readonly CatalogueProtocol[],
 ): ReadonlyMap<string, ProtocolName> =>
@@ -47,7 +50,9 @@ export const indexProtocols = (
     }),
   );
 
-/** The words that ask for a protocol's page when they stand beside its name. */
+/**
+ * A query that has one of these words next to a protocol's name, such as "raft algorithm", finds that protocol's page.
+ */
 const PAGE_WORDS = ['protocol', 'algorithm', 'overview'];
 
 /** Lists the queries that have one of a protocol's names before or after one of these words. */
@@ -59,7 +64,7 @@ export const namesWith = (
     words.flatMap((word) => [`${name} ${word}`, `${word} ${name}`]),
   );
 
-/** Returns a protocol's page, which its name finds first. */
+/** Returns the search document for a protocol's page, which is the first result for that protocol's name. */
 export const pageOf = (protocol: CatalogueProtocol): SearchDocument => ({
   href: libraryAddress(protocol.id),
   title: protocol.title,
@@ -75,7 +80,7 @@ export const pageOf = (protocol: CatalogueProtocol): SearchDocument => ({
 export const isAbout = ({ protocol, subjects = [] }: SearchDocument, id: string): boolean =>
   protocol === id || subjects.includes(id);
 
-/** Lists the entries that have all the words of a name, in order. */
+/** Returns the indices of the index entries that contain a name as a phrase. */
 const findMentions = ({ entries, match, stemsOf }: TextIndex, name: string): readonly number[] => {
   const parts = contentWords(name).map((word) => match(word, false).scores);
   return [...(parts[0]?.keys() ?? [])].filter((index) => {
@@ -111,7 +116,10 @@ export const matchProtocol = (
   };
 };
 
-/** Returns the comparison of the protocols that a query names, if at least two can be compared. Two open as a pair if they can. */
+/**
+ * Returns a search result that compares the protocols that a query names, or none unless at least two can be compared.
+ * Two protocols open as a live pair of clusters if they support that.
+ */
 export const compareProtocols = (named: readonly ProtocolName[]): readonly SearchDocument[] => {
   const protocols = [...new Set(named.map(({ protocol }) => protocol))]
     .filter(({ isComparable }) => isComparable)

@@ -4,7 +4,10 @@ import { sum } from '../../../sim/data/arithmetic.ts';
 import { contentWords, indexedWords, relatedWords, stem, variablesIn } from './query-words.ts';
 import type { Passage, SearchDocument } from './search-documents.ts';
 
-/** A word counts once for a document, in the best field that has it or in the passage that the result quotes. */
+/**
+ * The weight of a match in each field. A word counts once for a document: in the best field that contains it, or in the
+ * passage that the result quotes (the field `text`).
+ */
 const FIELD_WEIGHTS: Readonly<Record<string, number>> = {
   title: 1,
   longTitle: 0.7,
@@ -16,16 +19,22 @@ const FIELD_WEIGHTS: Readonly<Record<string, number>> = {
   text: 0.55,
 };
 
-/** A longer title is a sentence, so each of its words says less about the topic. */
+/**
+ * A title with more words than this is indexed as `longTitle`. It is a sentence, so each of its words says less about
+ * the topic.
+ */
 const MAX_TITLE_WORDS = 7;
 
-/** Scales a word that is only in another passage of the document. */
+/** The factor for a query word that occurs only in a passage other than the one being scored. */
 const ELSEWHERE_WEIGHT = 0.4;
 
-/** The weight of a related word, and of a word that only starts with the one typed. */
+/** The factor for an inexact match: a synonym, or a word that only starts with the typed one. */
 const INEXACT_WEIGHT = 0.7;
 
-/** Like bare numbers, these words are rare in titles, but say less than the words that they link. */
+/**
+ * Words that get `LINKING_WEIGHT`, as bare numbers do. They are rare in titles, which would make them score highly, but
+ * they say less than the words that they link.
+ */
 const LINKING_WORDS = [
   'before',
   'after',
@@ -41,22 +50,34 @@ const LINKING_WORDS = [
 ];
 const LINKING_WEIGHT = 0.3;
 
-/** A word that no title or topic has is probably rare by accident, and not a term. */
+/**
+ * The factor for a word that appears in no title or topic. Such a word is probably rare by accident, and not a
+ * technical term.
+ */
 const INCIDENTAL_WEIGHT = 0.55;
 
-/** The name of a variable or a message also says which protocol is meant. */
+/**
+ * The factor for the name of a variable or a message. It is above 1, because such a name also says which protocol is
+ * meant.
+ */
 const VARIABLE_WEIGHT = 1.8;
 
 /** The share of a word's score that comes from BM25, which prefers short texts and repeated mentions. */
 const BM25_SHARE = 0.25;
 
-/** The gain for each two neighbours in the query that are also neighbours in the title or the passage. */
+/**
+ * The score bonus for each pair of adjacent query words that are also adjacent in the title, the summary or the
+ * passage.
+ */
 const PHRASE_BONUS = 0.15;
 
-/** The gain for a title of several words that are all in the query. */
+/**
+ * The score bonus for a title whose words are all in the query. It shrinks with the share of words matched, and needs
+ * at least two.
+ */
 const TITLE_BONUS = 0.35;
 
-/** Only this many of the best documents are read for phrases. */
+/** Only this many of the best documents are scored again with the phrase and title bonuses. */
 const REREAD_DOCUMENTS = 60;
 
 /** Documents that score less than this share of the best one are left out. */
@@ -64,7 +85,7 @@ const MIN_SCORE_SHARE = 0.25;
 
 /** Where one word or name of a query occurs. */
 export interface Matches {
-  /** By the index of the entry. */
+  /** The score of each matching entry, keyed by its index in `TextIndex.entries`. */
   readonly scores: ReadonlyMap<number, number>;
   readonly rarity: number;
   /** The stems that matched. */
@@ -78,10 +99,13 @@ interface Entry {
   readonly passage?: Passage;
 }
 
-/** The text of all documents. Its first entries are the documents themselves, in order. */
+/**
+ * The full-text index of all documents. `entries` has the documents themselves first, in order, and then their
+ * passages.
+ */
 export interface TextIndex {
   readonly entries: readonly Entry[];
-  /** Scores the entries that have a word or a related one. Rare words score higher. */
+  /** Scores the entries that contain a word or one of its synonyms. Rare words score higher. */
   readonly match: (word: string, isPrefix: boolean) => Matches;
   readonly stemsOf: (text: string) => readonly string[];
 }
@@ -154,7 +178,7 @@ export const indexText = (documents: readonly SearchDocument[]): TextIndex => {
       terms: [...new Set(hits.flatMap(({ terms }) => terms))],
     };
   };
-  // Every keystroke repeats the earlier words.
+  // Whole words are memoized, because every keystroke searches for the query's earlier words again.
   const matchWhole = memoize((word) => match(word, false));
   return {
     entries,
@@ -170,7 +194,10 @@ export interface Hit extends Entry {
 
 const byScore = (a: Hit, b: Hit): number => b.score - a.score;
 
-/** A passage adds this share of its score for a word that the document's own fields have too. */
+/**
+ * If a word occurs both in a passage and in the document's own fields, the lower of the two scores is added with this
+ * factor.
+ */
 const REPEAT_WEIGHT = 0.25;
 
 /** Scores a document with each of its matching entries, best first. Lacking some of the words lowers a score. */

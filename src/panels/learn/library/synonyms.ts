@@ -1,4 +1,7 @@
-/** Names from other textbooks that the glossary lacks, by the story that they should find first. */
+/**
+ * Search phrases from other textbooks that the glossary lacks, keyed by the path of the story that they should find
+ * first.
+ */
 export const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
   'primary-backup/first-visit': [
     'master-slave',

@@ -14,7 +14,10 @@ interface ServerKnowledgeProps {
   readonly hasChosen: boolean;
 }
 
-/** The input and the variables before the step. They stay while its consequences play. */
+/**
+ * Shows what the user's server knows when it decides: its input, and its variables before the step. They do not change
+ * while the consequences of the choice play.
+ */
 export const ServerKnowledge = ({ hasChosen, isBrief, knowledge }: ServerKnowledgeProps) => {
   const { fields, input, keyVariables, role, server, variables } = knowledge;
   const now = isBrief ? role : `${role} · This is all you know`;
@@ -40,7 +43,10 @@ export const ServerKnowledge = ({ hasChosen, isBrief, knowledge }: ServerKnowled
   );
 };
 
-/** The options stay available, so that a user who was right can still see the harm. */
+/**
+ * The options of a decision. They stay enabled after a choice, so that a user who was right can still see what a wrong
+ * option breaks.
+ */
 export const Options = ({ player }: { readonly player: RolePlayer }) => {
   const { index: number, question, shown, tried } = useStore(player.store);
   return (

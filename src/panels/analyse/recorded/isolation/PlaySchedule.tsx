@@ -19,7 +19,10 @@ const AGES = [
   { value: 'arrival', label: 'TS by first step' },
 ] as const;
 
-/** Kept outside the component, so that the choice survives a visit to the stage. */
+/**
+ * The chosen concurrency control method. It is stored outside the component, so that it survives playing the schedule
+ * in the simulator.
+ */
 const useMethod = createGlobalStore<{
   readonly method: Method;
   readonly ages?: 'number' | 'arrival';

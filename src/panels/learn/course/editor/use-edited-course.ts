@@ -18,7 +18,8 @@ export const useEditedCourse = (opened: Course) => {
   const { latest: loaded, error } = useAsync(
     useCallback(async () => {
       const parsed = parseCourse(formatCourse(editor.withUnusedTitle(course)));
-      // Another tab can save while this one is on its way to the next page.
+      // Updates the address only if it is still the editor's. A save in another tab can trigger this while this tab is
+      // navigating away.
       if (location.hash.startsWith('#/course/edit')) replaceAddress(courseAddress(parsed, 'edit'));
       return loadCourse(parsed);
     }, [course, editor]),

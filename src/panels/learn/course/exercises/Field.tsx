@@ -45,7 +45,7 @@ const Input = ({ field, response, onChange, ...input }: InputProps) =>
       className={frame['input']}
       aria-label={field.label}
       autoComplete="off"
-      // A phone's number pad has no comma or space.
+      // Uses the number pad only for a single number, because a phone's number pad has no comma or space.
       inputMode={parseNumbers(field.answer)?.length === 1 ? 'numeric' : 'text'}
       placeholder={field.answer.includes(',') ? 'Numbers, separated by commas' : undefined}
       maxLength={240}
@@ -85,7 +85,7 @@ export const Field = ({ isMarked, problem, proofLink, ...input }: FieldProps) =>
     <fieldset>
       <legend>{field.label}</legend>
       <Control {...input} disabled={isMarked} aria-describedby={problem ? problemId : undefined} />
-      {/* Not an alert: a blank form has many problems, and the focus goes to the first. */}
+      {/* This has no alert role, because a blank form would announce many problems at once. The focus goes to the first invalid field instead. */}
       {problem && (
         <p id={problemId} className={frame['problem']}>
           {problem}

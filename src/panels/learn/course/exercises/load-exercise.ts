@@ -10,7 +10,7 @@ import {
 import { proofAddresses } from '../../../../course/exercises/proof.ts';
 import { unknownName } from '../../../../story/names.ts';
 
-/** An exercise, with a link to the proof of each field. */
+/** A generated exercise. `proofLinks` has, for each field, a link to the run that demonstrates its answer. */
 export interface LoadedExercise {
   readonly kind: ExerciseKind;
   readonly seed: number;

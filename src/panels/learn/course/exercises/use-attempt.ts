@@ -7,14 +7,18 @@ import { useWork } from '../../../../session/course/use-work.ts';
 import { recordVisit } from '../../../../session/course/visits.ts';
 import type { LoadedExercise } from './load-exercise.ts';
 
-/** Holds a student's responses. Checking them records the attempt, unless one is missing or unreadable. */
+/**
+ * Keeps a student's responses to an exercise. `check` marks them and records the attempt, unless a response is missing
+ * or cannot be parsed.
+ */
 export const useAttempt = ({ exercise, kind, seed }: LoadedExercise) => {
   const key = exerciseKey(kind.id, seed);
   useEffect(() => recordVisit({ key }), [key]);
   const marked = useWork(() => loadResult(key))?.responses;
   const typed = useWork(() => loadResult(key, 'unfinished'))?.responses;
   const draft = exercise.fields.map((_, index) => typed?.[index] ?? '');
-  // A platform may have kept only the score of the first attempt. Another one is then marked but not recorded.
+  // The responses of an attempt that was marked but not stored. This happens if a learning platform kept only the score
+  // of the first attempt, and the student tries again.
   const [unrecorded, setUnrecorded] = useState<readonly string[]>();
   const isMarked = (marked ?? unrecorded) !== undefined;
   const [showsProblems, setShowsProblems] = useState(false);

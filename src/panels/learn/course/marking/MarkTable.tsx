@@ -59,7 +59,9 @@ const StudentAnswers = ({ student, columns, onSelect }: StudentProps) => (
   </Dialog>
 );
 
-/** The files to upload, above a row for each student. */
+/**
+ * The results of marking: the files to upload to Moodle or Canvas, and below them a table with a row for each student.
+ */
 export const MarkTable = ({
   course,
   result,

@@ -64,7 +64,10 @@ const EventTable = ({ observer, runs, rows }: LocalViews) => (
   </table>
 );
 
-/** One node's events in two runs, side by side. */
+/**
+ * A widget that lists one node's events in two runs side by side, one with a crash and one with a partition, and marks
+ * which events are the same.
+ */
 export const CrashOrPartition = () => {
   const { observer, heals } = useSettings();
   const { latest, isStale, error } = useAsync(

@@ -10,10 +10,10 @@ interface Choices {
   readonly showsMarks: boolean;
 }
 
-/** Kept outside the widget, so that the game survives a visit to the stage. */
+/** The game's state. It is stored outside the widget, so that it survives opening a run in the simulator. */
 const useChoices = createGlobalStore<Choices>(() => ({ schedule: [], showsMarks: true }));
 
-/** Holds the student's schedule and has a worker analyse it. */
+/** Keeps the student's schedule (the order of message deliveries) in the FLP game, and has a worker analyse it. */
 export const useGame = () => {
   const { schedule, showsMarks } = useChoices();
   const worker = useRef<PoolWorker<FlpApi>>(null);
@@ -43,7 +43,8 @@ export const useGame = () => {
     canUndo: schedule.length > 0,
     showMarks: (shows: boolean): void => useChoices.setState({ showsMarks: shows }),
     deliver: (id: string): void => {
-      // During a search the board is out of date, and the message may already have arrived.
+      // Ignores a click while the worker is analysing, because the board is out of date and that message may already
+      // have been delivered.
       if (!isSearching) useChoices.setState({ schedule: [...schedule, id] });
     },
     undo: (): void => useChoices.setState({ schedule: schedule.slice(0, -1) }),

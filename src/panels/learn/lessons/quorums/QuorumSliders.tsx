@@ -17,7 +17,7 @@ import layout from '../Layout.module.css';
 import { WatchStory } from '../WatchStory.tsx';
 import styles from './Quorums.module.css';
 
-/** Kept outside the widget, so that the settings survive a visit to the stage. */
+/** The sliders' values. They are stored outside the widget, so that they survive opening a run in the simulator. */
 const useCluster = createGlobalStore<Cluster>(() => ({ model: 'crash', n: 5, f: 2 }));
 const change = (changes: Partial<Cluster>): void =>
   useCluster.setState((cluster) => clampCluster({ ...cluster, ...changes }));
@@ -30,7 +30,10 @@ const LEGENDS = {
     'The worst case for two quorums, A and B. Servers marked ! are Byzantine; those marked ✓ are correct and in both.',
 } as const;
 
-/** Illustrates the explanation that follows it. */
+/**
+ * Draws the worst case for the chosen n and f. It is hidden from screen readers, because the text below it says the
+ * same.
+ */
 const Overlap = (cluster: Cluster) => {
   const { model, n, f } = cluster;
   const size = n - f;
