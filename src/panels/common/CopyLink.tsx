@@ -11,7 +11,10 @@ interface CopyLinkProps extends Pick<ButtonProps, 'look' | 'large'> {
   readonly words: string;
 }
 
-/** Copies a link to the page. If the clipboard is unavailable, it points the user to the address bar. */
+/**
+ * A button that copies a link to the page. If the clipboard is unavailable, it tells the user to copy the link from the
+ * address bar.
+ */
 export const CopyLink = ({ hashNow, words, ...rest }: CopyLinkProps) => {
   const [copied, setCopied] = useState<'yes' | 'refused' | null>(null);
   const { run } = useAction();

@@ -4,7 +4,10 @@ import { goTo } from '../../session/routing/opening.ts';
 import { session } from '../../session/store.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 
-/** Opens a run by navigating to its link, so that Back returns to the current page. */
+/**
+ * Opens a run by navigating to its link, so that the browser's Back button returns to the current page. If no link can
+ * be made, opens the run directly.
+ */
 export const openRun = (protocol: Protocol, { atMicros, scenario }: Opening): void => {
   const link = encodeLink(
     { scenario, atMicros, eventCount: null, revision: protocol.revision },

@@ -4,7 +4,10 @@ import { InputError } from '../../text/input-error.ts';
 import { usePending, type WorkKind } from '../../ui/pending.ts';
 import { createOwner, loadAndApply } from '../../workers/owner.ts';
 
-/** Returns an error's message. Anything but a mistake in the user's input is also reported as a bug. */
+/**
+ * Returns an error's message. Unless it is an `InputError` (a mistake in the user's input), the error is also reported
+ * as a bug.
+ */
 export const messageOf = (error: unknown): string => {
   if (!(error instanceof InputError)) reportError(error);
   return error instanceof Error ? error.message : String(error);
@@ -19,13 +22,19 @@ const NO_OUTCOME: Outcome<never> = {};
 const WORKING: Outcome<string> = { value: 'Working…' };
 
 interface AsyncResult<Value> extends Outcome<Value> {
-  /** The last value, which may belong to an earlier input. It keeps layout and focus in place, inside `Stale`. */
+  /**
+   * The most recent value, which may belong to an earlier input. Render it inside `Stale` to keep the layout and the
+   * focus while the new value loads.
+   */
   readonly latest: Value | undefined;
-  /** Whether the present input has no value or error yet. */
+  /** True while the current `load` function has produced neither a value nor an error. */
   readonly isStale: boolean;
 }
 
-/** Runs a memoized function whenever it changes. `value` and `error` always belong to the present function. */
+/**
+ * Calls the async function `load`, which must be memoized, and calls it again whenever it changes. `value` and `error`
+ * always come from the current `load`, never from an earlier one.
+ */
 export const useAsync = <Value>(
   load: (signal: AbortSignal) => Promise<Value>,
   kind: WorkKind = 'pending',
@@ -48,7 +57,10 @@ export const useAsync = <Value>(
   return { ...(!isStale && outcome), latest: outcome.value, isStale };
 };
 
-/** `load` waits and changes no state. `apply` makes the change at once, and may return a status to show. */
+/**
+ * Starts an asynchronous command in two steps. `load` does the waiting, and must not change any state. `apply` then
+ * makes the change synchronously, and may return a status message to show.
+ */
 type Command = <Value>(
   load: (signal: AbortSignal) => Value | Promise<Value>,
   apply: ((value: Value) => string) | ((value: Value) => void),
@@ -58,15 +70,21 @@ type Command = <Value>(
 export interface Action {
   readonly status: string;
   readonly error: string | undefined;
-  /** Starts a command. The next one, or unmounting, aborts it, and it is then never applied. */
+  /** Starts a command. Starting another command or unmounting aborts it, in which case its `apply` is never called. */
   readonly run: Command;
-  /** Like `run`, for a command that replaces the page or its run. Any later link or file aborts it too. */
+  /**
+   * Like `run`, for a command that replaces the page or its run. It is also aborted if the user opens any other link or
+   * file first.
+   */
   readonly open: Command;
   /** Aborts the command, for instance because its input was edited. */
   readonly cancel: () => void;
 }
 
-/** Owns the commands of a component that can take a while or fail. Its functions never change. */
+/**
+ * Runs a component's slow or fallible commands, one at a time, and tracks the latest command's status and error. The
+ * returned functions are stable across renders.
+ */
 export const useAction = (): Action => {
   const [outcome, setOutcome] = useState<Outcome<string>>(NO_OUTCOME);
   const { value = '', error } = outcome;

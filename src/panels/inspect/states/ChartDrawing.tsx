@@ -21,7 +21,7 @@ interface StateBoxProps {
   readonly state: PlacedState;
   readonly layout: ChartLayout;
   readonly count: number;
-  /** The seats of the servers that take part. */
+  /** The slot indices of the servers that have a token on this chart. A server has the same slot in every state. */
   readonly seatIndices: readonly number[];
 }
 

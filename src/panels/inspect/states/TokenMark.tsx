@@ -24,7 +24,10 @@ const keyframesAlong = (points: readonly Point[]): Keyframe[] => {
   }));
 };
 
-/** Returns the curve between two states, backwards if the run was rewound, or nothing if no step joins them. */
+/**
+ * Returns the points of the edges that lead from one state to another, or an empty array if there are none. If the run
+ * was rewound, follows the opposite transition backwards.
+ */
 const curveBetween = (
   { edges }: ChartLayout,
   from: string,
@@ -46,7 +49,10 @@ interface TokenMarkProps {
   readonly isAnimated: boolean;
 }
 
-/** A server in a state. When the state changes, it travels along the transition. */
+/**
+ * The token that shows which state a server is in. When the state changes, the token moves along the transition's
+ * arrow.
+ */
 export const TokenMark = ({ token, state, seat, colour, layout, isAnimated }: TokenMarkProps) => {
   const session = useOwnSession();
   const { node, status } = token;

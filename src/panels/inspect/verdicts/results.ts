@@ -9,7 +9,10 @@ import { failedVerdicts, isExpected, isMild, longWaits, verdictsOf } from './ver
 const shownVerdictsOf = (run: Run, checks: VerdictState) =>
   verdictsOf(run, checks.run === run ? checks : { judged: null, convergence: null });
 
-/** Whether a run has lost safety, and only in guarantees whose assumptions it broke. A lab excuses nothing. */
+/**
+ * Returns whether the run has a serious violation, and all such violations are expected because the run broke the
+ * guarantees' assumptions. Always false in a lab, where no violation is excused.
+ */
 export const isHarmExpected = (run: Run, checks: VerdictState): boolean => {
   const [worst] = failedVerdicts(shownVerdictsOf(run, checks), new Set());
   return (

@@ -17,7 +17,7 @@ const TextWithTerms = lazyComponent<MarkedText>(
 
 interface NameProps {
   readonly mention: ColouredMention;
-  /** Only the first mention of a name is a tab stop. */
+  /** True for the first mention of this name in the caption. Only that mention is a tab stop. */
   readonly isFirst: boolean;
   readonly children: ReactNode;
 }
@@ -36,7 +36,7 @@ const Name = ({ mention, isFirst, children }: NameProps) => {
     if (kind === 'node') session.setHover(isOn ? { kind, id: name } : null);
     else session.setHoveredText(isOn ? name : null);
   };
-  // A name that the next caption replaces gets no leave event.
+  // Clear the highlight on unmount, because a name that the next caption replaces gets no `pointerleave` event.
   // biome-ignore lint/correctness/useExhaustiveDependencies: a name keeps its kind and text while mounted
   useEffect(() => () => void (isPointing.current && point(false)), []);
   return (
@@ -49,7 +49,8 @@ const Name = ({ mention, isFirst, children }: NameProps) => {
       data-highlighted={isHighlighted}
       tabIndex={isFirst ? 0 : undefined}
       onPointerEnter={() => point(true)}
-      // A name that is drawn again under the pointer, as when the glossary loads, gets no enter event.
+      // Also highlight on movement. A name that is remounted under the pointer, as when the glossary loads, gets no
+      // `pointerenter` event.
       onPointerMove={() => isPointing.current || point(true)}
       onPointerLeave={() => point(false)}
       onFocus={() => point(true)}
@@ -67,11 +68,11 @@ interface LinkedTextProps {
 }
 
 /**
- * A caption whose nodes, values and epochs have their colours from the stage and highlight it, and whose
- * glossary terms are underlined.
+ * Renders a caption in which nodes, values and epochs (terms, views or ballots) have their colours from the stage, and
+ * highlight their counterparts there on hover. Glossary terms are underlined.
  */
 export const LinkedText = ({ text, isPlain = false }: LinkedTextProps) => {
-  // Serialised, so that the caption renders only when a colour changes.
+  // Select the mentions as JSON, so that the caption re-renders only when a mention or its colour changes.
   const serialised = useSession((state) => JSON.stringify(colourMentions(state, text)));
   const spans = useMemo(() => {
     const mentions = JSON.parse(serialised) as readonly ColouredMention[]; // serialised just above

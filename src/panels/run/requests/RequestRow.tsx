@@ -24,7 +24,10 @@ import styles from './Requests.module.css';
 import { StepThroughCell } from './StepThrough.tsx';
 import { WaitButton } from './WaitButton.tsx';
 
-/** A larger cluster has a count in place of a column for each server. */
+/**
+ * The most servers that get a column each in the What happened table. A larger cluster has one column with a count,
+ * such as "3 of 9".
+ */
 export const MAX_COLUMNS = 7;
 
 const HOLDER_WORDS = {
@@ -34,7 +37,7 @@ const HOLDER_WORDS = {
   none: 'does not hold it',
 } as const;
 
-/** What every row of the history is given. */
+/** The props shared by every kind of row in the What happened table. */
 export interface RowProps<Entry> {
   readonly run: Run;
   readonly entry: Entry;
@@ -47,11 +50,11 @@ interface CellProps {
   readonly row: Row;
 }
 
-/** Whether a request leaves something for servers to hold. */
+/** Returns whether a request produces a value that servers store, so that its row shows which servers have it. */
 export const hasHolders = ({ copies, result }: Row): boolean =>
   Boolean(result.holders ?? copies[0]);
 
-/** Returns the number of columns that show the holders. */
+/** Returns the number of columns that show which servers store a request's value. */
 export const holderColumnsOf = (servers: readonly NodeId[]): number =>
   servers.length > MAX_COLUMNS ? 1 : servers.length;
 
@@ -89,7 +92,10 @@ const Holder = ({ id, row, run }: CellProps & { readonly id: NodeId }) => {
   );
 };
 
-/** A request with its result, its reply and the servers that hold it. It opens its full sentence. */
+/**
+ * A row of the What happened table for one request, with its result, its reply and the servers that store its value.
+ * Clicking the request expands a full explanation.
+ */
 export const RequestRow = ({ entry, onStepThrough, run, servers }: RowProps<RequestEntry>) => {
   const { beganAtMicros, queued, row } = entry;
   const session = useOwnSession();
@@ -107,7 +113,8 @@ export const RequestRow = ({ entry, onStepThrough, run, servers }: RowProps<Requ
   const isLit = useSession(({ hoveredText }) => copies.some((each) => each.label === hoveredText));
   const [isPointing, point] = useState(false);
   const pointed = isPointing ? copy?.label : undefined;
-  // A row that disappears gets no leave event.
+  // Clear the highlight in the effect's cleanup, because a row that is removed under the pointer gets no `pointerleave`
+  // event.
   useEffect(() => {
     if (pointed === undefined) return;
     session.setHoveredText(pointed);

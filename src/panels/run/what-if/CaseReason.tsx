@@ -14,7 +14,10 @@ import styles from './Cases.module.css';
 const findStep: Work<StepRequest, never, string | null> = (request, { startWorker }) =>
   startWorker<WhatIfApi>().call('findDecidingStep', request);
 
-/** Says whether the chosen case must end as it does, and which step decided it. `link` plays it elsewhere. */
+/**
+ * Explains the chosen case of a What if table: whether it must end as it does, and which step decided the result. If
+ * `link` is set, a "Play this case" link leads to it.
+ */
 export const CaseReason = ({
   cell: { name, reason },
   link,

@@ -22,7 +22,10 @@ const download = async (
   if (table) await exportPicture(tablePicture(table, protocol, revealed), format);
 };
 
-/** Lets a remote reveal the page's table, and saves it as a picture. */
+/**
+ * The "Save table" menu of a What if table. Also registers the table with the session, so that a presenter's remote
+ * control can reveal its cells.
+ */
 export const TableControls = (props: TableControlsProps) => {
   const { table } = props;
   const { error, run } = useAction();

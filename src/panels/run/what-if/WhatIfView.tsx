@@ -23,14 +23,19 @@ import { createTableJob } from './table-job.ts';
 const job = registerGlobal(createTableJob());
 const REGION_FAILS = failureQuestion('region');
 
-/** The side view's table of cases. It opens with the question of the run, if that is a case, or else with a placed store's failures. */
+/**
+ * The What if tab. If the run is one of a table's cases, the tab opens with that table's question. Otherwise a cluster
+ * with regions opens with "a region fails", if its protocol supports that, and any other with the protocol's default
+ * question.
+ */
 export const WhatIfView = memo(({ protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>) => {
   const own = useOwnSession();
   const asked = useSession((state) => state.whatIf);
   const chosen = (asked === null ? null : decodeQuestion(asked)) ?? questionOf(scenario);
   const opensFailures = chosen === null && isPlaced(scenario) && offersFailures(protocol, scenario);
   const question = opensFailures ? REGION_FAILS : (chosen ?? openingQuestion(protocol));
-  // A link must name this question, because one without any keeps the protocol's own.
+  // Store the question in the session so that a shared link names it. A link without a question would open the
+  // protocol's default one.
   useEffect(() => {
     if (opensFailures) own.store.setState({ whatIf: encodeQuestion(REGION_FAILS) });
   }, [opensFailures, own]);

@@ -23,7 +23,10 @@ const GAP = 6;
 const LINE = 22;
 const BOX_HEIGHT = 62;
 const MIN_COLUMN_WIDTH = 140;
-/** Room for a wider font than the page's. */
+/**
+ * The factor by which measured text widths are enlarged, in case the exported image is shown in a wider font than the
+ * page's.
+ */
 const SLACK = 1.2;
 
 const HEADING = { size: FONT.normal, isBold: true, colour: INK } as const;
@@ -82,7 +85,7 @@ const layOutTable = (
   return { width, height: top, sections: [{ top: 0, width, height: top, shapes }] };
 };
 
-/** Gives the settings and regions that a table of failures depends on. */
+/** Returns a sentence that lists the settings and regions on which a table of failures depends. */
 const describeSetup = (protocol: Protocol, { setup }: CaseTable): string => {
   const settings = withProductSettings(protocol, setup, shownSetupOf(protocol, setup).settings)
     .filter(({ kind }) => kind === 'parameter' || kind === 'leader')
@@ -94,7 +97,10 @@ const describeSetup = (protocol: Protocol, { setup }: CaseTable): string => {
   return `${[...settings, nodes.join(', ')].join('; ')}.`;
 };
 
-/** Returns a filled table as a picture. A hidden answer stays out of it, and out of its description. */
+/**
+ * Returns a completed What if table as a picture for export. Answers that are still hidden are omitted from both the
+ * picture and its description.
+ */
 export const tablePicture = (
   table: CaseTable,
   protocol: Protocol,

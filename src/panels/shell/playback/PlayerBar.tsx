@@ -18,7 +18,7 @@ const showCode = (): void => {
   if (usePageLayout.getState().pictures === 'stage') pageLayout.showPictures('both');
 };
 
-/** Switches the column between the code and the side view, which has States. */
+/** A button that switches the column beside the stage between the protocol's code and the side view. */
 const CodeSwitch = () => {
   const isInView = useIsCodeInView();
   return (
@@ -35,11 +35,14 @@ const CodeSwitch = () => {
 };
 
 interface PlayerBarProps extends Pick<LayoutProps, 'mode'> {
-  /** Shows Back and Next in place of the run's controls, for a slide without a caption. */
+  /** True to show Back and Next instead of Play and the verdicts. Used on a slide that has no caption band. */
   readonly hasSteps: boolean;
 }
 
-/** Takes the place of the time bar. An embed has room for only one row, so its bar also holds the toolbar. */
+/**
+ * The bottom bar of a presentation or an embed, which replaces the time bar. An embed has room for only one row, so its
+ * bar also contains the toolbar.
+ */
 export const PlayerBar = ({ hasSteps, mode }: PlayerBarProps) => {
   const pictures = usePageLayout((state) => state.pictures);
   const hasCode = useHasCode();

@@ -49,7 +49,10 @@ const HandoutPage = lazyPage(
 
 const PRACTICE = /^#\/(course\/practice|labs|challenge|design|exercise\/?($|\?))/;
 
-/** Chooses the page for a list of practice, or an address under `#/course`, `#/chapter`, `#/lesson` or `#/exercise`. */
+/**
+ * Renders the page for an address under `#/course`, `#/chapter`, `#/lesson` or `#/exercise`, or for a list of practice
+ * items such as `#/labs`.
+ */
 export const CoursePages = ({
   hash,
   pictures,
@@ -57,7 +60,7 @@ export const CoursePages = ({
 }: {
   readonly hash: string;
   readonly pictures: Pictures;
-  /** The stage with its frame loop, and the servers in a given order. */
+  /** Renders the stage with its frame loop, optionally with the servers in a given order. */
   readonly seatedStage: HandoutPictures['stage'];
 }) => {
   if (hash.startsWith('#/chapter'))

@@ -48,7 +48,10 @@ const PARTS: Readonly<Record<Route['kind'], Destination['id'] | null>> = {
   problem: null,
 };
 
-/** Returns the part of the site that a page belongs to. The library's tools have addresses under `#/course`. */
+/**
+ * Returns the part of the site that a page belongs to. The history, isolation and diagram tools belong to the library,
+ * although their addresses are under `#/course`.
+ */
 export const destinationOf = (route: Route): Destination['id'] | null =>
   route.kind === 'course' && /^#\/course\/(history|isolation|diagram)/.test(route.hash)
     ? 'library'
