@@ -68,6 +68,7 @@ Object.assign(globalThis, {
   addEventListener: window.addEventListener.bind(window),
   // Whatever waits for a painted frame is not part of the first one.
   requestAnimationFrame: () => 0,
+  cancelAnimationFrame: () => {},
   reportError: (/** @type {unknown} */ error) => {
     throw error;
   },
