@@ -4,7 +4,7 @@ import { endsOfMessage, type MessageId, type NodeId } from '../sim/data/identifi
 import { type MessageInFlight, messageIdOf } from '../sim/run/record.ts';
 import type { Run } from '../sim/run/run.ts';
 
-/** Whether a mark is highlighted or faded. */
+/** Whether something on the stage is highlighted or faded. */
 export type Emphasis = 'lit' | 'faded';
 
 /** The nodes, links and messages highlighted by a selected event. Everything else fades. */
@@ -12,7 +12,10 @@ export interface StageHighlight {
   readonly direction: CausalHighlight['direction'];
   /** The nodes at which the highlighted events happened. */
   readonly nodes: ReadonlySet<NodeId>;
-  /** The links used by messages between them, each once, in the direction of its first message. */
+  /**
+   * The links that carry messages between the highlighted events. Each is listed once, in the direction of its first
+   * message.
+   */
   readonly links: readonly (readonly [NodeId, NodeId])[];
   /** Whether a message in flight connects two highlighted events. */
   readonly hasMessage: (message: MessageInFlight) => boolean;
@@ -26,7 +29,7 @@ const MAX_EVENTS_AWAY = 20_000;
 /** More links than this would blur, so only those nearest the selected event are highlighted. */
 const MAX_LINKS = 300;
 
-/** An item and the first event that highlights it. */
+/** The index of the first event that highlights a node or link. */
 interface Since {
   event: number;
 }
@@ -49,7 +52,7 @@ export type HighlightRun = Pick<Run, 'records' | 'eventCount'>;
 export class HighlightTracker {
   #events: ReadonlySet<number> | null = null;
   #message: MessageId | null = null;
-  /** The scan position, which moves away from the selected event. */
+  /** The event index that the scan has reached. It moves away from the selected event. */
   #lookedTo = 0;
   #nodes = new Map<NodeId, Since>();
   #links = new Map<LinkKey, LinkSince>();

@@ -10,13 +10,16 @@ import { copyText } from './chips/chip-text.ts';
 
 /** The words around a server, which depend on the rest of the cluster. */
 export interface NodeLabels {
-  /** Empty unless it distinguishes the server. */
+  /** The server's role. Empty unless the role distinguishes it from the other servers. */
   readonly role: string;
-  /** Its most important copies in words: `x=1, x=2 (not committed)`. */
+  /** The server's most important stored values, in words: `x=1, x=2 (not committed)`. */
   readonly data: string;
-  /** The CSS colour of its most important value, or else of a warning such as its suspects. Null if it lacks that, and undefined if the cluster has none. */
+  /**
+   * The CSS colour of the server's most important value or, if the cluster has no values, of a warning such as a list
+   * of suspects. Null if only other servers have such data, and undefined if no server has.
+   */
   readonly tint: string | null | undefined;
-  /** What other servers think of it: `suspected by n1`. Empty if they trust it. */
+  /** What other servers think of this one: `suspected by n1`. Empty if they trust it. */
   readonly suspicion: string;
   readonly isDeclaredFailed: boolean;
 }
@@ -45,14 +48,20 @@ const accusation = (verb: string, accusers: readonly NodeId[] = []): string => {
   return `${verb} by ${accusers.length > MAX_NAMED_ACCUSERS ? `${accusers.length} nodes` : formatList(accusers)}`;
 };
 
-/** A role that every server has distinguishes none, unless they are all waiting for a quorum in it. */
+/**
+ * Returns whether every server has the same role, which is then not worth showing. It is false if any server is waiting
+ * for a quorum, leads or is not up.
+ */
 const isRoleUniversal = (looks: readonly NodeAppearance[]): boolean =>
   looks.every(
     ({ leads, quorums, specialRole, status }) =>
       specialRole === looks[0]?.specialRole && status === 'up' && !leads && quorums.length === 0,
   );
 
-/** Returns the role that most servers of a large cluster have, which would only clutter the stage. */
+/**
+ * In a large cluster, returns the role that most servers have. That role is not drawn, since it would only clutter the
+ * stage.
+ */
 const crowdRoleOf = (looks: readonly NodeAppearance[]): string | undefined => {
   if (looks.length <= MAX_SERVERS_WITH_ALL_ROLES) return undefined;
   const counts = new Map<string, number>();
@@ -76,7 +85,10 @@ const findColumn = (
 
 const isWarning = ({ colour }: Copy): boolean => colour === 'caution' || colour === 'bad';
 
-/** Returns the roles that a topology gives to servers. Labels depend on nothing else in it. */
+/**
+ * Returns the roles that a topology gives to servers. They are the only part of the topology on which the labels
+ * depend.
+ */
 export const graphRolesOf = (
   topology: Topology | null,
 ): Readonly<Record<NodeId, string>> | undefined =>

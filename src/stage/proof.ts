@@ -3,7 +3,10 @@ import type { SessionState } from '../session/state.ts';
 import { borrowedStepOf } from '../session/story/story-state.ts';
 import { isSameValue } from '../sim/data/same-value.ts';
 
-/** Returns the outcome that the caption describes. A written caption does if it stops at the outcome and names its node. */
+/**
+ * Returns the stop (a narrated moment of the run, such as a commit) that the current caption describes, or null. A
+ * caption that an author wrote counts only if it is at the moment when a quorum decides, and names the deciding node.
+ */
 export const describedOutcome = ({ pendingSeek, run, subject }: SessionState): Stop | null => {
   if (run === null || pendingSeek !== null) return null;
   const step = borrowedStepOf(run);
@@ -14,21 +17,28 @@ export const describedOutcome = ({ pendingSeek, run, subject }: SessionState): S
   return isStop || isSameValue(subject, outcome.subject) ? outcome : null;
 };
 
-/** Whether the run stands at a stop whose subject comes from its own events, and not from an author. */
+/**
+ * Returns whether the run is paused at a stop whose subject (its nodes and messages) comes from the run's events, and
+ * not from the words of an author's caption.
+ */
 export const isAtNarratedStop = (state: SessionState): boolean => {
   if (state.mode === 'playing' || state.subject.words !== undefined) return false;
   const outcome = describedOutcome(state);
-  // A pair places its own stops.
+  // Two runs side by side choose their own stops, so a stop may have no outcome.
   return outcome === null || outcome.atMicros === state.run?.nowMicros;
 };
 
-/** Returns the proof whose messages the stage draws, which it does only at the instant of the outcome. */
+/**
+ * Returns the proof (the replies that formed a deciding quorum) whose messages the stage draws as arrows, or null. They
+ * are drawn only at the instant of the decision.
+ */
 export const drawnProof = (state: SessionState): Proof | null => {
   const outcome = describedOutcome(state);
-  // A server stays selected while its panel is open, and draws no arrows of its own.
+  // A selection draws its own arrows, unless it is a node. A server stays selected for as long as its panel is open,
+  // and must not hide the proof.
   const hasOtherArrows = state.selection !== null && state.selection.kind !== 'node';
   const isNow = outcome?.atMicros === state.run?.nowMicros && !hasOtherArrows;
-  // A quorum that only opens the next phase keeps its meter, but the arrows are that phase's messages.
+  // If the quorum only starts the next phase, its count is still shown, but the arrows are the next phase's messages.
   const opensPhase = outcome?.kind === 'step' && outcome.ending === undefined;
   return (isNow && !opensPhase && outcome?.proof) || null;
 };

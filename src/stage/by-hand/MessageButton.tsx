@@ -25,7 +25,7 @@ interface MessageButtonProps {
 
 const styleOf = ({ colour, lanes: [first], place: { box, centre } }: DrawnMark): CSSProperties => {
   const offsetTo = ({ x, y }: Point = centre): string => `${x - centre.x}px ${y - centre.y}px`;
-  // The cast admits custom properties.
+  // The cast is needed because CSSProperties does not allow custom properties.
   return {
     left: box.left,
     top: box.top,
@@ -37,13 +37,16 @@ const styleOf = ({ colour, lanes: [first], place: { box, centre } }: DrawnMark):
   } as CSSProperties;
 };
 
-/** A cross, or else an arrow if there is a single receiver. */
+/** Draws a cross for a lost message, or else an arrow if there is a single receiver. */
 const Icon = ({ lanes: [first, second], principal }: DrawnMark) => {
   if (principal.state === 'lost') return <X />;
   return second ? null : <ArrowRight style={{ rotate: `${first?.lane.degrees}deg` }} />;
 };
 
-/** A message on its link: a button while it waits, then a cross or a flight to its receiver. A crowd's button opens a list. */
+/**
+ * Draws a message on its link in By hand mode. It is a button while it waits, and then becomes a cross if lost, or
+ * flies to its receiver if delivered. A button for several messages opens a list of them.
+ */
 export const MessageButton = ({ drawn, onMenu, onPoint }: MessageButtonProps) => {
   const session = useOwnSession();
   const { isNext, members, place, principal } = drawn;
@@ -80,7 +83,7 @@ export const MessageButton = ({ drawn, onMenu, onPoint }: MessageButtonProps) =>
       <button
         type="button"
         className={styles['face']}
-        // Voice control finds a button by its visible words.
+        // The label must contain the visible text, because voice control finds a button by its visible words.
         aria-label={label.includes(visibleText) ? label : `${label}, shown as ${visibleText}`}
         aria-keyshortcuts={isCrowd ? undefined : formatAriaShortcut(REMOVE)}
         aria-haspopup={isCrowd ? 'menu' : undefined}
@@ -88,7 +91,8 @@ export const MessageButton = ({ drawn, onMenu, onPoint }: MessageButtonProps) =>
           place.text === principal.label && !isCrowd && state !== 'stale' ? undefined : label
         }
         onClick={({ currentTarget, detail }) => {
-          // The second click of a double click would land on the reply, or close the list.
+          // Ignore the second click of a double click. It would deliver the reply that has just appeared, or close the
+          // list.
           if (detail > 1) return;
           if (isCrowd) openList(currentTarget);
           else session.intervene(deliveryOf(principal.message));

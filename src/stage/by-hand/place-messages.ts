@@ -12,23 +12,28 @@ import {
 } from '../layout/geometry.ts';
 import { type MarkLane, type MarkPlace, placesAside, placesOnLink } from './candidate-places.ts';
 
-/** Covering a server's chips, a role or a count is this much worse than touching another mark. */
+/**
+ * Covering a server's chips, a role or a count costs this many times as much as covering another mark (a waiting
+ * message's button).
+ */
 const OBSTACLE_WEIGHT = 1_000;
 
-/** A mark that needs a place. */
+/** A mark that needs a position: the button for one or more waiting messages in By hand mode. */
 export interface MarkRequest {
-  /** The ID of its oldest message. */
+  /** The ID of the mark's oldest message. */
   readonly id: MessageId;
-  /** The forms of its label, longest first. */
+  /** The alternative texts of the mark's label, longest first. */
   readonly forms: readonly string[];
-  /** The number of its messages. A crowd shows it even without a label. */
+  /** The number of messages in the mark. If there are several, the number is shown even without a label. */
   readonly count: number;
   /** Marks with the same key belong to one broadcast, and can share a label. */
   readonly broadcast: string;
   readonly lanes: readonly MarkLane[];
-  /** A minor mark is the last to get a place and a label. */
+  /** True if the mark is unimportant, and so is the last to get a position and a label. */
   readonly isMinor: boolean;
-  /** Whether the main button delivers one of its messages. It is the first to get a label. */
+  /**
+   * True if the page's main button would deliver one of the mark's messages. Such a mark is the first to get a label.
+   */
   readonly isNext: boolean;
 }
 
@@ -40,13 +45,18 @@ interface Surroundings {
 
 type Places = ReadonlyMap<MessageId, MarkPlace>;
 
-/** Returns how much of some boxes a box covers. One that leaves the stage is the worst. */
+/**
+ * Returns the area of the `taken` boxes that a box covers. A box that leaves the stage gets the largest possible value.
+ */
 export const coveredArea = (box: Box, taken: readonly Box[], { height, width }: Size): number =>
   box.left < 0 || box.top < 0 || box.right > width || box.bottom > height
     ? Number.MAX_SAFE_INTEGER
     : totalOverlap(box, taken);
 
-/** Returns the cost of a place for a mark, given the places of all others. A free place costs 0. */
+/**
+ * Returns a function that gives the cost of a position for a mark, given the positions of all other marks. A free
+ * position costs 0.
+ */
 const costsFor = (
   id: MessageId,
   placed: Places,
@@ -75,7 +85,7 @@ const listBroadcasts = (marks: readonly MarkRequest[]): readonly (readonly MarkR
     ),
   );
 
-/** Lists a mark's labelled places beside its link, nearest first. */
+/** Lists the positions beside its link where a mark could go with a label, nearest first. */
 const listPlacesAside = (mark: MarkRequest, forms: readonly string[]): readonly MarkPlace[] =>
   sortBy(
     forms.flatMap((form) => placesAside(mark, form)),
@@ -83,8 +93,9 @@ const listPlacesAside = (mark: MarkRequest, forms: readonly string[]): readonly 
   );
 
 /**
- * Labels one mark of each broadcast, then finds room for the others, and labels those too if that still fits.
- * @param level the number of each label's forms that are passed over as too long
+ * Places one labelled mark of each broadcast, then the other marks without labels, and finally labels those too if that
+ * still fits.
+ * @param level how many of each label's longest forms to skip
  */
 const arrange = (
   marks: readonly MarkRequest[],
@@ -123,7 +134,10 @@ const arrange = (
   return placed;
 };
 
-/** Rates a picture: 0 if all is well. Covering anything is worst, then a broadcast without a label, then a mark beside its link. */
+/**
+ * Scores a placement, where 0 is perfect. Covering anything is worst, then a broadcast without a label, then a mark
+ * that lies beside its link instead of on it.
+ */
 const rate = (marks: readonly MarkRequest[], placed: Places, around: Surroundings): number => {
   const covering = [...placed].filter(([id, place]) => costsFor(id, placed, around)(place) > 0);
   const unlabelled = listBroadcasts(marks).filter((members) =>
@@ -135,14 +149,14 @@ const rate = (marks: readonly MarkRequest[], placed: Places, around: Surrounding
 
 /**
  * Places marks clear of the obstacles and of each other, with the longest labels that leave no broadcast without one.
- * A mark whose label is still right keeps its place in `before`, if everything fits.
+ * If everything fits, a mark whose label and count have not changed keeps its position from `before`.
  */
 export const placeMessages = (
   marks: readonly MarkRequest[],
   around: Surroundings,
   before: Places,
 ): Places => {
-  // The newest messages say most about what is going on.
+  // Place the newest messages first, since they say most about what is going on.
   const ranked = marks
     .toReversed()
     .sort(
@@ -156,7 +170,8 @@ export const placeMessages = (
     if (isUnchanged && costsFor(id, kept, around)(old) === 0) kept.set(id, old);
   }
   const steady = arrange(ranked, 0, kept, around);
-  // A mark that stood aside stays there, so that the user's next click finds it.
+  // A mark that was already beside its link does not count as a flaw. It stays there, so that the user's next click
+  // finds it.
   const keptAside = [...kept.values()].filter(({ anchor }) => anchor).length;
   if (rate(marks, steady, around) <= keptAside) return steady;
   const shortened = [1, Number.POSITIVE_INFINITY].map((level) =>

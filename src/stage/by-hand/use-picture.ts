@@ -8,7 +8,10 @@ import { useStageView } from '../use-stage.ts';
 import type { MarkPlace } from './candidate-places.ts';
 import { type ByHandPicture, composePicture } from './compose-picture.ts';
 
-/** Returns the buttons of a run by hand. It remembers their places, so that a waiting message does not move after each click. */
+/**
+ * Returns the message and timer buttons of By hand mode. It remembers their positions, so that a waiting message does
+ * not move after each click.
+ */
 export const usePicture = (
   layout: StageLayout,
   texts: readonly Box[],

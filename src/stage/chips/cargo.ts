@@ -8,7 +8,7 @@ import type { Run } from '../../sim/run/run.ts';
 import { MAX_INDIVIDUAL_MESSAGES } from '../messages/message-groups.ts';
 import type { StageView } from '../stage-view.ts';
 
-/** A message that is drawn as the chip of one of its copies. */
+/** A message that is drawn as a chip (a small box) showing `copy`, one of the values or log entries that it carries. */
 export interface Cargo {
   readonly message: MessageInFlight;
   readonly copy: Copy;
@@ -17,7 +17,10 @@ export interface Cargo {
 
 type CargoRun = Pick<Run, 'protocol' | 'operations'>;
 
-/** A run with more values or messages in flight than these is busy. */
+/**
+ * At most this many messages are drawn as chips, or one for each server if that is more. With more than `MAX_MESSAGES`
+ * in flight, the run counts as busy.
+ */
 const MAX_CHIPS = 8;
 const MAX_MESSAGES = 48;
 
@@ -32,7 +35,9 @@ const cargoesIn = (run: CargoRun, message: MessageInFlight): readonly Cargo[] =>
   return cargoes;
 };
 
-/** Returns the copies in a message that its receiver lacks. A client needs one only while it waits. */
+/**
+ * Returns the values in a message that its receiver lacks. A client lacks a value only while it is waiting for a reply.
+ */
 const newsIn = (
   cargoes: readonly Cargo[],
   to: NodeId,
@@ -46,9 +51,10 @@ const newsIn = (
 };
 
 /**
- * Chooses the messages, in flight or just lost, that are drawn as chips: the stop's `subject` and, unless
- * the run is busy, any other that carries a copy. A routine one must bring its receiver something new.
- * At rest, a message that will not arrive is a chip only if it is the subject, and comes last.
+ * Chooses the messages, in flight or just lost, that are drawn as chips: those in `subject`, which the caption is
+ * about, and unless the run is busy, any other that carries a value. A routine message such as a heartbeat must bring
+ * its receiver something new. While paused (`isAtRest`), a message that will not arrive is a chip only if it is in
+ * `subject`, and comes last.
  */
 export const chooseCargo = (
   run: CargoRun,
@@ -69,7 +75,7 @@ export const chooseCargo = (
     .slice(-MAX_MESSAGES)
     .filter(({ atCut, message }) => !atCut || view.cuts.has(linkKey(message.from, message.to)))
     .map(({ message }) => message);
-  // In sending order, so that two broadcasts of one value have the same one as a chip on every link.
+  // Sort by sending order, so that if one value is broadcast twice, the same broadcast is the chip on every link.
   const all = [...messages.toSorted((a, b) => a.sequence - b.sequence), ...lost.reverse()];
   const repeats: Cargo[] = [];
   const chosen = new Map<string, Cargo>();
@@ -85,20 +91,22 @@ export const chooseCargo = (
     const { family, isRoutine = family === 'heartbeat' } = protocol.describeMessage(
       message.message,
     );
-    // A sender may retry across a cut indefinitely, and one chip tells that story.
+    // A sender may retry across a cut indefinitely, so its messages that will not arrive get only one chip for each
+    // value.
     const isFutile = !isSubject(message) && isDoomed(message);
     if (isFutile && isAtRest) continue;
     const mayRepeat = isSubject(message) || (!isRoutine && nodes.has(to));
     const cargo = isFutile
       ? write
       : (write ?? news.at(-1) ?? (mayRepeat ? cargoes.at(-1) : undefined));
-    // A retransmission adds nothing to the chip that is already on its link.
+    // Skip a retransmission, which adds nothing to the chip that is already on its link.
     const key = `${isFutile ? from : `${from}>${to}`} ${cargo?.copy.id}`;
     if (cargo === undefined || chosen.has(key)) continue;
     chosen.set(key, cargo);
     if (news.length === 0) repeats.push(cargo);
   }
-  // When all tell all what they already have, one sender's fan stands for the rest.
+  // If many messages carry values that their receivers already have, as in an all-to-all exchange, only the first
+  // sender's are drawn as chips.
   const echoes =
     repeats.length < members.servers.length
       ? []

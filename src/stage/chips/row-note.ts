@@ -11,7 +11,7 @@ import type { StageView } from '../stage-view.ts';
 import { type RowChip, siblingsIn } from './cells.ts';
 import { NOTE_HEIGHT } from './chip-geometry.ts';
 
-/** A few words about a row. `x` is their centre, from the centre of the disc. */
+/** A few words next to a server's row of chips. `x` is their centre, relative to the centre of the disc. */
 export interface RowNote {
   readonly text: string;
   readonly kind: 'remark' | 'conflict' | 'suspicion';
@@ -24,10 +24,16 @@ interface NotedServer {
   readonly suspicion: string;
 }
 
-/** The notes on a crashed server whose committed entries have turned hollow, longest first. */
+/**
+ * The wordings of the note on a crashed server that has forgotten its commit index, longest first. The note explains
+ * why its committed entries are now drawn hollow.
+ */
 const FORGOTTEN_NOTES = ['on disk; commit index forgotten', 'forgot commit index'];
 
-/** Returns a copy's version if another server has a different version of its key, or an entry that reads the same. */
+/**
+ * Returns a stored value's version if it is worth showing: another server has a different version of the same key, or
+ * of a log entry with the same label.
+ */
 const tellingVersion = (copy: Copy, column: Column | undefined): string | undefined =>
   copy.place.kind !== 'slot' &&
   [...(column?.cells.values() ?? [])].some(({ copies }) =>
@@ -39,7 +45,7 @@ const tellingVersion = (copy: Copy, column: Column | undefined): string | undefi
     ? copy.version
     : undefined;
 
-/** Returns the one note that matters most for a row, in line with the chip that it is about. */
+/** Returns the most important note for a server's row, aligned with the chip that it is about, or null. */
 export const noteOf = (
   row: { readonly x: number; readonly chips: readonly RowChip[]; readonly hasFolded: boolean },
   { hasForgottenCommits, isDown, suspicion }: NotedServer,
@@ -56,7 +62,7 @@ export const noteOf = (
     };
   };
   if (row.chips.some(({ isDisplaced }) => isDisplaced)) return null;
-  // Without “and” it fits the room that the node reserves.
+  // Replace “and” with a comma, so that the note fits the room that the node reserves.
   if (suspicion !== '') return note(suspicion.replace(' and ', ', '), 'suspicion');
   const held = row.chips.filter(({ copy, isDiscarded }) => copy && !isDiscarded);
   if (isDown) {
@@ -81,7 +87,10 @@ export const noteOf = (
 
 const HALF_LINE = 8;
 
-/** Returns the middle of a note's line, relative to the top of its row. Above the chips, it leaves room for a conflict's bar. */
+/**
+ * Returns the y of the middle of a note's line, relative to the top of its row. A note above the chips leaves room for
+ * the bar that marks a conflict.
+ */
 export const noteMiddle = (layout: StageLayout, id: NodeId, hasChips: boolean): number => {
   const top = noteTopOf(layout, id, hasChips);
   return top + (top < 0 ? NOTE_HEIGHT - HALF_LINE - 4 : HALF_LINE + 1);

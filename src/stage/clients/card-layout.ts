@@ -11,18 +11,18 @@ export interface CardText extends Point {
   readonly size: number;
   readonly width: number;
   readonly isCondensed: boolean;
-  /** Which of the card's values it shows. */
+  /** For a value, its index in the card's `values`. */
   readonly index?: number;
 }
 
-/** The texts of a card, and the place of its state's icon if there is room for one. */
+/** The texts of a client's card, and the position of the icon for the request's state if there is room for one. */
 export interface CardLayout {
   readonly texts: readonly CardText[];
   readonly icon: Point | null;
   readonly statusLine: StatusLine;
 }
 
-/** The line of a card's status, and the ways to word it, longest first. */
+/** The line for a card's status, and the alternative wordings of that status, longest first. */
 export interface StatusLine extends Line {
   readonly choices: readonly string[];
 }
@@ -37,7 +37,7 @@ export const TOOL_WIDTH = 26;
 /** The radius of the button on a small card's corner. */
 export const OPENER_RADIUS = 10;
 
-/** For each form: its padding, its largest type, and the baselines of its value and status. */
+/** For each form of card: its padding, its largest font size, and the baselines of its value and status. */
 const FORMS = {
   full: { padding: 10, type: 22, valueY: 47, statusY: 71 },
   compact: { padding: 7, type: 18, valueY: 35, statusY: 53 },
@@ -47,12 +47,15 @@ const FORMS = {
 /** The baselines of a full card that needs two lines for its data. */
 const TWO_LINES = [37, 54] as const;
 const TWO_LINE_TYPE = 17;
-/** A card condenses text further than a label does, because the end of a value is often what differs. */
+/**
+ * Text on a card may be this many times wider than its room, and is then condensed. Cards condense further than labels
+ * do before cutting text, because the end of a value is often what differs.
+ */
 const MAX_CONDENSING = 1.35;
 const GAP = 5;
 export const ICON_WIDTH = 17;
 const DIVIDER_WIDTH = 12;
-/** Plain type is this much narrower than the bold type that `textWidth` measures. */
+/** The width of plain type as a fraction of the bold type that `textWidth` measures. */
 const PLAIN_SHARE = 0.9;
 
 const shareOf = (part: CardText['part']): number => (part === 'value' ? 1 : PLAIN_SHARE);
@@ -77,7 +80,10 @@ const placeText = (
 const valuesWidth = (values: readonly string[]): number =>
   textWidth(values.join('')) + DIVIDER_WIDTH * (values.length - 1);
 
-/** Puts values side by side, in the largest type that fits. `first` is the index of the first. */
+/**
+ * Puts values side by side, in the largest type that fits. `first` is the index of `values[0]` among all the card's
+ * values.
+ */
 const placeValues = (
   values: readonly string[],
   line: Line,
@@ -147,7 +153,7 @@ const placeData = (
           ...inline({ ...body, y: lower }, TWO_LINE_TYPE),
         ]
       : [placeText('earlier', formatCardData(earlier), head), ...inline(body, type)];
-  // A short key moves up beside the name if that keeps the value large.
+  // A short key moves up beside the client's name if that lets the value keep a large font.
   const growth = plainWidth(subject) <= head.room ? TWO_LINE_TYPE / SMALL_TYPE : 1;
   if (needed + (growth - 1) * valuesWidth(values) <= body.room) return inline(body, type);
   if (form === 'full' && plainWidth(subject) > MAX_CONDENSING * head.room)
@@ -186,13 +192,19 @@ const headOf = (name: string, place: ClientPlacement, showsRegion: boolean): Lin
   };
 };
 
-/** Returns the part of that line that a region takes. A strip also has its data there. */
+/**
+ * Returns the width that a region's name takes on the line of the client's name. On a strip (the two-line card), the
+ * data shares that line.
+ */
 const regionRoom = (region: string, { form }: ClientPlacement, { room }: Line): number =>
   form === 'strip'
     ? Math.max(room / 2, Math.ceil(plainWidth(region) / MAX_CONDENSING) + GAP / 2)
     : room;
 
-/** Whether a card has room for its region's whole name. On a narrow strip, long values come first. */
+/**
+ * Returns whether a card has room for its region's whole name. On a narrow strip (the two-line card), long values take
+ * priority over the region.
+ */
 export const fitsRegion = (
   name: string,
   region: string,
@@ -228,7 +240,7 @@ export const layoutCard = (
   const head = indent(rest, region ? regionRoom(region, place, rest) : 0);
   const data = placeData(card, form, head, lineAt(valueY)).filter(({ text }) => text !== '');
   const line = lineAt(statusY);
-  // This form has no line of its own for the earlier request.
+  // A strip has no line for the client's earlier request, so its status may mention that request instead: `after new`.
   const after =
     form === 'strip' && card.earlier && card.state === 'read' && !card.difference && queued === 0
       ? [`after ${formatCardData(card.earlier)}`]

@@ -6,10 +6,13 @@ import type { NodeId, OperationId } from '../../sim/data/identifiers.ts';
 import { stageViewOf } from '../use-stage.ts';
 import { shownTags, tagBesideHarm } from './shown-tags.ts';
 
-/** Judging the requests on every frame would slow playback. */
+/** How often the tag is updated during Play. Judging the requests on every frame would slow playback. */
 const PLAYING_INTERVAL_MILLIS = 250;
 
-/** Returns the judgement on an answered request. It is withheld where it could answer a question. */
+/**
+ * Returns the tag that judges an answered request, such as "stale" or "lost". It is withheld near a question, whose
+ * answer it could give away.
+ */
 export const useTag = (client: NodeId, request: OperationId | null): ReplyTag | undefined => {
   const store = useFeed();
   const [tag, setTag] = useState<ReplyTag>();

@@ -5,7 +5,7 @@ import { uncapitalised } from '../../scenario/wording.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { StageView } from '../stage-view.ts';
 
-/** Words a role or a passing state so that it can follow “is”: `the leader`, `in the state “Prepared”`. */
+/** Phrases a role or a temporary state so that it can follow “is”: `the leader`, `in the state “Prepared”`. */
 const formatRole = (
   { protocol, summary }: StageView,
   role: string,
@@ -32,7 +32,10 @@ const describeReach = ({ outlooks }: StageView, id: NodeId): string => {
     : `, on the side of ${formatServers(others)}`;
 };
 
-/** Describes a server's state in one sentence. It says only what the stage draws, so it answers no question. */
+/**
+ * Describes a server's state in one sentence. It says only what the stage draws, so it cannot give away the answer to a
+ * question.
+ */
 export const describeServer = (view: StageView, id: NodeId): string | null => {
   const look = view.nodes.get(id);
   const server = view.summary.servers.find((each) => each.id === id);

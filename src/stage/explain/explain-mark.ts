@@ -7,7 +7,10 @@ import { type Definitions, define, defineMessage } from './definitions.ts';
 import { describeMessagePurpose } from './describe-message.ts';
 import { describeServer } from './describe-server.ts';
 
-/** A mark on the stage, with the facts that identify it. `text` is what is written on it. */
+/**
+ * Something drawn on the stage that a tooltip can explain, with the facts that identify it. `text` is what is written
+ * on it.
+ */
 export type Mark =
   | {
       readonly kind:
@@ -77,7 +80,7 @@ const explainHeading = ({ outlooks }: StageView, node: NodeId): string | null =>
   return `${subject} running servers, and says what they can still do.`;
 };
 
-/** Says in one sentence what a mark is. Null if the tooltip that it carries says enough. */
+/** Says in one sentence what a mark is. Returns null if the mark's own `data-tip` says enough. */
 export const explainMark = (
   view: StageView,
   definitions: Definitions,

@@ -29,15 +29,18 @@ import { type Frame, framesOf } from './frames.ts';
 export interface HarmScene {
   readonly size: Size;
   readonly frames: readonly Frame[];
-  /** The discs and cards. */
+  /** The boxes of the servers' discs and clients' cards. */
   readonly bodies: readonly Box[];
-  /** Roles, cards' tags and the marks on cut links, for which the layout may reserve no room. */
+  /**
+   * The boxes of roles, of the tags on clients' cards and of the symbols on cut links. The layout may reserve no room
+   * for these.
+   */
   readonly details: readonly Box[];
   /** The cut links within a side, which often explain the violation. */
   readonly cutLinks: readonly Segment[];
-  /** The lines from the marked reads to their servers. */
+  /** Boxes along the lines that join each client with a violating read to the server that answered it. */
   readonly readLines: readonly Box[];
-  /** Lines through the quorums' shapes, which the label avoids if it can. */
+  /** Lines between the members of each drawn quorum, which the label avoids if it can. */
   readonly quorumLines: readonly Segment[];
 }
 
@@ -91,13 +94,13 @@ const bodiesOf = ({ clients, metrics: { radius }, points }: StageLayout): readon
     return boxAround(point, width / 2, height / 2);
   });
 
-/** Returns the shapes around a session's violation, or null if it shows none. */
+/** Returns the shapes that a violation's label must be placed among, or null if the stage shows no violation. */
 export const harmSceneOf = (state: SessionState, layout: StageLayout): HarmScene | null => {
   const { harm, mode, run } = state;
   const view = harm && stageViewOf(state);
   if (!harm || !run || !view) return null;
   const cuts = cutLinksOf(view, layout);
-  // By hand, a waiting message needs its link as a cut needs its mark.
+  // In By hand mode, keep the label off the links on which messages are waiting, as for cut links.
   const waiting = (run.world.isByHand ? run.world.messages() : [])
     .filter(({ from, to }) => layout.points.has(from) && layout.points.has(to))
     .map(({ from, to }): Segment => {

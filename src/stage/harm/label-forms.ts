@@ -3,7 +3,7 @@ import { wrapWords } from '../../text/text-width.ts';
 import { SMALL_TYPE, textWidth, wrapText } from '../labels/text-fit.ts';
 import type { Size } from '../layout/geometry.ts';
 
-/** One way to set a label. */
+/** One way to typeset a violation's label: its lines, font size (`type`) and overall size. */
 export interface LabelForm {
   readonly lines: readonly string[];
   readonly type: number;
@@ -15,15 +15,18 @@ export const LABEL = { padding: 8, sign: 18, leading: 3 } as const;
 
 const LARGE_TYPE = 17;
 const MIN_STAGE_FOR_LARGE_TYPE: Size = { width: 560, height: 300 };
-/** A slim label fits on the line of a count. */
+/** The vertical padding of a label. With the slim padding, it fits on the line reserved for a quorum's count. */
 const VERTICAL_PADDING = { usual: 9, slim: 3 } as const;
 const MAX_LINES = 4;
-/** The shares of a label's width at which it breaks into about one, two and three lines. */
+/**
+ * The line widths to try, as fractions of the unbroken label's width. They break it into about one, two and three
+ * lines.
+ */
 const WRAPS = [1.1, 0.68, 0.42] as const;
 const MIN_LINE_WIDTH = 64;
 const STAGE_MARGIN = 50;
 
-/** Lists the ways to set a label, from the most legible to the most compact. */
+/** Lists the ways to typeset a violation's label, from the most legible to the most compact. */
 export const labelForms = (
   label: string,
   stage: Size,

@@ -12,7 +12,10 @@ import { pointAt } from '../quorums/outline.ts';
 import { boxBeyond, centreOf, centroidOf, isFree } from '../quorums/place-label.ts';
 import type { Reading } from './readings.ts';
 
-/** The room for an instrument, and the side of a clock's dial on which its label stands. */
+/**
+ * The box of an instrument (a clock or lock drawn beside a server), and the side of a clock's dial on which its label
+ * goes.
+ */
 export interface InstrumentBox extends Box {
   readonly label: 'below' | 'left' | 'right' | undefined;
 }
@@ -21,7 +24,7 @@ interface Form extends Size {
   readonly label?: 'below' | 'beside';
 }
 
-/** The forms to try, best first. */
+/** The sizes to try for each kind of instrument, best first. */
 const FORMS: Readonly<Record<Reading['kind'], readonly Form[]>> = {
   clock: [
     { width: 80, height: 74, label: 'below' },
@@ -31,7 +34,7 @@ const FORMS: Readonly<Record<Reading['kind'], readonly Form[]>> = {
   ],
   lock: [{ width: 32, height: 32 }],
 };
-/** The form for a server that has room for no other. */
+/** The size to use if none of `FORMS` fits. */
 const SMALLEST: Readonly<Record<Reading['kind'], Form>> = {
   clock: { width: 30, height: 30 },
   lock: { width: 22, height: 22 },
@@ -40,10 +43,10 @@ const SMALLEST: Readonly<Record<Reading['kind'], Form>> = {
 const CLEAR_MARGIN = 24;
 /** The gaps from the disc to try. */
 const GAPS = [5, 16];
-/** On a phone, cards can hem a server in. This gap leads past its role. */
+/** A last gap to try on a phone, where cards can hem a server in. It puts the instrument beyond the server's role. */
 const FAR_GAP = 28;
 const DIRECTIONS = 40;
-/** The turns away from the outward direction, smallest first. */
+/** The angles to try, relative to the direction away from the cluster's centre, smallest first. */
 const TURNS = Array.from(
   { length: DIRECTIONS },
   (_, index) => ((index % 2 === 0 ? 1 : -1) * Math.ceil(index / 2) * 2 * Math.PI) / DIRECTIONS,

@@ -6,7 +6,7 @@ export const SMALL_TYPE = 14;
 /** The font size of a node's role. */
 export const ROLE_TYPE = 15;
 
-/** The size of bold text that is as wide as the stage's plain text. */
+/** The font size to pass to `textWidth`, which assumes bold type, to measure the stage's plain text. */
 export const PLAIN_TYPE = 14.5;
 
 const characterWidth = (character: string): number => {
@@ -23,7 +23,7 @@ const BOLD_FONT: FontMetrics = { size: SMALL_TYPE, widthOf: characterWidth };
 export const textWidth = (text: string, size: number = SMALL_TYPE): number =>
   measureText(text, size, BOLD_FONT);
 
-/** A line that is this much too long is condensed rather than shortened. */
+/** Text up to this many times wider than its room is condensed. Longer text is shortened. */
 export const MAX_CONDENSING = 1.25;
 
 const lengthWithin = (text: string, width: number): number => {
@@ -52,7 +52,8 @@ export const wrapText = (text: string, width: number, maxLines: number): Wrapped
     return { lines: [`${kept.trimEnd()}…`], isCut: true };
   }
   const space = text.lastIndexOf(' ', length) + 1;
-  // A vector such as `[1,0,0]` stays whole if the next line holds all that is left.
+  // Break at the last space if the rest then fits on the next line, so that a vector such as `[1,0,0]` is not split at
+  // a comma.
   const keepsWord = space > length / 3 && textWidth(text.slice(space)) <= width;
   const gap = keepsWord ? space : Math.max(space, text.lastIndexOf(',', length - 1) + 1);
   const end = gap > length / 3 ? gap : length;
@@ -66,7 +67,7 @@ export interface LabelSpan {
   readonly right: number;
 }
 
-/** Returns the centre for a label: below its node, or as near to that as the span allows. */
+/** Returns a label's centre x, relative to its node: 0, or as near to 0 as keeps the label within the span. */
 export const centreWithin = ({ left, right }: LabelSpan, width: number): number =>
   width > right - left
     ? (left + right) / 2

@@ -20,7 +20,8 @@ interface DrawnHop extends RouteArrow, Pick<Hop, 'kind'> {
 const routeOf = ({ run, subject }: SessionState): readonly Hop[] => {
   if (run?.protocol.route === undefined) return [];
   const { eventCount, interventions, operations, records } = run;
-  // A request that still waits keeps its route through later actions.
+  // The route starts at the last action, or earlier if a request is still waiting, so that its route survives later
+  // actions.
   const waiting = operations.find(
     ({ completedByEvent }) => (completedByEvent ?? eventCount) >= eventCount,
   );
@@ -43,7 +44,7 @@ const serialisedRouteOf = (state: SessionState): string => {
   return route;
 };
 
-/** Returns the arrows and labels of the route that the protocol traces. */
+/** Returns the arrows and labels for the hops of a request's route, if the protocol defines `route`. */
 export const useRoute = (
   { cutShare, layout }: MessageRoutes,
   obstacles: readonly Box[],

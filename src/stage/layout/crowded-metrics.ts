@@ -35,7 +35,7 @@ export const crowdedMetrics = ({
       return Math.min(
         least,
         boxesOverlap(below, disc) ? across - (disc.right - there.x) : usual,
-        // Each of the two gives up half of the space.
+        // If two servers' rows would overlap, each gets half of the space between them.
         boxesOverlap(below, log) ? across / 2 : usual,
       );
     }, within);

@@ -7,16 +7,22 @@ import type { Box } from './geometry.ts';
 import type { StageLayout } from './layout.ts';
 import { nodeParts } from './node-metrics.ts';
 
-/** A wider label would no longer seem to belong to its node. */
+/** How far a label may extend from its node's centre. A wider label would no longer seem to belong to its node. */
 const MAX_REACH = 150;
 const MAX_WIDTH = 230;
-/** On a circle, a row that can be this wide keeps out of the middle, where the messages are. */
+/**
+ * On a circle, a row of chips is limited to this width at its outer end, so that it keeps out of the middle, where the
+ * messages are.
+ */
 const AMPLE_WIDTH = 176;
 const MARGIN = 6;
-/** In a larger cluster there is no spare room worth searching for. */
+/** With more nodes than this, labels keep to their reserved boxes, since there is no spare room worth searching for. */
 const MAX_NODES = 20;
 
-/** Returns the room for each node's labels: its dock, or its reserved box and half of the free space on either side. */
+/**
+ * Returns the horizontal room for each node's labels: its row slot (`Dock`) if it has one, or else its reserved box and
+ * half of the free space on either side.
+ */
 export const labelSpans = (layout: StageLayout): ReadonlyMap<NodeId, LabelSpan> => {
   const { clients, docks, metrics, points, size } = layout;
   const crowded = crowdedMetrics(layout);

@@ -8,13 +8,18 @@ import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { MarkKind } from './drawn-marks.ts';
 
-/** This much of a story shows its kinds of state and message, and takes a few milliseconds. */
+/**
+ * The number of events sampled from each story. That is enough to show its kinds of state and message, and takes a few
+ * milliseconds.
+ */
 const SAMPLED_EVENTS = 300;
 
 const when = (condition: unknown, ...kinds: readonly MarkKind[]): readonly MarkKind[] =>
   condition ? kinds : [];
 
-/** Lists the marks that any run can have, and those that follow from what a protocol declares. */
+/**
+ * Lists the marks (symbols on the stage) that any run can have, and those that follow from what a protocol declares.
+ */
 export const listDeclaredMarks = (protocol: Protocol): readonly MarkKind[] => [
   'crashed',
   'paused',
@@ -76,7 +81,10 @@ const marksOfEvent = (protocol: Protocol, record: EventRecord): readonly MarkKin
   ];
 };
 
-/** Plays the start of a story, and lists the marks that its states and messages have. A protocol that fails in it shows none. */
+/**
+ * Plays the start of a story, and lists the kinds of mark that its states and messages would draw. Returns none if the
+ * run throws a `ScenarioError`.
+ */
 export const sampleMarks = (protocol: Protocol, scenario: Scenario): readonly MarkKind[] => {
   try {
     const run = Run.start(protocol, scenario, { monitors: false });

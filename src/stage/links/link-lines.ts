@@ -39,7 +39,10 @@ export const linkAt = (
 /** With more server links than this, only those in use or cut are drawn. */
 const MAX_IDLE_LINKS = 450;
 
-/** A larger full mesh is a grey blur that is repainted under every moving message. */
+/**
+ * A full mesh with more links than this is not drawn while idle. It would be a grey blur, repainted under every moving
+ * message.
+ */
 const MAX_MESH_LINKS = 120;
 
 /** Returns the links that are drawn even when idle, or null if there are too many. */

@@ -7,10 +7,13 @@ import type { StageView } from '../stage-view.ts';
 import { structureOf } from '../structure.ts';
 import { stageViewOf } from '../use-stage.ts';
 
-/** Routing looks at every link, which takes too long in a larger cluster. */
+/**
+ * For each playback mode, the most servers for which the next request's target is computed. Routing a request looks at
+ * every link, which takes too long in a larger cluster.
+ */
 const MAX_SERVERS = { playing: 12, scrubbing: 12, paused: 30 } as const;
 
-/** The client that asks, and the server that it asks. */
+/** The client that would send the next request, and the server that would receive it. */
 interface Contact {
   readonly client: NodeId | null;
   readonly server: NodeId | null;
@@ -40,13 +43,19 @@ const contactOf = (state: SessionState): Contact => {
   return contact;
 };
 
-/** Returns the server that a client would ask if the toolbar's first button were pressed now, in free play. */
+/**
+ * Returns the server to which this client would send a request if the toolbar's first button were pressed now, in free
+ * play. Null if the request would not come from this client.
+ */
 export const nextServerOf = (state: SessionState, id: NodeId): NodeId | null => {
   const { client, server } = contactOf(state);
   return client === id ? server : null;
 };
 
-/** Returns the role that a server will take when it is asked, while no other has it: `Coordinator`. */
+/**
+ * Returns the role that a server will take when it receives the next request, such as `Coordinator`. Empty if the
+ * request goes elsewhere, or if some server already leads or has that role.
+ */
 const contactRoleOf = (state: SessionState, id: NodeId): string => {
   const role = state.run?.protocol.contactRole;
   if (role === undefined || contactOf(state).server !== id) return '';

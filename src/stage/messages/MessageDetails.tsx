@@ -14,7 +14,10 @@ import { Prose } from '../description/Prose.tsx';
 import { useRefusal } from '../votes/use-refusal.ts';
 import styles from './MessageCard.module.css';
 
-/** Returns undefined while the listing loads. The card works without one, and the Algorithm view reports a failure. */
+/**
+ * Returns the protocol's pseudocode listing, or undefined while it loads. If loading fails, the listing is empty: the
+ * message's card works without one, and the Algorithm view reports the failure.
+ */
 const useListing = (protocol: Protocol): Listing | undefined => {
   const [loaded, setLoaded] = useState<readonly [Protocol, Listing]>();
   useEffect(() => {
@@ -41,7 +44,10 @@ interface MessageDetailsProps {
   readonly message: MessageInFlight;
 }
 
-/** A message's fields, what its receiver will do, the lines that handle it, and the actions on it. */
+/**
+ * Shows a message's fields, what its receiver will do, the pseudocode that handles it, and buttons for the actions on
+ * it.
+ */
 export const MessageDetails = ({ message, protocol }: MessageDetailsProps) => {
   const session = useOwnSession();
   const run = useSession((state) => state.run);

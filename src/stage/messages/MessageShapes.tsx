@@ -23,7 +23,7 @@ export const shapeOf = ({ family, cells }: MessageDescription): MessageShape => 
 
 const CELL_PITCH = 7.5;
 
-/** One square for each entry. Narrow bars would look like a pause button. */
+/** Draws a data message, with one square for each entry. Narrow bars would look like a pause button. */
 const Cells = ({ count }: { readonly count: 1 | 2 | 3 }) => {
   const width = count * CELL_PITCH + 6;
   return (
@@ -105,7 +105,7 @@ export const MessageShapes = memo(({ ref }: { readonly ref: RefObject<SVGDefsEle
         <rect className={styles['target']} x={-20} y={-14} width={40} height={28} rx={14} />
         <rect className={styles['behind']} x={-12} y={-12} width={30} height={18} rx={6} />
         <rect className={styles['filled']} x={-16} y={-9} width={32} height={20} rx={7} />
-        {/* A text node for the pool to write into. */}
+        {/* The "2" is a placeholder, which creates the text node that the pool writes the count into. */}
         <text className={styles['count']} y={5.5}>
           2
         </text>

@@ -36,7 +36,7 @@ interface Member {
   generation: number;
 }
 
-/** One element for all messages with the same family, colour and emphasis. */
+/** One path element, which draws all messages with the same family, colour and fading. */
 interface Kind {
   readonly element: SVGPathElement;
   readonly outline: string;

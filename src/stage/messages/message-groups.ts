@@ -3,15 +3,15 @@ import type { MessageId, NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 
-/** Messages on the same link at nearly the same time, drawn as one mark with a count. */
+/** Messages on the same link at nearly the same time, drawn as one symbol with a count. */
 export interface MessageGroup {
-  /** Stable while the group is in flight, even as messages join or arrive. */
+  /** An identifier that stays the same while the group is in flight, even as messages join or arrive. */
   readonly key: string;
   readonly from: NodeId;
   readonly to: NodeId;
   /** In order of arrival. */
   readonly members: readonly MessageInFlight[];
-  /** The mean send and arrival times. The mark moves like a single message with these times. */
+  /** The members' mean send and arrival times. The group moves like a single message with these times. */
   readonly sentAtMicros: Micros;
   readonly arrivesAtMicros: Micros;
 }
@@ -30,8 +30,8 @@ export const MAX_PER_LINK = 6;
 const PARTS_OF_WAY = 6;
 
 /**
- * Whether a message may be grouped. Selected and delayed messages, and those about to be lost, are
- * not.
+ * Returns whether a message may be grouped. The selected message, delayed messages and those about to be lost are never
+ * grouped.
  */
 const joins = (message: MessageInFlight, chosen: MessageId | null): boolean =>
   message.diesAtMicros === null &&
@@ -39,8 +39,8 @@ const joins = (message: MessageInFlight, chosen: MessageId | null): boolean =>
   (chosen === null || messageIdOf(message) !== chosen);
 
 /**
- * Returns a group's arrival window. It is a power of two, so that it is stable under small changes
- * in traffic.
+ * Returns the length of the time window within which a group's messages arrive. It is a power of two, so that it is
+ * stable under small changes in traffic.
  */
 const windowMicros = (messages: readonly MessageInFlight[]): number => {
   let total = 0;

@@ -7,7 +7,7 @@ import { laneX, laneY } from '../links/lanes.ts';
 /** The virtual time over which a lost message's cross fades. */
 export const LOSS_SHOWN_MICROS = 60_000;
 
-/** The fraction of its lane at which a held message waits once it is due. */
+/** The fraction of its path at which a message waits if the network holds it past its arrival time. */
 const HELD_SHARE = 0.75;
 
 /** Returns the fraction of its lane that a message has travelled. On a cut link it stops at `cutShare`. */

@@ -24,14 +24,18 @@ export const BehindTag = () => {
   );
 };
 
-/** Returns the replicas that are behind. It renders only when they change, although they are compared after every event. */
+/**
+ * Returns the replicas that are behind. The component re-renders only when that list changes, although the replicas are
+ * compared after every event.
+ */
 const useLaggingReplicas = (): readonly NodeId[] => {
   const select = useMemo(() => {
     let known: { readonly inputs: readonly unknown[]; readonly ids: readonly NodeId[] } | undefined;
     return (state: SessionState): readonly NodeId[] => {
       const { mode, run } = state;
       const view = stageViewOf(state);
-      // An update becomes overdue as time passes, even if nothing else on the stage changes.
+      // Unless playing, the time is an input too: an update becomes overdue as time passes, even if nothing else on the
+      // stage changes.
       const inputs = [view, mode === 'playing' || run?.nowMicros];
       if (known === undefined || !shallow(inputs, known.inputs))
         known = { inputs, ids: run && view ? laggingReplicas(run, view, mode === 'playing') : [] };
@@ -41,7 +45,10 @@ const useLaggingReplicas = (): readonly NodeId[] => {
   return useSession(useShallow(select));
 };
 
-/** Places the tag of each replica that is behind, unless that could answer a question. */
+/**
+ * Returns the box of the "behind" tag for each lagging replica. There are none near a question, whose answer they could
+ * give away.
+ */
 export const useTagBoxes = ({
   boundaries,
   layout,
@@ -51,7 +58,7 @@ export const useTagBoxes = ({
 }: TagSurroundings): ReadonlyMap<NodeId, Box> => {
   const session = useOwnSession();
   const isAtViolation = useSession(({ harm }) => harm?.isStop === true);
-  // A violation's label needs the room, and the smallest nodes have none.
+  // Also hide the tags at a violation, whose label needs the room, and on the smallest nodes, which have no room.
   const isHidden =
     useIsNearQuestion() || isAtViolation || ['tiny', 'dot'].includes(layout.metrics.detail);
   const ids = useLaggingReplicas();

@@ -1,13 +1,13 @@
 import { textWidth } from '../labels/text-fit.ts';
 import type { NodeMetrics } from '../layout/node-metrics.ts';
 
-/** The largest selection halo that does not touch the labels above and below. */
+/** How far the selection halo extends beyond a disc: as far as it can without touching the labels above and below. */
 export const HALO_PIXELS = 10;
 
 /** The smallest disc radius that fits a second line under the name. */
 export const MIN_FOR_TWO_LINES = 22;
 
-/** Returns the ring's width. Small discs need the room for their name. */
+/** Returns the stroke width of a disc's ring. It is thinner on small discs, which need the room for their name. */
 export const ringPixels = ({ radius }: NodeMetrics): number => (radius < 18 ? 3 : 3.5);
 
 /** Returns a circle that starts at the top. An SVG circle starts at the right, and rotating it would cost time on every frame. */
@@ -26,7 +26,7 @@ const NAME_CLEARANCE = 3;
 /** Returns the width to which a name must be condensed to stay inside its ring, or undefined if it fits. */
 export const condensedNameWidth = (name: string, metrics: NodeMetrics): number | undefined => {
   const room = 2 * (metrics.radius - ringPixels(metrics)) - NAME_CLEARANCE;
-  // A name's digits are all equally wide.
+  // Measure every digit as 0, because the name's font makes all digits equally wide.
   return textWidth(name.replace(/\d/g, '0')) > room ? room : undefined;
 };
 
@@ -40,9 +40,12 @@ export const baselines = (radius: number): { readonly name: number; readonly epo
 export const roleAbove = ({ detail, radius }: NodeMetrics): number =>
   -radius - (detail === 'full' || detail === 'compact' ? 13 : 12);
 
-/** Returns the centre of a tag on a disc's upper edge: as far from the role as the name allows. */
+/**
+ * Returns the y of the centre of a tag on a disc's upper edge, relative to the disc's centre. It is as far from the
+ * role as the name allows.
+ */
 export const tagCentre = ({ radius }: NodeMetrics): number => -radius + (radius >= 28 ? 4 : 2);
 
-/** Returns the top of the tray of chips below a disc. */
+/** Returns the y of the top of the row of chips below a disc, relative to the disc's centre. */
 export const rowTop = ({ detail, radius }: NodeMetrics): number =>
   radius + (detail === 'marked' ? -1 : detail === 'small' ? 1 : 3);

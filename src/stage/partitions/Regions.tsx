@@ -5,7 +5,7 @@ import type { StageLayout } from '../layout/layout.ts';
 import styles from './Regions.module.css';
 import { regionOutline } from './region-outline.ts';
 
-/** Outlines each region's servers, where a scenario has positioned them. */
+/** Draws an outline around each region's servers. It is used when the scenario stores the servers' positions. */
 export const Regions = memo(({ layout }: { readonly layout: StageLayout }) =>
   useSession(({ run }) => run?.scenario.regions?.names)?.map(({ name, nodes }) => (
     <path

@@ -10,10 +10,13 @@ interface SlicePreviewProps {
   readonly layout: StageLayout;
 }
 
-/** More links than this would hide what they cross. The zones already show the partition. */
+/**
+ * If the drag would cut more links than this, none is drawn, because they would hide what they cross. The coloured
+ * zones already show the partition.
+ */
 const MAX_SHOWN = 80;
 
-/** Draws the line during a drag, and the links that it will cut. */
+/** Draws the line that the user is dragging to make a partition, and the links that it will cut. */
 export const SlicePreview = ({ line, links, layout }: SlicePreviewProps) => (
   <g>
     {(links.length > MAX_SHOWN ? [] : links).map(([from, to]) => {

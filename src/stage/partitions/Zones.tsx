@@ -7,7 +7,7 @@ import type { ZoneLabel } from './zone-labels.ts';
 
 interface GroundsProps {
   readonly outlooks: readonly SideStatus[];
-  /** Null while there is no partition. */
+  /** The shapes of the sides' zones, or null while there is no partition. */
   readonly grounds: GroundsShape | null;
   readonly size: Size;
   readonly isPreview: boolean;

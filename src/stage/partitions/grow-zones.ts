@@ -7,42 +7,51 @@ import { traceZones } from './trace-zones.ts';
 export interface Site {
   readonly group: number;
   readonly point: Point;
-  /** Its disc or card, which always lies in its zone. */
+  /** The node's disc or card, which always lies in its side's zone (that side's area of the stage). */
   readonly body: Box;
-  /** Its bounding box with labels, which lies in its zone unless another zone has to pass. */
+  /** The node's bounding box with its labels, which lies in its side's zone unless another zone has to pass through. */
   readonly box: Box;
-  /** The parts that a straight boundary avoids, if its labels are docked. */
+  /**
+   * The boxes that a straight boundary must avoid, if they are known more precisely than `box`, as for a server with a
+   * row slot.
+   */
   readonly core?: readonly Box[];
 }
 
 const UNCLAIMED = -1;
 
-/** The least and the preferred distance between what different sides claim. */
+/** The least distance between cells that different sides claim. `GOOD_GAP` is the preferred distance. */
 const MIN_GAP = 2 * CELL;
 const GOOD_GAP = 4 * CELL;
 
-/** How many cells of detour are better than one cell that is tight or under another side's label. */
+/** The cost, in cells of detour, of a cell that is close to another side or under another side's label. */
 const TIGHT_WEIGHT = 5;
-/** The same for a cell where another side usually has words, which is within this reach of its disc. */
+/**
+ * The cost, in cells of detour, of a cell where another side usually has text, and how far such text reaches from its
+ * disc.
+ */
 const WORDS = { weight: 100, reach: 150 };
 
 /** With more nodes than this, their links are not drawn one by one and need no room. */
 const MAX_LINKED = 16;
 
-/** The boundary length that it is worth to keep one link straight, and to keep one zone whole. */
+/**
+ * The extra boundary length that is worth accepting to keep one link straight. `PIECE_WORTH` is the same for keeping a
+ * zone in one piece.
+ */
 const LINK_WORTH = 120;
 const PIECE_WORTH = 10_000;
 
 type Weights = (cell: number) => number;
 
-/** The cells that each side must own, before the rest go to the nearest side. */
+/** The grid cells that each side of a partition must own. The unclaimed cells later go to the nearest side. */
 class Claims {
   readonly owners: Int32Array;
   /** The side whose label covers each cell. */
   readonly labels: Int32Array;
-  /** The number of links that found no straight way. */
+  /** The number of links that could not be kept straight, because another side was in the way. */
   blockedLinks = 0;
-  /** The side whose words are usually in each cell. */
+  /** For each cell, the side whose text usually covers it. */
   readonly #words: Int32Array;
   readonly #grid: Grid;
   readonly #sites: readonly Site[];
@@ -69,7 +78,7 @@ class Claims {
     for (const cell of cells) this.owners[cell] = group;
   }
 
-  /** Lists the claimed cells, without those of one side. */
+  /** Lists the claimed cells, except those of the side `exceptGroup`. */
   listCells(exceptGroup = UNCLAIMED): readonly number[] {
     const { owners } = this;
     const cells: number[] = [];
@@ -78,7 +87,10 @@ class Claims {
     return cells;
   }
 
-  /** Returns the cost of a cell to one side. It holds until another side claims more. */
+  /**
+   * Returns a function that gives the cost of a cell to one side. The function is valid until another side claims more
+   * cells.
+   */
   weightsFor(group: number): Weights {
     const distances = this.#grid.distancesFrom(this.listCells(group), GOOD_GAP);
     return (cell) => {
@@ -91,7 +103,7 @@ class Claims {
     };
   }
 
-  /** Claims a tree that joins a side's nodes, as far as the other sides leave a way. */
+  /** Claims a tree of cells that joins a side's nodes, or as many of them as the other sides leave reachable. */
   joinNodes(group: number, weightOf: Weights): void {
     const grid = this.#grid;
     const own = this.#sites.filter((site) => site.group === group);
@@ -129,7 +141,7 @@ const lengthOf = (line: readonly Point[]): number =>
 export const growZones = (sites: readonly Site[], size: Size, cellSide = CELL): Zones => {
   const grid = new Grid(size, cellSide);
   const groups = [...new Set(sites.map(({ group }) => group))];
-  // A lone node claims no way to another.
+  // A side with only one node needs no path to join its nodes.
   const joined = groups.filter((group) => sites.filter((site) => site.group === group).length > 1);
   const attempt = (order: readonly number[], linksFirst: boolean) => {
     const claims = new Claims(grid, sites);

@@ -18,12 +18,12 @@ import { smooth } from './trace-zones.ts';
 /** The distance that a route prefers to keep from a boundary. */
 const CLEARANCE = 2.5 * CELL;
 
-/** How many cells of detour are better than one cell near a boundary, and one under a node. */
+/** The cost, in cells of detour, of a cell near a boundary. `UNDER_NODE_WEIGHT` is the same for a cell under a node. */
 const NEAR_BOUNDARY_WEIGHT = 4;
 const NOTE_CLEARANCE = 6;
 const UNDER_NODE_WEIGHT = 12;
 
-/** A larger cluster has too many links to search a route for each while it plays. */
+/** With more nodes than this, links are not rerouted: there are too many to search a route for each during Play. */
 const MAX_NODES = 40;
 
 const SAMPLE_SPACING = 4;
@@ -92,13 +92,14 @@ export const withLinksInZones = (
     const rounded = laneAlong(smooth(line, false), direct);
     if (boundaryFraction(rounded, boundaries) === null) return rounded;
     const angular = laneAlong(line, direct);
-    // A boundary that grazes a card can also cut the short cut from its border.
+    // If a boundary grazes a card, it can also cross the line from the card's border to the first bend. In that case,
+    // follow the grid's path exactly.
     return boundaryFraction(angular, boundaries) === null ? angular : laneAlong(corners, direct);
   };
   const routes = new Map<LinkKey, Lane | null>();
   return {
     ...layout,
-    // Rows are cached by their points, and their notes depend on the boundary.
+    // Copy the map, because the rows of chips are cached by its identity, and their notes depend on the boundary.
     points: new Map(layout.points),
     reserved: boundaries.flatMap(({ line }) => boxesAlong(line, NOTE_CLEARANCE)),
     confine: (from, to, direct) => {

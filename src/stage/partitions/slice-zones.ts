@@ -10,7 +10,10 @@ import type { StageLayout } from '../layout/layout.ts';
 import type { Boundary, Outline, Zones } from './boundaries.ts';
 import { isInRegion, type Slice, straighten } from './slicing.ts';
 
-/** Returns the side of a slice that a component is on, or null if it spans both. */
+/**
+ * Returns which side of a slice (a line that the user drew across the stage) a connected component is on: true for the
+ * slice's `region`. Null if the component spans both sides.
+ */
 const sideOfPart = (slice: Slice, part: NetworkComponent, layout: StageLayout): boolean | null => {
   const sides = new Set(
     [...part.servers, ...part.clients].flatMap((id) => {
@@ -28,9 +31,9 @@ interface Divider {
 }
 
 /**
- * Returns as many slices, latest first, as it takes to separate every pair of components. Null if
- * they do not, for example after a node moved or a link healed. Only the latest keeps its drawn
- * shape: zones cannot be computed from several curved lines, so the others are straightened.
+ * Returns as many slices, latest first, as it takes to separate every pair of components. Returns null if all the
+ * slices together do not, for example after a node moved or a link healed. Only the latest keeps its drawn shape: zones
+ * cannot be computed from several curved lines, so the others are straightened.
  */
 const dividersFor = (
   slices: readonly Slice[],
@@ -95,8 +98,8 @@ const otherSide = (region: Outline, size: Size): readonly Outline[] => [
 ];
 
 /**
- * Returns the zone on one side of the latest slice as drawn, clipped by the straightened earlier
- * ones.
+ * Returns the zone of the component with the given index: its side of the latest slice as drawn, clipped by the
+ * straightened earlier slices.
  */
 const groundOf = (dividers: readonly Divider[], place: number, size: Size): readonly Outline[] => {
   const [latest, ...earlier] = dividers;
@@ -156,7 +159,7 @@ const boundariesAlong = (
       boundaries.push({ groups, line: [from, to] });
       return;
     }
-    // Every link is tested against every segment, so a straight stretch becomes one.
+    // Merge collinear steps into one segment, because every link is later tested against every segment.
     if (distanceToSegment(from, boundary.line.at(-2) ?? from, to) < 1e-6) boundary.line.pop();
     boundary.line.push(to);
   });

@@ -4,7 +4,7 @@ import type { Box, Segment, Size } from '../layout/geometry.ts';
 import type { SideStatus } from '../stage-view.ts';
 import { type Outline, outlinesOf, type Zones } from './boundaries.ts';
 
-/** The status that heads a side. */
+/** The label that gives the status of one side of a partition, such as `2 of 5: unavailable`. */
 export interface ZoneLabel {
   /** The font size. */
   readonly type: number;
@@ -62,7 +62,10 @@ const sizeOf = ({ lines, type }: Wording): Size => ({
 interface InTheWay {
   readonly boxes: readonly Box[];
   readonly links: readonly Segment[];
-  /** The boxes without the room kept for longer roles and values, which a label may take as a last resort. */
+  /**
+   * Like `boxes`, but without the room reserved for longer roles and values. A label may use that room as a last
+   * resort.
+   */
   readonly tightBoxes?: readonly Box[];
 }
 
@@ -128,7 +131,7 @@ const squeezeLabel = (
   return null;
 };
 
-/** From full sentences to short labels over links, and from large fonts to small. */
+/** The attempts in order: from full sentences to short labels that may cover links, and from large fonts to small. */
 const ATTEMPTS: readonly Attempt[] = [
   { said: 'sentence', types: LABEL_TYPES, overLinks: false },
   { said: 'sentence', types: LABEL_TYPES.slice(-1), overLinks: false },
@@ -146,7 +149,7 @@ export const placeZoneLabels = (
   inTheWay: InTheWay,
   size: Size,
 ): readonly (ZoneLabel | null)[] => {
-  // The zones are not known yet, so a label could land in the wrong one.
+  // Place no labels while a partition's zones are still unknown, because a label could land in the wrong zone.
   if (grounds === null && outlooks.length > 1) return outlooks.map(() => null);
   let labels: readonly (ZoneLabel | null)[] = [];
   for (const attempt of ATTEMPTS) {

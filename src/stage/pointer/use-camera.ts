@@ -27,7 +27,7 @@ export const useCamera = (svg: RefObject<SVGSVGElement | null>, size: Size, give
     const element = svg.current;
     if (element === null) return;
     const onWheel = (event: WheelEvent): void => {
-      // In a very low window the stage can fill the page, which must still scroll.
+      // In a very low window the stage can fill the page, so the wheel scrolls the page unless Ctrl is held.
       if (!event.ctrlKey && matchMedia(LOW_WINDOW).matches) return;
       event.preventDefault();
       const isSideways = Math.abs(event.deltaX) > Math.abs(event.deltaY);
@@ -89,7 +89,7 @@ export const useCamera = (svg: RefObject<SVGSVGElement | null>, size: Size, give
     },
     onPointerUpCapture: letGo,
     onPointerCancelCapture: letGo,
-    // The middle button would scroll the page by itself.
+    // Stop the middle button from starting the browser's own scrolling.
     onMouseDown: (event: React.MouseEvent): void => {
       if (event.button === 1) event.preventDefault();
     },

@@ -17,7 +17,10 @@ export const membersOf = ({ counts }: Quorum): readonly NodeId[] =>
 export const isComplete = ({ status }: Quorum): boolean =>
   status === 'complete' || status === 'uncounted';
 
-/** Returns a line for each count, and any remark. `when` replaces the noun: `3 of 5, in term 1`. */
+/**
+ * Returns a line of text for each of a quorum's counts, followed by any notes. `when` replaces the noun after the
+ * count: `3 of 5, in term 1`.
+ */
 export const countLines = (quorum: Quorum, when?: string): readonly string[] => {
   const { counts, node, noun, status } = quorum;
   const fraction = ({ have: { length }, needed, note, total }: Count): string =>
@@ -26,12 +29,13 @@ export const countLines = (quorum: Quorum, when?: string): readonly string[] => 
       : `${length} of the ${needed} needed`;
   const lineOf = (count: Count): string => {
     if (counts.length > 1) return `${count.quorum}: ${fraction(count)}`;
-    // The note says what is needed, which no number of replies can replace.
+    // If the count has a note, the note says what is needed, so give only the bare count.
     if (count.note !== undefined && !isComplete(quorum)) return fraction(count);
-    // A count of 1 would suggest that a reply has arrived.
+    // If the server has counted only itself, say so. A count of 1 would suggest that a reply has arrived.
     if (count.needed > 1 && count.have.length === 1 && count.have[0] === node)
       return `only ${node} itself; needs ${count.needed}`;
-    // A full count in a dashed shape would seem to contradict it.
+    // Say that the server still waits. Otherwise a full count would seem to contradict the dashed outline of an
+    // incomplete quorum.
     if (status === 'gathering' && count.have.length >= count.needed)
       return `${node} has ${fraction(count)}, but still waits`;
     if (!isComplete(quorum))
@@ -42,10 +46,10 @@ export const countLines = (quorum: Quorum, when?: string): readonly string[] => 
   return [...counts.map(lineOf), ...new Set(counts.flatMap(({ note }) => note ?? []))];
 };
 
-/** An example of a quorum has lines but no counts. */
+/** A quorum's counts and its lines of text. An example of a quorum has lines but no counts. */
 type Counted = Pick<Quorum, 'counts'> & { readonly lines: readonly string[] };
 
-/** Returns the counts without their remarks: `2 of the 3 needed`. */
+/** Returns a quorum's counts without their notes: `2 of the 3 needed`. */
 export const briefCount = ({ counts, lines }: Counted): string =>
   counts
     .map(({ have: { length }, needed, note, quorum, total }) => {
@@ -55,7 +59,7 @@ export const briefCount = ({ counts, lines }: Counted): string =>
     })
     .join('; ') || lines.join('; ');
 
-/** Returns the counts where room is shortest: `3 of 5`, or `2, needs 3`. */
+/** Returns a quorum's counts in their shortest form: `3 of 5`, or `2, needs 3`. */
 export const shortestCount = ({ counts, lines }: Counted): string =>
   counts
     .map(({ have: { length }, needed, note, total }) =>

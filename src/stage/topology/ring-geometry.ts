@@ -15,18 +15,28 @@ import type { StageLayout } from '../layout/layout.ts';
 const SAMPLES_PER_TURN = 120;
 const OUTLINE_POINTS = 30;
 
-/** With virtual nodes no server has a single position, so the ring is drawn inside the servers. */
+/**
+ * The size of the inner ring, relative to the servers' circle. With virtual nodes no server has a single position on
+ * the hash ring, so the ring is drawn inside the servers.
+ */
 const INNER_RING_SCALE = 0.56;
 
-/** The names of more tokens than this would overlap. */
+/** With more virtual nodes than this, none is labelled, because the names would overlap. */
 const MAX_NAMED_TOKENS = 20;
 
-/** The label stands outside the ring. To clear a node's text, it moves between the same two tokens, and then inwards. */
+/**
+ * The shifts along the ring to try for the key's label, as fractions of the distance between tokens. The label starts
+ * outside the ring. To clear a node's text, it first moves between the same two tokens, and then inwards by
+ * `LABEL_INSETS`.
+ */
 const LABEL_SHIFTS = [0, 0.08, -0.08, 0.16, -0.16, 0.28, -0.28];
 const LABEL_INSETS = [-1, 1, 2, 3, -2, 1.5, 2.5, -1.5];
 const LABEL_GAP = 8;
 
-/** Between a few servers that stand on no circle, a round curve would bulge out to the clients. */
+/**
+ * The curve's roundness for three to five servers that are not laid out on a circle. A fully round curve would bulge
+ * out to the clients.
+ */
 const FEW_SERVER_TENSIONS: Readonly<Record<number, number>> = { 3: 0.3, 4: 0.45, 5: 0.6 };
 
 /** A hash ring in stage coordinates. */
@@ -38,7 +48,10 @@ export interface RingGeometry {
     readonly path: string;
     readonly label: string;
     readonly start: Point;
-    /** Absent if the label would cover other text everywhere. The hash's dot then names it on hover. */
+    /**
+     * The position of the key's label. Undefined if the label would cover other text everywhere, in which case only the
+     * tooltip of the hash's dot names the key.
+     */
     readonly labelPoint: Point | undefined;
   } | null;
   readonly virtualNodes: readonly { readonly owner: NodeId; readonly point: Point }[];
