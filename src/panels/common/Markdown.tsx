@@ -2,7 +2,7 @@ import { Lexer, lexer, type MarkedToken, type Token, type Tokens } from 'marked'
 import { Fragment, type ReactNode } from 'react';
 import { findDeepNesting } from '../../text/nesting.ts';
 
-/** Only addresses on this site and on the web become links. */
+/** Returns whether an address may become a link. Only this site's `#/` routes and http(s) URLs may. */
 const isSafe = (href: string): boolean => /^(?:#\/|https?:\/\/)/i.test(href);
 
 const each = <Item,>(items: readonly Item[], render: (item: Item) => ReactNode): ReactNode =>
@@ -12,7 +12,10 @@ const each = <Item,>(items: readonly Item[], render: (item: Item) => ReactNode):
 /** Renders parsed Markdown. */
 export const renderAll = (tokens: readonly Token[]): ReactNode => each(tokens, renderToken);
 
-/** Items keep their numbers, which may be years, unless each repeats the first for Markdown to count. */
+/**
+ * Renders a list. Numbered items keep the numbers that were typed, which may be years. If every item has the same
+ * number, they are counted up from it, as usual in Markdown.
+ */
 const renderList = ({ items, ordered, start }: Tokens.List): ReactNode => {
   const numberOf = ({ raw }: Tokens.ListItem): number => Number.parseInt(raw, 10);
   const isNumbered = ordered && items.some((item) => numberOf(item) !== start);
@@ -44,7 +47,9 @@ const renderTable = ({ header, rows }: Tokens.Table): ReactNode => (
   </table>
 );
 
-/** Renders Markdown as elements, never as HTML, so a lecturer's text stays text. */
+/**
+ * Renders one Markdown token as React elements. Raw HTML in a lecturer's text is displayed as text, never interpreted.
+ */
 export const renderToken = (given: Token): ReactNode => {
   const token = given as MarkedToken; // the lexer has no extensions
   switch (token.type) {
@@ -97,7 +102,10 @@ interface BlocksProps {
   readonly lex?: (text: string) => readonly Token[];
 }
 
-/** A text of Markdown blocks. */
+/**
+ * Renders Markdown text with block elements such as paragraphs and lists. Text that is nested too deeply is shown as a
+ * plain paragraph.
+ */
 export const Blocks = ({ lex = lexer, text }: BlocksProps) =>
   findDeepNesting(text) ? <p>{text}</p> : renderAll(lex(text));
 

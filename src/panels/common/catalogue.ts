@@ -8,6 +8,9 @@ export const catalogue = [...(readCustomSite()?.catalogue ?? []), ...builtIn];
 /** Whether an entry is one of Quorate's, and not the user's own. */
 export const isBuiltIn = (protocol: CatalogueProtocol): boolean => builtIn.includes(protocol);
 
-/** Whether comparisons offer a protocol: its evaluation says so, or it is the user's own. */
+/**
+ * Returns whether a protocol can be chosen in comparisons. A built-in protocol can if it is marked `isComparable`, and
+ * a user's protocol always can.
+ */
 export const isComparable = (protocol: CatalogueProtocol): boolean =>
   protocol.isComparable === true || !isBuiltIn(protocol);

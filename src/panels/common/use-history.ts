@@ -10,7 +10,7 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
-/** The render interval while a reader is catching up. */
+/** The interval between re-renders while a reader of the run's events is catching up. */
 const MILLIS_BETWEEN_RENDERS = 90;
 
 /**
@@ -31,7 +31,7 @@ export const useIncrementalRead = (
   useEffect(() => {
     if (isComplete) return;
     const renderedAt = readClock();
-    // A hidden page gets no frames, which pauses the work.
+    // Reading continues in animation frames. A hidden page gets none, so the work pauses there.
     let frame = 0;
     const goOn = () => {
       const isSimulating = store.getState().pendingSeek !== null;
@@ -50,7 +50,10 @@ export const useIncrementalRead = (
 export const useReading = (run: Run): boolean =>
   useIncrementalRead((most) => readVisibleFirst(run, most));
 
-/** Returns the history from `fromMicros` on, and re-renders until it has caught up, which is soon after a long seek. */
+/**
+ * Returns the run's history from `fromMicros` on. After a long seek the history lags briefly, and the component
+ * re-renders until it has caught up.
+ */
 export const useVisibleHistory = (run: Run, fromMicros?: Micros): RunHistory => {
   useReading(run);
   return visibleHistoryOf(run, fromMicros);

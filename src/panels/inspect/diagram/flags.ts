@@ -11,7 +11,7 @@ export interface Flag {
   readonly event: number;
   readonly atMicros: number;
   readonly tone: FlagTone;
-  /** Set for a violation that is amber instead of red. */
+  /** True for a minor violation, which is drawn in amber instead of red. */
   readonly isMild?: boolean;
   readonly epoch: number | null;
   /** A short label. */

@@ -4,10 +4,13 @@ import { isServerId } from '../../../sim/data/identifiers.ts';
 import type { Note } from './model.ts';
 import type { Trace } from './trace.ts';
 
-/** The boxes of a diagram, by event. */
+/** The text boxes of a message diagram, keyed by event index. */
 export type Notes = ReadonlyMap<number, readonly Note[]>;
 
-/** Returns the box of a violation, unless it lies outside the trace. Divergence is a state, so it comes last. */
+/**
+ * Returns the box that marks a violation on the diagram, or undefined if the violation lies outside the trace.
+ * Divergence of replicas is a lasting state and not an event, so its box goes at the end.
+ */
 const locateHarm = (
   { eventCount, firstEvent, nowMicros, run, steps }: Trace,
   harm: MarkedHarm,
@@ -22,7 +25,8 @@ const locateHarm = (
     ? past.find(({ index }) => index === finding.atEvent)
     : (instant.findLast(({ node }) => node && (witness ? node === witness : !isServerId(node))) ??
       past.at(-1));
-  // A monitor can name a client whose reply has not arrived yet.
+  // A monitor can name a client as a witness before that client's reply has arrived. In that case put the box on the
+  // node that handled the event instead.
   const isEarly = finding && witness && !isServerId(witness);
   const node = (isEarly ? undefined : witness) ?? event?.node ?? run.world.nodeIds[0];
   if (isCut || event === undefined || event.index < firstEvent || node === undefined) return;
@@ -30,10 +34,14 @@ const locateHarm = (
   return { kind: 'harm', event: event.index, node, text: formatHarm(harm), colour };
 };
 
-/** Lists the boxes from the first action on. A server does not repeat a box until the next action. */
+/**
+ * Returns the diagram's text boxes, from the first action on. If a server would repeat its previous box, the repeat is
+ * omitted unless an action or a request came in between.
+ */
 export const listNotes = (trace: Trace): Notes => {
   const { harm, messages, steps } = trace;
-  // Where hues stand for values, an epoch's hue would name the wrong value.
+  // If messages are coloured by value, draw boxes in a neutral colour. A box's own colour represents an epoch (term,
+  // view or ballot), and would be misread as a value.
   const isByValue = messages.some(({ value }) => value !== undefined);
   const hasOneRequest = steps.filter(({ event }) => event.kind === 'operation').length === 1;
   const notes = new Map<number, readonly Note[]>();

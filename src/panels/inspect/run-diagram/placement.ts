@@ -23,17 +23,17 @@ const STATUS_MARKS: Partial<Record<InterventionKind, StatusMark['kind']>> = {
   addNode: 'start',
 };
 
-/** A folded message. */
+/** A repeated message that is not drawn itself, but is counted in the heading of the drawn message `into`. */
 export interface Retry {
   readonly message: TracedMessage;
   readonly into: TracedMessage;
   readonly isLater: boolean;
 }
 
-/** The contents of a column, before they are put into words. */
+/** The events and messages in one column of the message diagram, before its heading is written. */
 export interface ColumnContents {
   readonly kind: RunColumn['kind'];
-  /** The event that began it. */
+  /** The event that started the column. */
   readonly event: EventRecord;
   readonly marks: Mark[];
   readonly faults: InterventionRecord[];
@@ -41,7 +41,10 @@ export interface ColumnContents {
   readonly retries: Retry[];
 }
 
-/** Returns a message's colour. Unlike on the stage, a refusal is not red, which is kept for harm. */
+/**
+ * Returns a message's colour, from its value or else its epoch (term, view or ballot). Unlike on the stage, a refusal
+ * is not red, because the diagram reserves red for violations and other damage.
+ */
 export const colourOf = ({ epoch, value }: TracedMessage): FigureColour =>
   value === undefined ? { epoch } : { value };
 
@@ -56,10 +59,13 @@ const isReplaced = (
     ),
   );
 
-/** Puts the selected messages, the notes and the faults of a trace into columns, until the diagram is full. */
+/**
+ * Assigns a trace's selected messages, text boxes and faults to the diagram's columns, until the limit on columns or
+ * arrows is reached.
+ */
 export class Placement {
   readonly columns: ColumnContents[] = [];
-  /** The first event that is not placed. */
+  /** The index of the first event that was not placed in a column. */
   readonly endEvent: number;
   readonly #order = new Columns();
   readonly #sentIn = new Map<TracedMessage | undefined, number>();
@@ -137,7 +143,8 @@ export class Placement {
       return;
     }
     const isDropped = event.kind === 'intervention' && event.entry.intervention.kind === 'drop';
-    // Any other loss is due to a fault, and must not be drawn before it.
+    // A message that was dropped, or doomed when it was sent, is marked as lost in its own column. Any other loss was
+    // caused by a later fault, and must not be drawn before that fault.
     const column = isDropped || lossReason !== null ? start : Math.max(start, this.#lastFault);
     this.#addArrowMark(column, 'lost', message, event.index);
   }
@@ -145,7 +152,7 @@ export class Placement {
   #addNotes(notes: readonly Note[], step: Step): void {
     let column: number | undefined;
     for (const note of notes) {
-      // A violation follows all of its evidence.
+      // Put a violation's box in the last column, so that it comes after all the events that caused it.
       if (note.kind === 'harm' && this.columns.length > 0)
         column = this.#order.advance(note.node, this.columns.length - 1);
       column ??= this.#columnOfNote(note, step);
@@ -157,7 +164,8 @@ export class Placement {
     const last = this.columns.at(-1);
     const followsFault = last?.kind === 'fault' && last.event.atMicros === event.atMicros;
     if (this.#sentIn.has(trigger) || followsFault) return this.#order.advance(node);
-    // The same timeout at several servers shares a column, even if the first has already sent its messages.
+    // When the same timer fires at several servers, their boxes share a column, even if the first server has already
+    // sent its messages.
     return this.#order.begin(
       node,
       `note ${event.kind === 'timer' ? event.timer : text}`,
@@ -170,7 +178,8 @@ export class Placement {
     const { event, trigger } = step;
     const isRequest = event.kind === 'operation';
     const key = `${sent.message.type} ${epoch} ${family === 'heartbeat'} ${family === 'client'} ${isRequest}`;
-    // A request that followed another client's reply must not look concurrent with it.
+    // The earliest column allowed. It follows the last reply to a client, so that a request sent after that reply does
+    // not look concurrent with it.
     const least = Math.max(this.columns.length - 1, this.#lastReply + 1);
     const column = this.#order.send(event.index, sent.from, key, this.#sentIn.get(trigger), least);
     this.#columnAt(column, isRequest ? 'request' : 'round', event).messages.push(message);
@@ -180,7 +189,8 @@ export class Placement {
 
   #addRetry(message: TracedMessage, into: TracedMessage): void {
     const column = this.#sentIn.get(into) ?? 0;
-    // A question and its answers repeat together.
+    // The retry counts as "later" if a following column has anything other than replies that were themselves retried. A
+    // request and its replies repeat together, so those replies do not separate the retry from its original.
     const isLater = this.columns
       .slice(column + 1)
       .some(

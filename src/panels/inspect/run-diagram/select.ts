@@ -4,7 +4,10 @@ import { type Classes, classifyMessages, isReceipt, isRedundant } from './classi
 import type { Notes } from './notes.ts';
 import type { Step, Trace, TracedMessage } from './trace.ts';
 
-/** The messages to draw and to fold. The footer counts the rest. */
+/**
+ * The messages that a message diagram draws, and the retries that it folds into a drawn message. The diagram's footer
+ * counts all other messages.
+ */
 export interface Selection {
   readonly drawn: ReadonlySet<TracedMessage>;
   /** Maps a retry to the latest drawn message that it repeats. */
@@ -15,10 +18,16 @@ interface Context extends Trace, Classes, Pick<Selection, 'drawn'> {
   readonly notes: Notes;
 }
 
-/** Yields messages that the drawn ones make necessary. Each is drawn before the pass continues. */
+/**
+ * One pass of the selection. It yields further messages that must be drawn, given those drawn so far. The caller adds
+ * each to `drawn` before resuming the pass.
+ */
 type Pass = (context: Context) => Iterable<TracedMessage>;
 
-/** A message that the user dropped, delayed or duplicated is part of the example. */
+/**
+ * Lists the messages that the user dropped, delayed or duplicated. They are always drawn, because they are the point of
+ * the example.
+ */
 const listTouched = ({ find, steps }: Trace): readonly TracedMessage[] =>
   steps.flatMap(({ event }) =>
     event.kind === 'intervention' && 'message' in event.entry.intervention
@@ -26,7 +35,10 @@ const listTouched = ({ find, steps }: Trace): readonly TracedMessage[] =>
       : [],
   );
 
-/** Nothing is drawn without its cause and its quorum, and no retried broadcast is drawn in part. */
+/**
+ * For each step that is drawn, yields the message that triggered it and the messages of the quorum that it completed.
+ * Also yields the step's retries, so that a retried broadcast is never drawn in part.
+ */
 function* causes({ drawn, firstEvent, notes, repeats, steps }: Context) {
   const offset = steps[0]?.event.index ?? 0;
   for (const { event, sends, trigger } of steps.toReversed()) {
@@ -42,7 +54,10 @@ function* causes({ drawn, firstEvent, notes, repeats, steps }: Context) {
 const isAnswer = (message: TracedMessage): boolean =>
   message.sent.to === message.step.trigger?.sent.from && !isReceipt(message);
 
-/** One answer to a routine broadcast would pass for its quorum, so the whole round is drawn. */
+/**
+ * If one reply to a routine broadcast is drawn, yields that whole broadcast and all its replies. A single reply would
+ * be mistaken for the whole quorum.
+ */
 function* wholeRounds({ drawn, messages, originals }: Context) {
   const answers = messages.filter(isAnswer);
   const questions = new Set(
@@ -57,7 +72,10 @@ function* wholeRounds({ drawn, messages, originals }: Context) {
   yield* answers.filter(({ step }) => step.trigger && questions.has(step.trigger));
 }
 
-/** A campaign that has a box, or that leads to anything drawn, is more than a retry. */
+/**
+ * Yields the first messages of a repeated campaign (one server's messages in one term, view or ballot) if it has a text
+ * box or any drawn message. Such a campaign is more than a retry.
+ */
 function* campaigns({ drawn, messages, notes, repeats }: Context) {
   const campaignOf = ({ epoch, sent }: TracedMessage): string => `${sent.from} ${epoch}`;
   const shown = new Set([...drawn].map(campaignOf));
@@ -72,7 +90,7 @@ function* campaigns({ drawn, messages, notes, repeats }: Context) {
   }
 }
 
-/** A retry that is drawn has its answers. */
+/** Yields the replies to each drawn retry, except redundant ones. */
 function* answers({ drawn, repeats }: Context) {
   for (const [message, original] of repeats) {
     const { trigger } = message.step;
@@ -80,7 +98,7 @@ function* answers({ drawn, repeats }: Context) {
   }
 }
 
-/** A timeout is drawn with the lost probe that it waited for. */
+/** For each drawn message that a timeout caused, yields the lost probe whose reply the timer was waiting for. */
 function* lostProbes({ drawn, repeats, steps }: Context) {
   const offset = steps[0]?.event.index ?? 0;
   for (const { step } of drawn) {
@@ -109,7 +127,10 @@ const foldRepeats = ({ drawn, repeats }: Context): Selection['folded'] => {
   return folded;
 };
 
-/** Chooses the messages of a diagram. A run with nothing but heartbeats shows those. */
+/**
+ * Chooses which of a trace's messages the diagram draws. Routine messages such as heartbeats are normally omitted, but
+ * are drawn if the run has nothing else.
+ */
 export function* selectMessages(trace: Trace, notes: Notes): Task<Selection> {
   const usual = classifyMessages(trace);
   const first = trace.messages.find(

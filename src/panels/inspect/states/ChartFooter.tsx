@@ -31,7 +31,10 @@ interface StepProps extends ChartFooterProps {
   readonly record: EventRecord;
 }
 
-/** A step in the sentence of the server's panel. The code's strip has the guards of a machine written in the page. */
+/**
+ * Describes a step with the same sentence as the server's panel. Used for a crash, and for a machine written in the
+ * page, whose guards are already shown beside its code.
+ */
 const Sentence = ({ reader, record }: StepProps) => (
   <div>
     <Prose text={useMemo(() => narrateStep(reader, record), [reader, record])} />
@@ -66,7 +69,7 @@ const Transition = ({ run, chart, listing, record }: StepProps) => {
   );
 };
 
-/** The step that the server's panel shows. */
+/** Describes the selected server's last step, which is the same step that the server's panel shows. */
 const LastStep = ({
   server,
   ...props
@@ -87,7 +90,10 @@ const LastStep = ({
   );
 };
 
-/** Says whether a chart runs or only observes. Under one that runs, it shows the selected server's last step. */
+/**
+ * The footer of the States tab. It says whether the servers run this chart or the chart only observes them. For a chart
+ * that they run, it shows the selected server's last step.
+ */
 export const ChartFooter = ({
   run,
   chart,

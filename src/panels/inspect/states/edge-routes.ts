@@ -6,7 +6,7 @@ import { isWithin } from './chart-graph.ts';
 export type Rectangle = Point & Size;
 
 const CORNER = 14;
-/** The distance from a compound state's border at which an edge passes its substates. */
+/** When an edge is routed around substates, it runs this far inside their parent's border. */
 const INSET = 6;
 const SAMPLES = 24;
 
@@ -23,7 +23,10 @@ const crossesAny = (from: Point, to: Point, boxes: readonly Rectangle[]): boolea
     boxes.some((box) => contains(box, point)),
   );
 
-/** Returns the point of a box's border that faces another point, clear of the corners. Different points get different ports. */
+/**
+ * Returns the point on a box's border that faces `point`, away from the corners. Different points map to different
+ * border points, so that edges do not share an end.
+ */
 export const borderTowards = ({ x, y, width, height }: Rectangle, point: Point): Point => {
   const along = (value: number, start: number, length: number): number => {
     const [centre, reach] = [start + length / 2, length / 2 - CORNER / 2];
@@ -38,7 +41,10 @@ export const borderTowards = ({ x, y, width, height }: Rectangle, point: Point):
     : { x: clamp(point.x, x, x + width), y: along(point.y, y, height) };
 };
 
-/** Returns the way from a point outside the first of `states` to one of them, around the substates in between, and their labels if it can. */
+/**
+ * Returns a route from `from`, a point outside `states[0]`, to the state `id`, which is that state or one nested in it.
+ * The route avoids the other substates, and also the `labels` if it can.
+ */
 export const enterTo = (
   id: string,
   states: readonly (Rectangle & { readonly id: string })[],
@@ -75,7 +81,10 @@ export const enterTo = (
   );
 };
 
-/** Returns the bend that takes an edge from one of some boxes past its neighbours, if the direct way would cross them. */
+/**
+ * Returns an extra bend for an edge from `boxes[index]` towards `next`, which takes it past the neighbouring boxes.
+ * Returns no point if the direct line crosses none of them.
+ */
 export const passRank = (
   boxes: readonly Rectangle[],
   index: number,
@@ -120,7 +129,7 @@ export const loopOn = ({ x, y, width }: Rectangle): readonly Point[] =>
     y: y + down * (CORNER - 1),
   }));
 
-/** The distance that a labelled loop reaches out of its box. */
+/** How far a labelled self-transition extends from its state's box. */
 export const LOOP_REACH = 22;
 
 /** Returns a loop on the side of a box that is free for its label: the right in a column of states, the bottom in a row. */

@@ -7,9 +7,12 @@ import type { NodeState } from '../../../sim/run/record.ts';
 
 /** A side of a partition that cannot serve all requests. */
 export interface UnavailableSide {
-  /** Its servers; empty where it is the whole cluster. */
+  /** The side's servers. Empty if the limitation applies to the whole cluster. */
   readonly servers: readonly NodeId[];
-  /** Null if no crash or cut began it, as when a ring has fallen apart by itself. */
+  /**
+   * When the side stopped being fully available. Null if no crash or cut caused that, as when a ring has fallen apart
+   * by itself.
+   */
   readonly sinceMicros: Micros | null;
   readonly able: false | 'partly';
   /** A clause, such as `a side with 2 of 5 servers cannot elect or commit`. */
@@ -23,9 +26,9 @@ export const partitionAt = (
 ): Partition | null => partitions.findLast(({ fromEvent }) => fromEvent < eventCount) ?? null;
 
 /**
- * Lists the sides that the protocol currently considers not fully available. `statesOf` supplies
- * the current states of running servers; an earlier period counts only if its server count alone
- * gives the same answer.
+ * Lists the sides that the protocol currently considers not fully available. `statesOf` supplies the current states of
+ * running servers. `sinceMicros` extends back over an earlier partition only if the number of running servers alone
+ * gives the same answer for it.
  */
 export const unavailableSides = (
   protocol: Pick<Protocol, 'describePart'>,
@@ -36,7 +39,7 @@ export const unavailableSides = (
   const partition = partitionAt(partitions, eventCount);
   if (partition === null) return [];
   const { sides, total } = partition;
-  // Crashed servers serve nobody, whether or not a partition separates them.
+  // Ignore a side in which every server has crashed, since crashed servers serve nobody with or without a partition.
   const running = sides.filter(({ live }) => live > 0);
   const judged = (running.length > 0 ? running : sides)
     .map((side) => ({

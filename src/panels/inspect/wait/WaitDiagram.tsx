@@ -13,7 +13,7 @@ import { layoutWait, waitHeightsOf } from './layout-wait.ts';
 import styles from './Wait.module.css';
 import type { WaitAxis } from './wait-axis.ts';
 
-/** In a wider space the whole diagram is magnified. */
+/** The diagram's natural width in pixels. In a wider space, the whole diagram is scaled up. */
 const BASE_WIDTH = { usual: 560, presented: 240 } as const;
 
 interface WaitDiagramProps {
@@ -21,14 +21,20 @@ interface WaitDiagramProps {
   readonly axis: WaitAxis;
   /** The CSS colour of the critical path. */
   readonly colour?: string;
-  /** Whether the text form replaces the drawing. Otherwise only screen readers find it. */
+  /** True to show the list of steps instead of the drawing. Otherwise the list is visible only to screen readers. */
   readonly isText?: boolean;
-  /** The greatest magnification of diagrams that share an axis. They divide their room by their lanes, and so shrink alike. */
+  /**
+   * The largest scale factor, for diagrams that share a time axis. Such diagrams divide the available height in
+   * proportion to their lanes, so they all shrink by the same factor.
+   */
   readonly zoom?: number;
   readonly handlers?: SubjectHandlers;
 }
 
-/** A request's messages to scale. Diagrams with the same axis and width can be compared by eye. */
+/**
+ * Draws the messages that one request waited for, on a time axis. Diagrams with the same axis and width can be compared
+ * by eye.
+ */
 export const WaitDiagram = ({
   axis,
   colour = cssColour('accent'),

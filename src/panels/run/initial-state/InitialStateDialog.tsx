@@ -25,7 +25,7 @@ interface StateFormProps {
 const StateForm = ({ protocol, scenario, onClose }: StateFormProps) => {
   const formId = useId();
   const firstField = useRef<HTMLElement | null>(null);
-  // A draft holds changes, so it belongs to the state that they were made to.
+  // The draft stores only the user's changes, so its key includes a hash of the initial state that they were made to.
   const draft = `state.${protocol.id}.${hashOf(JSON.stringify([scenario.nodes, scenario.disks]))}`;
   const edits = useDraft(draft) ?? {};
   const [showsErrors, setShowsErrors] = useState(false);

@@ -19,14 +19,17 @@ interface PairWaitsProps {
   readonly row: ActionRow;
   readonly sessions: readonly Session[];
   readonly titles: readonly string[];
-  /** The greatest magnification. Both diagrams take less if only that shows them whole. */
+  /** The largest scale factor. Both diagrams use a smaller one if they would not otherwise fit. */
   readonly zoom: number;
   readonly onGoBack: () => void;
   readonly onOpenAlone: (side: number, cell: Cell) => void;
   readonly onClose: () => void;
 }
 
-/** What the client waited for in each cluster, on one time axis, with the messages that it took. */
+/**
+ * Shows what one request waited for in each cluster of a pair, on a shared time axis, with the number of messages that
+ * it took.
+ */
 export const PairWaits = ({
   onClose,
   onGoBack,
@@ -48,7 +51,7 @@ export const PairWaits = ({
   const axis = waitAxisOf(sides.map(({ wait }) => wait));
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
-    // The row that had the focus has gone.
+    // Take the focus if it was lost when this section replaced the focused table row.
     if (document.activeElement === document.body) section.current?.focus({ preventScroll: true });
   }, []);
   return (
@@ -57,7 +60,7 @@ export const PairWaits = ({
       className={styles['waits']}
       aria-label="What the client waited for"
       data-waits
-      // While this code loads, the focus moves on to the main button.
+      // While this component's code loads, the focus falls back to the main button. This attribute claims it back.
       data-takes-focus
       tabIndex={-1}
       onKeyDown={(event) => {

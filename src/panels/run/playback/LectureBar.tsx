@@ -13,11 +13,11 @@ import styles from './LectureBar.module.css';
 
 interface LectureBarProps {
   readonly index: number;
-  /** Whether the page below has no way out of the presentation. */
+  /** True to show an Exit button, for a page that has no other way to leave the presentation. */
   readonly hasExit: boolean;
 }
 
-/** Lists the slides in one group for each part. */
+/** Returns the menu of a lecture's slides, with one group for each part of the lecture. */
 const menuOf = (slides: readonly Slide[], current: number): MenuGroups => {
   const items = slides.map(({ opensPart, paragraphs, title, topic }, index) => ({
     label: `${index + 1}. ${title || paragraphs?.[0]?.replace(/^(.{40}).+/u, '$1…')}`,
@@ -30,23 +30,28 @@ const menuOf = (slides: readonly Slide[], current: number): MenuGroups => {
   return starts.map((start, part) => items.slice(start, starts[part + 1]));
 };
 
-/** Names the slide of a lecture that is on screen, and leads to the others. It must directly precede the page. */
+/**
+ * The bar above a lecture's page, with the current slide's title and a menu of all slides. It must come directly before
+ * the page in the DOM.
+ */
 export const LectureBar = ({ hasExit, index }: LectureBarProps) => {
   const context = useCourseContext();
   const slides = slidesOf(context);
   const { paragraphs, topic, ...slide } = slides[index] ?? { title: '', topic: '' };
   const isAsking = useIsAsking();
-  // A table has no caption that could repeat its title.
+  // True if the slide's title is hidden, because it could give away an answer or would repeat the prompt in the
+  // caption. A What if table has no caption, so the second reason does not apply there.
   const isWithheld = useSession(
     (state) =>
-      // Until its run has opened, nothing says whether the title is safe.
+      // Until the slide's run has opened, there is no way to tell whether the title gives anything away.
       state.isOpeningLink ||
       (state.run !== null &&
         (isAsking ||
           mayTitleSpoil(state.run) ||
           (state.sideView !== 'what-if' && promptOf(state) !== undefined))),
   );
-  // A plain slide shows its own heading, and so does a detour.
+  // Show the course's title instead of the slide's if the title is hidden, or if the page has its own heading. A text
+  // slide does, and so does a detour (another page that the lecturer has opened).
   const title =
     (paragraphs || context.isDetour || isWithheld
       ? (standalone ?? context.course)?.title

@@ -5,7 +5,10 @@ import { comparedUntil } from '../../analyse/comparison/compare-rule.ts';
 import { Prose } from '../../common/Prose.tsx';
 import styles from './SetupChangeLine.module.css';
 
-/** The line below the caption that says what a change of setup did, and how the run ended before. It can also stand in the caption's place. */
+/**
+ * The line below the caption that says what a change of setup did, and how the run ended before the change. With
+ * `isCaption`, it is shown instead of the caption.
+ */
 export const SetupChangeLine = ({ isCaption = false }: { readonly isCaption?: boolean }) => {
   const own = useOwnSession();
   const protocol = useSession(({ run }) => run?.protocol);

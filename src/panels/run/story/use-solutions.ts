@@ -11,7 +11,10 @@ interface Solved {
   readonly solutions: ReadonlyMap<string, Solution>;
 }
 
-/** Returns the solutions computed so far, by question text. It simulates one question per render. */
+/**
+ * Returns the correct answers computed so far, keyed by question text. Each answer needs a simulation, so one is
+ * computed per render.
+ */
 export const useSolutions = (asks: readonly Prediction[]): ReadonlyMap<string, Solution> => {
   const protocol = useSession((state) => state.run?.protocol);
   const scenario = useSession((state) => state.run?.scenario);

@@ -49,7 +49,10 @@ const CaseFigure = ({ id, opening, problemId }: CaseFigureProps) => {
   );
 };
 
-/** Returns a chapter's table for one question about a protocol, in free play or in a design problem's first design. Its answers start hidden. */
+/**
+ * Returns a component that shows a What if table in a chapter, for one question about protocol `id`. The table uses the
+ * free-play setup, or the starting design of problem `problemId`. Its answers start hidden.
+ */
 export const createCaseFigure =
   (id: string, question: string, problemId?: string): ComponentType =>
   () => <CaseFigure id={id} opening={question} problemId={problemId} />;

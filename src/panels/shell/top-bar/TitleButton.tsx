@@ -5,12 +5,12 @@ import { ChevronIcon } from '../../../ui/icons.tsx';
 import styles from './TitleButton.module.css';
 
 interface TitleButtonProps extends Tip {
-  /** Follows the title in quieter type: `Free play`. */
+  /** Secondary text that follows the title in less prominent type, such as `Free play`. */
   readonly context: string;
-  /** Whether the context is a warning. */
+  /** True to style `context` as a warning. */
   readonly isCaution?: boolean;
   readonly title: string;
-  /** Stands beside the title, which is shortened to make room for it. */
+  /** A badge beside the title. The title is truncated if necessary to make room for it. */
   readonly badge?: ReactNode;
   /** What the button does, for screen readers. */
   readonly action?: string;
@@ -18,7 +18,10 @@ interface TitleButtonProps extends Tip {
   readonly onClick: MouseEventHandler<HTMLElement>;
 }
 
-/** A page's title in the top bar, which opens a dialog to choose something else. */
+/**
+ * A page's title in the top bar. It is a button that opens a dialog or menu for choosing another item, such as another
+ * story.
+ */
 export const TitleButton = ({
   context,
   isCaution = false,

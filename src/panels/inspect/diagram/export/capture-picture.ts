@@ -22,7 +22,7 @@ const titleOf = ({ protocol, scenario }: Run): string => {
 /** The minimum image width, so that an export fits a slide whatever the window size. */
 const MIN_WIDTH = 888;
 
-/** Returns the picture of an area of a run's diagram, in the present theme's colours. */
+/** Returns the data for an exported image of one area of a run's space-time diagram, in the current theme's colours. */
 export const pictureOf = (
   run: Run,
   history: RunHistory,

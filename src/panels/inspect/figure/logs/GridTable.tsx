@@ -52,7 +52,10 @@ interface CellProps {
   readonly legend: FigureLegend;
   /** Whether only the short text fits. */
   readonly isNarrow: boolean;
-  /** The entry to explain on a click, if it is uncommitted. */
+  /**
+   * The server and log index that a click on this cell asks about, if the entry is uncommitted. Null if cells are not
+   * clickable.
+   */
   readonly subject: { readonly id: string; readonly entry: number } | null;
 }
 
@@ -103,12 +106,15 @@ const Cell = memo(({ box, legend, isNarrow, subject }: CellProps) => {
 }, isSameValue);
 
 interface GridTableProps {
-  /** A grid with a row for each server. Columns that belong to a node follow those of its axis. */
+  /**
+   * A grid with a row for each server. The columns of its axis, such as log indices, come before any columns that
+   * belong to a node.
+   */
   readonly grid: GridDiagram;
   readonly title: string;
   readonly showsTitle: boolean;
   readonly caption: string;
-  /** Whether the caption can explain why an entry is uncommitted. */
+  /** True if clicking an uncommitted entry explains, in the caption above the stage, why it is not committed. */
   readonly explainsEntries: boolean;
 }
 
