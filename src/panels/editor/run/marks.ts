@@ -32,8 +32,9 @@ const decorate = (
   if (!isExact) return decorateText('enclosing', from, Math.min(to, first.to));
   if (kind === 'false' || kind === 'ignored') return decorateText(kind, from, to);
   const look = kind === 'ran' ? 'ran' : 'taken';
-  // Where the statements that ran are known, the rest of their handler is paler, so that they stand out.
-  const bodyLook = kind === 'taken' && branches.some((each) => overlaps(each, mark)) ? 'ran' : look;
+  // Where the statements that ran are known, the rest of their function has no fill, because some of it did not run.
+  const hasBranches = kind !== 'branch' && branches.some((each) => overlaps(each, mark));
+  const bodyLook = hasBranches ? 'entered' : look;
   const neighbours = doc.sliceString(first.from, from) + doc.sliceString(to, last.to);
   if (!(kind === 'branch' ? AROUND_STATEMENT : AROUND_PROPERTY).test(neighbours))
     return decorateText(bodyLook, from, to);

@@ -96,6 +96,17 @@ describe('marks', () => {
     expect(signs()).toEqual({ 3: 'enclosing', 4: 'idle', 5: 'idle' });
   });
 
+  it('fill only the statements that ran, where those are known', () => {
+    const { all } = openEditor([
+      markOf('ran', 'on:', '\n    }'),
+      markOf('branch', "target: 'done',"),
+    ]);
+    const filled = all('.cm-line').flatMap(({ className, textContent }) =>
+      /taken|ran/.test(className) ? textContent.trim() : [],
+    );
+    expect(filled).toEqual(['on: {', "target: 'done',"]);
+  });
+
   it('give a line its strongest sign', () => {
     const { signs } = openEditor([
       markOf('taken', '{ actions', '}'),

@@ -116,7 +116,7 @@ it('draws nothing while a question is open', () => {
   ];
   const { shown } = open(100_000, { captions });
   expect(shown()).toBeNull();
-  perform(() => session.playback.startSeek({ atMicros: 300_000, eventCount: null }));
+  perform(() => session.seekTo(300_000));
   expect(shown().marks).not.toEqual([]);
 });
 
