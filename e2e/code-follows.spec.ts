@@ -69,7 +69,7 @@ const openMachine = async (page: Page): Promise<void> => {
 /** Opens the machine and scrolls up to its actions, because the editor draws only the lines near its view. */
 const openAtActions = async (page: Page): Promise<void> => {
   await openMachine(page);
-  await scrollerOf(page).evaluate((scroller) => scroller.scrollBy({ top: -260 }));
+  await scrollerOf(page).evaluate((scroller) => scroller.scrollTo({ top: 520 }));
   await expect(editorOf(page).getByText('greet: ')).toBeInViewport();
 };
 

@@ -79,14 +79,28 @@ export const goToLineRun = (line: number, runsLine: StepTest): void => {
     isEarlier = later === null;
     return later ?? (yield* findPreviousStep(run, matches, run.eventCount));
   }
+  // The session cancels the search when the run moves. An edit or a new selection does not move it.
+  const { editedCode } = useCodeStatus.getState();
+  const isInterrupted = (): boolean =>
+    useCodeStatus.getState().editedCode !== editedCode ||
+    session.store.getState().selection !== null;
+  function* findUntilInterrupted(run: Run): StepSearch {
+    const search = find(run);
+    for (let slice = search.next(); !isInterrupted(); slice = search.next()) {
+      if (slice.done) return slice.value;
+      yield;
+    }
+    return null;
+  }
   const captionOf = (record: EventRecord | null): string => {
+    if (record === null && isInterrupted()) return 'The search for the line was stopped.';
     if (record === null) return `Line ${line} has not run so far, and does not run ${limit}.`;
     return isEarlier
       ? `Line ${line} does not run again ${limit}. ${record.node} ran it last, at ${formatTime(record.atMicros)}.`
       : `${record.node} runs line ${line}.`;
   };
   session.select(null);
-  goToStep(session, find, (record) => {
+  goToStep(session, findUntilInterrupted, (record) => {
     // The run cannot stop between the servers' first starts, so select the server to show which start is meant.
     if (record?.node && !isPosition(session.playback.theRun(), record))
       session.select({ kind: 'node', id: record.node });

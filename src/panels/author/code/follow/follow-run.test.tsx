@@ -3,6 +3,7 @@ import { act, cleanup, render } from '@testing-library/react';
 import { afterEach, expect, it, onTestFinished } from 'vitest';
 import { loadGuide } from '../../../../narration/index.ts';
 import { freePlayOf } from '../../../../protocols/free-play.ts';
+import { stopClock, tickClock } from '../../../../runtime/testing/test-clock.ts';
 import { loadSource } from '../../../../sandbox/protocol/register.ts';
 import { session } from '../../../../session/store.ts';
 import { createCodeEditor } from '../../../editor/editor.ts';
@@ -81,6 +82,17 @@ it('goes to a step that ran the chosen statement, and not merely its action', ()
 
 it('passes over the steps in which a transition’s guard is false', () => {
   expect(open(1).goTo('guard:')).toEqual([300, 'n1 runs line 21.']);
+});
+
+it('searches over several frames, and stops when the user selects a server', () => {
+  const { shown, view } = open(1_000);
+  tickClock(100);
+  act(() => shown().program.onLine(view.state.doc.lineAt(SOURCE.indexOf('my.isHalfway = false'))));
+  stopClock();
+  expect(session.store.getState().pendingSeek?.kind).toBe('searching');
+  perform(() => shown().program.onServer('n2'));
+  const { aside, run } = session.store.getState();
+  expect([run.nowMicros, aside]).toEqual([1_000, 'The search for the line was stopped.']);
 });
 
 it('stays where it is for a line that no step can run, and says which lines can', () => {
