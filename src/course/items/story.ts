@@ -5,7 +5,7 @@ import { withoutFreePlayPrefix } from '../../scenario/free-play-label.ts';
 import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
-import { isComparisonLink, readView } from '../../scenario/links/view.ts';
+import { isComparisonLink, readView, withView } from '../../scenario/links/view.ts';
 import { withAwaitedActionsUntil } from '../../scenario/stories/pending-stops.ts';
 import { type Solution, solutionOf } from '../../scenario/stories/run-question.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
@@ -97,7 +97,7 @@ const PRESET = /\/free-play\?(?:try|system|tab)=/;
 
 /**
  * Loads the story in a link. A title that is not empty replaces its own. It opens from its start, unless the link
- * names a tab, and so is a view that was saved for a lecture.
+ * names a tab, and so is a view that was saved for a lecture. Either way, its code stays open or closed.
  */
 export const loadStoryItem = async (link: string, newTitle: string): Promise<Item> => {
   const resolved = await resolveLink(decodeLink(link), loadProtocol);
@@ -106,7 +106,8 @@ export const loadStoryItem = async (link: string, newTitle: string): Promise<Ite
   const { protocol, library } = resolved;
   const title = newTitle || resolved.scenario.title || 'Untitled scenario';
   const id = library?.scenario === resolved.scenario ? `${protocol.id}/${library.id}` : null;
-  const isSaved = readView(link).tab !== undefined;
+  const { editor, tab } = readView(link);
+  const isSaved = tab !== undefined;
   // A slide's title must not turn a library story with a rule off into the lecturer's own.
   const ownTitle = (isSaved && resolved.scenario.story && resolved.scenario.title) || title;
   const scenario =
@@ -152,7 +153,9 @@ export const loadStoryItem = async (link: string, newTitle: string): Promise<Ite
   return {
     kind: 'story',
     key: id ?? ownStoryKey(scenario),
-    address: isSaved ? `${start.split('?')[0]}${link.slice(link.indexOf('?'))}` : start,
+    address: isSaved
+      ? `${start.split('?')[0]}${link.slice(link.indexOf('?'))}`
+      : withView(start, { editor }),
     protocols: [protocol.id],
     title,
     topic: protocol.title,
