@@ -22,7 +22,7 @@ interface ByHandProps {
   /** CSS pixels per stage unit. */
   readonly scale: number;
   readonly arrowLayer: SVGGElement;
-  /** The nodes' discs, rows and notes. */
+  /** The boxes of the nodes' discs, rows of chips and notes. */
   readonly texts: readonly Box[];
   /** The boxes of the counts, badges and tags on the stage. */
   readonly markStore: StoreApi<readonly Box[]>;
@@ -54,7 +54,7 @@ const Route = ({ drawn, isLit }: { readonly drawn: DrawnMark; readonly isLit: bo
   );
 };
 
-/** A message's name under its button, for a saved picture, which has only the SVG. */
+/** Draws a message's name in the SVG, under its HTML button, because a saved picture contains only the SVG. */
 const Name = ({ colour, count, place: { centre, text }, principal: { state } }: DrawnMark) => {
   const name = [state === 'lost' && '×', text, count > 1 && `[${count}]`].filter(Boolean).join(' ');
   return (
@@ -90,7 +90,7 @@ const Stopwatch = ({ box, isQuiet, node, onMenu, timers }: StopwatchProps) => {
       data-tip={label}
       data-stopwatch={isQuiet && !isChosen ? 'quiet' : 'shown'}
       onClick={({ currentTarget, detail }) => {
-        // The second click of a double click would fire the timer again, or close the menu.
+        // Ignore the second click of a double click, which would fire the timer again or close the menu.
         if (detail > 1) return;
         if (only) only.onSelect();
         else onMenu(currentTarget, [items]);

@@ -5,23 +5,28 @@ import { pointOn } from '../links/lanes.ts';
 
 /** The height of a message's button, and the width of one without a text. */
 const HEIGHT = 26;
-/** The room for its icon and its margins. */
+/** The width that a button's icon and margins add to its text. */
 const PADDING = 30;
 const COUNT_WIDTH = 18;
 
-/** A message waits nearer its receiver if there is room, so that a fan is spread out. */
+/**
+ * The fractions of a link at which to try a waiting message's button, best first. It waits nearer its receiver if there
+ * is room, so that a broadcast's messages spread out.
+ */
 const SHARES = [0.6, 0.5, 0.7, 0.4, 0.8, 0.3, 0.88, 0.2, 0.12];
-/** The mark of a whole broadcast stays near its sender, where its arrows meet. */
+/**
+ * The fractions to try for a button that represents a whole broadcast. It stays near the sender, where its arrows meet.
+ */
 const BROADCAST_SHARES = [0.2, 0.12, 0.3];
-/** How far a button slides off its link's middle, which still passes through it. */
+/** The sideways shifts to try for a button, where 1 is the most at which its link still passes through it. */
 const SLIDES = [0, 0.5, -0.5, 1, -1];
-/** The gaps and angles from its link at which a button may stand aside. */
+/** The distances from its link to try for a button that does not fit on the link. `TURNS_DEGREES` gives the angles. */
 const GAPS = [6, 14, 26, 40, 56, 76, 100];
 const MAX_NEAR_GAP = 14;
 const TURNS_DEGREES = [-90, 90, -60, 60, -120, 120, -35, 35, -145, 145];
 const ASIDE_SHARES = [0.5, 0.3, 0.7, 0.12, 0.88];
 
-/** The link to one receiver of a mark's messages. */
+/** The link to one receiver of a mark (the button for one or more waiting messages). */
 export interface MarkLane {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -32,13 +37,13 @@ export interface MarkLane {
 export interface MarkPlace {
   readonly centre: Point;
   readonly box: Box;
-  /** The form of the label that it shows, or nothing. */
+  /** Which form of the label the button shows, or the empty string for none. */
   readonly form: string;
-  /** That form, with the link's ends if the button stands far from its link. */
+  /** The text to show: `form`, preceded by the link's ends, as in `n1→n2`, if the button is far from its link. */
   readonly text: string;
-  /** The number of messages for which it has room. */
+  /** The number of messages that the button was sized for. */
   readonly count: number;
-  /** Its point on the link, if it stands aside. */
+  /** The point on the link that the button is tied to, if it lies beside the link. */
   readonly anchor?: Point;
 }
 
@@ -49,13 +54,16 @@ interface Placeable {
   readonly count: number;
 }
 
-/** Returns half the width of a button. A crowd's count needs room too, unless it is a broadcast, which has no arrow. */
+/**
+ * Returns half the width of a button. A button for several messages also needs room for their count, except for a
+ * broadcast, where the count takes the arrow's room.
+ */
 const halfWidthOf = ({ count, lanes }: Placeable, text: string): number =>
   ((text ? textWidth(text) + PADDING : HEIGHT) +
     (count > 1 && lanes.length === 1 ? COUNT_WIDTH : 0)) /
   2;
 
-/** Lists the places at which a mark's link passes through it, best first. */
+/** Lists the positions of a button at which its link passes through it, best first. */
 export const placesOnLink = (mark: Placeable, form: string): readonly MarkPlace[] => {
   const { count, lanes } = mark;
   const half = halfWidthOf(mark, form);
@@ -73,7 +81,10 @@ export const placesOnLink = (mark: Placeable, form: string): readonly MarkPlace[
   );
 };
 
-/** Lists the places beside a mark's link, nearest first. Far from its link, it could pass for another link's, so a label also names its ends. */
+/**
+ * Lists the positions of a button beside its link, nearest first. Far from its link, a button could seem to belong to
+ * another, so its label also names the link's ends.
+ */
 export const placesAside = (mark: Placeable, form: string): readonly MarkPlace[] => {
   const { count, lanes } = mark;
   return GAPS.flatMap((gap) =>

@@ -6,7 +6,7 @@ import { SMALL_TYPE, textWidth } from '../labels/text-fit.ts';
 import styles from './Chips.module.css';
 import { CHIP } from './chip-geometry.ts';
 
-/** The form of a chip, which gives the state of its copy. */
+/** The style of a chip (the box for one stored value or log entry), which shows the state of that value. */
 export type ChipForm = CopyState | 'variable' | 'discarded' | 'empty' | 'folded';
 
 interface ChipProps extends SVGProps<SVGGElement> {
@@ -14,7 +14,7 @@ interface ChipProps extends SVGProps<SVGGElement> {
   readonly text: string;
   readonly width: number;
   readonly isLit?: boolean;
-  /** Whether further copies lie behind it. */
+  /** True to draw a second chip behind this one, which shows that there are further values. */
   readonly isStack?: boolean;
 }
 
@@ -36,7 +36,7 @@ export const chipOutline = (width: number, margin: number) => ({
   rx: Math.min(8, width / 2.5) + margin,
 });
 
-/** A value in the current colour, centred on the origin. */
+/** Draws a chip: a small box with a value, in the current colour and centred on the origin. */
 export const Chip = ({ form, text, width, isLit, isStack, children, ...group }: ChipProps) => {
   const room = width - 2 * CHIP.padding + 1;
   const size = clamp(

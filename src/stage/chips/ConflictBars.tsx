@@ -22,7 +22,10 @@ export const ConflictBar = ({ x, width, tip }: ConflictMark) => (
   />
 );
 
-/** Marks where a server's row conflicts with another's, unless that could answer a question. */
+/**
+ * Draws a bar over each of a server's chips that conflicts with another replica's. It draws nothing near a question,
+ * whose answer it could give away.
+ */
 export const ConflictBars = ({ id, row }: { readonly id: NodeId; readonly row: Row }) => {
   const conflicts = useSession((state) => {
     const view = stageViewOf(state);

@@ -1,11 +1,11 @@
 import type { Copy } from '../../sim/protocol/copies.ts';
 import { textWidth } from '../labels/text-fit.ts';
 
-/** A chip's dimensions, in stage units. */
+/** The dimensions of a chip (the box for one stored value or log entry), in stage units. */
 export const CHIP = {
   height: 25,
   minWidth: 42,
-  /** The width of a no-op, which has no text. */
+  /** The width of a no-op's chip, which has no text. */
   sliverWidth: 12,
   padding: 5,
   gap: 3,
@@ -16,13 +16,13 @@ export const CHIP = {
 /** The height of the tray that holds a row of chips. */
 export const TRAY_HEIGHT = CHIP.height + 2 * CHIP.gap;
 
-/** The greatest width of a row. Further data folds into a count. */
+/** The greatest width of a row of chips. Data that does not fit is only counted. */
 export const MAX_ROW_WIDTH = 212;
 
 /** The height of the line for a row's note. */
 export const NOTE_HEIGHT = 24;
 
-/** The width of the mark for a gap in a row, or for a hidden difference. */
+/** The width of the ellipsis that marks omitted slots, and of the ≠ that marks a hidden difference. */
 export const MORE_WIDTH = 12;
 
 /** Returns the width of a chip that shows the whole text. */
@@ -32,6 +32,6 @@ export const chipWidth = (text: string, isVariable = false): number =>
     Math.ceil(textWidth(text, isVariable ? CHIP.variableType : CHIP.type)) + 2 * CHIP.padding,
   );
 
-/** Returns the width of a copy's chip. */
+/** Returns the width of the chip for a stored value or log entry. */
 export const copyWidth = ({ isNoOp, isVariable, label }: Copy): number =>
   isNoOp ? CHIP.sliverWidth : chipWidth(label, isVariable);

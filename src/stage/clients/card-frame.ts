@@ -2,11 +2,17 @@ import { type ClientPlacement, cardOf, FULL_CARD } from '../layout/client-placem
 
 const HALO = 4;
 
-/** Returns whether a card has room for Write and Read. A strip gives that room to a region's name. */
+/**
+ * Returns whether a client's card has room for the Write and Read buttons. On a strip (the two-line card), a region's
+ * name takes that room.
+ */
 export const hasTools = ({ form, width }: ClientPlacement, showsRegion: boolean): boolean =>
   form === 'full' || (width >= FULL_CARD.width && !showsRegion);
 
-/** Returns the attributes of the parts of a card that depend on its size. The prerendered frame is resized with them. */
+/**
+ * Returns the SVG attributes of those parts of a client's card that depend on its size. They are also used to resize
+ * the prerendered home page.
+ */
 export const cardFrameOf = (place: ClientPlacement, showsRegion = false) => {
   const { width, height } = cardOf(place);
   const around = (margin: number) => ({

@@ -22,7 +22,7 @@ import type { Run } from '../../sim/run/run.ts';
 export interface ClientScreen {
   readonly last: OperationRecord;
   readonly card: ClientCard;
-  /** For each of the card's values, the write whose colour it has. */
+  /** For each of the card's values, the write that gives it its colour, or null. */
   readonly copies: readonly (Copy | null)[];
 }
 
@@ -30,15 +30,15 @@ export interface ClientScreen {
 export interface ClientAppearance {
   readonly id: NodeId;
   readonly status: NodeView['status'];
-  /** The server it talks to. */
+  /** The server that the client is sending its request to, or would send the next one to. */
   readonly server: NodeId;
-  /** The pending request, or else the last one, or empty. */
+  /** The label of the pending request, or else of the last one. Empty before the first request. */
   readonly request: string;
   /** The requests that wait behind the pending one. */
   readonly queued: readonly string[];
   /** The world time at which the pending request began, or null. */
   readonly waitingSinceMicros: Micros | null;
-  /** Null until its first request. */
+  /** What the client's card shows. Null until its first request. */
   readonly screen: ClientScreen | null;
 }
 
@@ -58,7 +58,7 @@ const copiesOf = (
     return others.every(({ colour }) => isSameValue(colour, copy?.colour)) ? copy : null;
   });
 
-/** Returns the screens at the moment shown. The client with the latest request comes first. */
+/** Returns what each client's card shows at the current moment. The client with the latest request comes first. */
 export const clientScreensOf = ({
   eventCount,
   operations,

@@ -7,7 +7,7 @@ import type { StageView } from '../stage-view.ts';
 
 const cache = new WeakMap<StageView, ReturnType<typeof loadedTags>>();
 
-/** Returns the tags of the requests that the cards show. */
+/** Returns the tags, such as "stale" or "lost", of the requests that the clients' cards show. */
 export const shownTags = (run: Run, view: StageView): ReturnType<typeof loadedTags> => {
   const tags =
     cache.get(view) ??
@@ -19,7 +19,10 @@ export const shownTags = (run: Run, view: StageView): ReturnType<typeof loadedTa
   return tags;
 };
 
-/** Leaves out a framed card's tag if the callout says the same, or something graver. */
+/**
+ * Returns a client's tag, or undefined if its card is framed as evidence of a violation whose label says the same or
+ * something more serious.
+ */
 export const tagBesideHarm = (
   tag: ReplyTag | undefined,
   client: NodeId,
@@ -28,6 +31,7 @@ export const tagBesideHarm = (
   if (!tag || !harm?.evidence?.some(({ node }) => node === client)) return tag;
   if (harm.id === 'no-lost-writes' && (tag.kind === 'lost' || tag.kind === 'discarded'))
     return undefined;
-  // A store may allow stale reads, but not one that misses the client's own write.
+  // Drop a mere caution beside a serious violation. For example, a store may allow stale reads, but not one that misses
+  // the client's own write.
   return tag.tone === 'caution' && !harm.isMild ? undefined : tag;
 };

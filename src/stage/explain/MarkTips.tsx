@@ -15,10 +15,13 @@ import { describeServer } from './describe-server.ts';
 import { explainMark } from './explain-mark.ts';
 import { findMarkElement, readMark } from './find-mark.ts';
 
-/** A large shape's tooltip hangs below the pointer, which is about this tall. */
+/** The approximate height of the mouse pointer. A quorum's shape is large, so its tooltip hangs below the pointer. */
 const POINTER_PIXELS = 16;
 
-/** The general terms serve until the protocol's own have loaded, or if they cannot be. */
+/**
+ * Returns the glossary's definitions. It has only the general terms until the protocol's own have loaded, or if they
+ * fail to load.
+ */
 const useDefinitions = (): Definitions => {
   const id = useStageView(({ protocol }) => protocol.id) ?? '';
   const [loaded, setLoaded] = useState<ReadonlyMap<string, readonly GlossaryTerm[]>>();
@@ -30,7 +33,7 @@ const useDefinitions = (): Definitions => {
   return useMemo(() => indexDefinitions(id, loaded?.get(id) ?? []), [id, loaded]);
 };
 
-/** Gives every mark of a scene a tooltip, for the pointer and for touch. */
+/** Gives everything that is drawn on the stage a tooltip, for the pointer and for touch. */
 export const MarkTips = ({ svg }: { readonly svg: RefObject<SVGSVGElement | null> }) => {
   const session = useOwnSession();
   const definitions = useDefinitions();
@@ -43,7 +46,8 @@ export const MarkTips = ({ svg }: { readonly svg: RefObject<SVGSVGElement | null
       const view = stageViewOf(state);
       const element = findMarkElement(scene, target, point);
       if (view === null || element === null) return null;
-      // A tapped button has acted, and a node's menu begins with the same sentence.
+      // A tap shows no tooltip on a button, which has already acted, or on a node, whose menu begins with the same
+      // sentence.
       if (isTouch && element.matches('[role="button"], [data-tool], [data-node]')) return null;
       if (element.matches('[data-node]') && element.querySelector('[aria-expanded="true"]'))
         return null;
@@ -66,7 +70,7 @@ export const MarkTips = ({ svg }: { readonly svg: RefObject<SVGSVGElement | null
   return null;
 };
 
-/** The sentence on a message in flight. */
+/** Shows the sentence that explains a message in flight. */
 export const MessageSentence = ({ message }: { readonly message: MessageInFlight }) => {
   const definitions = useDefinitions();
   const refusal = useRefusal(message);

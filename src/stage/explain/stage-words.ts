@@ -28,7 +28,7 @@ export const COMMON_WORDS: Words = {
   waiting: 'it needs a message from another server before it can go on',
 };
 
-/** By protocol, the words that mean something more specific on its stage. */
+/** For each protocol ID, the words that have a more specific meaning on that protocol's stage. */
 export const OWN_WORDS: Readonly<Record<string, Words>> = {
   bimodal: { gossiping: 'it tells random peers which recent messages it holds' },
   'bracha-broadcast': {

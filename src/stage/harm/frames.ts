@@ -19,12 +19,15 @@ import {
 import type { StageLayout } from '../layout/layout.ts';
 import type { StageView } from '../stage-view.ts';
 
-/** The outline of a disc, a card or some chips. */
+/** The outline around a disc, a card or some chips that are evidence of a violation. */
 export interface Frame {
   readonly node: NodeId;
   readonly kind: 'disc' | 'card' | 'chip';
   readonly box: Box;
-  /** The rest of the row. A tail across a chip would seem to strike it out. */
+  /**
+   * The boxes of the row's other chips. The pointer from the violation's label avoids them, since it would seem to
+   * strike them out.
+   */
   readonly others?: readonly Box[];
 }
 
@@ -59,7 +62,8 @@ const frameOf = (
     const reach = layout.metrics.radius + RING_MARGIN;
     return { node, kind: 'disc', box: boxAround(point, reach, reach) };
   }
-  // A no-op is only a sliver, so its frame takes in the next entry. In a single log, that would seem to be the lost one.
+  // When logs are compared, a no-op's frame also takes in the next entry, because the no-op's chip is only a sliver.
+  // With a single log, that entry would seem to be the lost one.
   const next = comparesLogs && last.copy?.isNoOp ? all[all.indexOf(last) + 1] : undefined;
   const chips = next?.copy ? [...own, next] : own;
   const y = point.y + rowTopOf(layout, node) + TRAY_HEIGHT / 2;
@@ -69,7 +73,7 @@ const frameOf = (
   return { node, kind: 'chip', box: growBox(boundsOf(chips.map(boxOf)), CHIP_MARGIN), others };
 };
 
-/** Adds a frame, joined with those of the same row or node that it touches. */
+/** Adds a frame to a list, merging it with any frames of the same node and kind that it overlaps. */
 const withFrame = (frames: readonly Frame[], frame: Frame): readonly Frame[] => {
   const touches = ({ box, kind, node }: Frame): boolean =>
     node === frame.node && kind === frame.kind && boxesOverlap(box, frame.box);
@@ -77,7 +81,10 @@ const withFrame = (frames: readonly Frame[], frame: Frame): readonly Frame[] => 
   return [...frames.filter((each) => !touches(each)), { ...frame, box }];
 };
 
-/** Outlines the evidence, the newest last. A chip that is not drawn leaves the mark to its server. */
+/**
+ * Returns the frames around a violation's evidence, the newest last. If a chip in the evidence is not drawn, its
+ * server's disc is framed instead.
+ */
 export const framesOf = (
   evidence: readonly EvidencePlace[],
   view: StageView,

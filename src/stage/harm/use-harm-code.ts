@@ -20,7 +20,10 @@ export const loadHarmCode = (): Promise<void> =>
 export const isSuspectRun = ({ broken, scenario }: Run): boolean =>
   Boolean(broken[0] ?? scenario.rulesOff?.[0] ?? scenario.changes);
 
-/** Returns whether the stage's run may have a violation. Only the page's own run has verdicts that say so. */
+/**
+ * Returns whether the stage's run may have a violation. Only the page's main run has verdicts to say so. Any other run
+ * counts as soon as it has a request.
+ */
 const useIsSuspect = (): boolean => {
   const hasVerdicts = useOwnSession().store === session.store;
   const isViolated = useVerdicts(({ convergence, judged }) =>
@@ -33,7 +36,10 @@ const useIsSuspect = (): boolean => {
   });
 };
 
-/** Keeps the session's `harm` up to date, except near a question, and returns the code that draws it once loaded. */
+/**
+ * Keeps the session's `harm` (the violation that the stage marks) up to date, and returns the code that draws it.
+ * Returns null until that code has loaded, and near a question.
+ */
 export const useHarmCode = (): HarmCode | null => {
   const { store } = useOwnSession();
   const code = useLoadedCode();

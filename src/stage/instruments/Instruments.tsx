@@ -68,13 +68,13 @@ const readingsOf = (state: SessionState): readonly Reading[] => {
   return state.run && view ? readInstruments(state.run.world, view) : [];
 };
 
-/** Returns the place of each server's clock or lock. */
+/** Returns the box of each server's clock or lock. */
 export const useInstrumentBoxes = (
   layout: StageLayout,
   texts: readonly Box[],
   links: readonly Segment[],
 ): ReadonlyMap<NodeId, InstrumentBox> => {
-  // Serialised, so that a moving hand places nothing again.
+  // Serialise only the IDs and kinds, so that a moving hand does not trigger a new placement.
   const wanted = useSession((state) => JSON.stringify(readingsOf(state), ['id', 'kind']));
   return useMemo(
     () => placeInstruments(JSON.parse(wanted), layout, texts, links),

@@ -6,7 +6,7 @@ import { stemsOf } from '../../text/name-tokens.ts';
 
 /** More labels than this cannot be read at a glance. */
 const MAX_LABELS = 5;
-/** Among more messages than this, one that follows another of its type on a link speaks for both. */
+/** With more candidates than this, a message is left out if a later one of the same type is on the same link. */
 const MAX_WITH_EARLIER = 12;
 
 const isPointedAt = (message: MessageInFlight, pointer: Pointer): boolean => {
@@ -16,8 +16,9 @@ const isPointedAt = (message: MessageInFlight, pointer: Pointer): boolean => {
 };
 
 /**
- * Chooses the messages that get an arrow and a label in a story or between stops, the author's subject first.
- * Routine messages are chosen only if the author names them or, with `allowsRoutine`, if nothing else is in flight.
+ * Chooses the messages that get an arrow and a label, in a story or between narrated stops. Messages that the author's
+ * caption names or points at come first. Routine messages such as heartbeats are chosen only if the author names them
+ * or, with `allowsRoutine`, if nothing else is in flight.
  */
 export const chooseMessages = (
   messages: readonly MessageInFlight[],
@@ -67,7 +68,10 @@ export const chooseMessages = (
   return ranked.filter(({ label }) => labels.includes(label)).map(({ message }) => message);
 };
 
-/** Returns those of a stop's messages that have left by now. One that has vanished on its way gets no arrow. */
+/**
+ * Returns the messages that a caption is about and that have been sent by now. A message that was lost on its way,
+ * other than at a cut link, is left out.
+ */
 export const messagesOfSubject = (
   { messages }: Subject,
   inFlight: readonly MessageInFlight[],

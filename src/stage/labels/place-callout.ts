@@ -22,7 +22,9 @@ export interface PlacedCallout {
   readonly tail: readonly Point[];
 }
 
-/** Places a callout in the free space next to its node or link. Returns null if that is not on the stage. */
+/**
+ * Places a callout in the free space next to its node or link. Returns null if that node or link is not on the stage.
+ */
 export const placeCallout = (
   { text, node, peer }: Callout,
   layout: StageLayout,

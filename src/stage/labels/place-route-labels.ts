@@ -16,7 +16,10 @@ import { pointOn } from '../links/lanes.ts';
 import type { Boundary } from '../partitions/boundaries.ts';
 import { pillBox } from './pill-box.ts';
 
-/** An arrow of a route, and the point that its label should be near, if not its middle. */
+/**
+ * One hop of a request's route. `anchor` is the point that its label should be near, and defaults to the arrow's
+ * middle.
+ */
 export interface RouteArrow {
   readonly text: string;
   readonly lane: Lane;
@@ -26,16 +29,24 @@ export interface RouteArrow {
 const STEP = { x: 8, y: 4 };
 const MAX_STEPS = 16;
 const STEPS = Array.from({ length: 2 * MAX_STEPS + 1 }, (_, index) => index - MAX_STEPS);
-/** The fractions of each arrow that labels leave visible, and by how much. */
+/**
+ * The points along each arrow that labels must leave visible, as fractions of its length, and the margin kept around
+ * them.
+ */
 const VISIBLE = { shares: [0.25, 0.5, 0.75, 1], margin: 4 };
-/** A label would rather be this much further away than on or beyond a partition's boundary. */
+/** The cost, as extra distance, of a label on or beyond a partition's boundary. */
 const BOUNDARY_COST = 60;
-/** Another arrow may be this much nearer to a label than its own, as the reply on the same link is. */
+/**
+ * Another arrow may be at most this much nearer to a label than the label's own arrow. That allows for a reply on the
+ * same link.
+ */
 const MAX_LEAD = 16;
-/** Among places that are equally near, a label takes the most central. */
+/** The weight of a label's offset from its anchor, so that among equally near positions it takes the most central. */
 const CENTRE_WEIGHT = 0.2;
 
-/** Returns the centre of each arrow's label: the nearest free place, on its sender's side if possible. */
+/**
+ * Returns the centre of each arrow's label: the nearest free position, on the sender's side of a partition if possible.
+ */
 export const placeRouteLabels = (
   arrows: readonly RouteArrow[],
   obstacles: readonly Box[],
@@ -67,7 +78,7 @@ export const placeRouteLabels = (
         const away = distanceToBox(anchor, box) + CENTRE_WEIGHT * Math.hypot(x, y);
         if (away >= least || !insideBox(box, stage) || nearby.some((it) => boxesOverlap(box, it)))
           continue;
-        // Much nearer to another arrow, it would be read as that one's.
+        // Skip a position that is much nearer to another arrow, where the label would be read as that arrow's.
         const own = distanceToBox(anchor, box);
         if (
           middles.some(

@@ -2,7 +2,10 @@ import type { Box, Point } from './geometry.ts';
 import type { NodeMetrics } from './node-metrics.ts';
 
 const FLATTEST_ELLIPSE = 1.9;
-/** However low the stage is, an ellipse may be this wide on each side, so that three rows of two chips fit abreast. */
+/**
+ * However low the stage is, an ellipse's horizontal radius may be this large, so that three rows of two chips fit side
+ * by side.
+ */
 const MIN_RADIUS_X = 160;
 
 const bulged = (share: number, bulge: number): number =>
@@ -107,7 +110,7 @@ export const placeServers = (
   const highest = Math.min(...ys);
   const lowest = Math.max(...ys);
   if (lowest - highest < 1) return points.map(({ x }) => ({ x, y: centre.y }));
-  // The same across, which leaves room between the servers for message labels.
+  // Also stretch the ring to the full width, which leaves room between the servers for message labels.
   const stretch = radiusX / Math.max(1, ...points.map(({ x }) => Math.abs(x - centre.x)));
   return points.map(({ x, y }) => ({
     x: centre.x + (x - centre.x) * stretch,

@@ -8,7 +8,10 @@ import { legendEntries } from './entries.tsx';
 import styles from './Legend.module.css';
 import { listDeclaredMarks, sampleMarks } from './possible-marks.ts';
 
-/** Samples one story in each task, so that the dialog opens at once. Empty until all are done. */
+/**
+ * Returns the kinds of mark that a protocol can draw, found by sampling its stories. It samples one story in each task,
+ * so that the dialog opens at once, and is empty until all are done.
+ */
 const usePossibleMarks = (protocol: Protocol | null): readonly MarkKind[] => {
   const [marks, setMarks] = useState<readonly MarkKind[]>([]);
   useEffect(() => {
@@ -33,7 +36,10 @@ interface LegendProps {
   readonly onClose: () => void;
 }
 
-/** Explains the marks on the stage, and then the protocol's others. */
+/**
+ * The Legend dialog. It explains the marks (symbols) that are on the stage now, and then the others that the protocol
+ * can draw.
+ */
 export const Legend = ({ stage, onClose }: LegendProps) => {
   const protocol = useStageView((view) => view.protocol);
   const [drawn] = useState(() => listDrawnMarks(stage.current ?? document));

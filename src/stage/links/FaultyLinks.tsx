@@ -8,7 +8,7 @@ import { faultyLaneOf, faultyPathsOf } from './faulty-paths.ts';
 import { findFaultyServers, placeServerLabel } from './faulty-servers.ts';
 import { LinkLabel, placeLinkLabel } from './LinkLabel.tsx';
 
-/** More labels than this would hide the messages. */
+/** If more links than this need their own label, none gets one, because the labels would hide the messages. */
 const MAX_LABELS = 6;
 
 interface FaultyLinksProps {
@@ -16,7 +16,10 @@ interface FaultyLinksProps {
   readonly obstacles: readonly Box[];
 }
 
-/** Draws each slow or lossy link in amber, with its amounts where they cover nothing. A server's links share one label. */
+/**
+ * Draws each slow or lossy link in amber, with a label for its delay and loss where that covers nothing. If a server's
+ * links all have the same fault, they share one label.
+ */
 export const FaultyLinks = ({ layout, obstacles }: FaultyLinksProps) => {
   useSession(({ revision }) => revision);
   const run = useSession((state) => state.run);

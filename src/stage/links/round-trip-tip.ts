@@ -4,7 +4,7 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
 
-/** Gives a link's present round trip, if its ends have regions. */
+/** Returns the tooltip with a link's current round-trip time, or undefined unless both its ends are in regions. */
 export const roundTripTip = (run: Run | null, from: NodeId, to: NodeId): string | undefined => {
   if (!run?.scenario.regions) return undefined;
   const { scenario, world } = run;

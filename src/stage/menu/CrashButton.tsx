@@ -14,7 +14,10 @@ import styles from './StageMenu.module.css';
 
 const BUTTON_PIXELS = { width: 60, height: 24 };
 const GAP_PIXELS = 3;
-/** The room for “Down”, no region, a row and “on disk”. */
+/**
+ * The text widths of a crashed server, in the order of `TextWidths`: the role “Down”, no region, a row of chips and the
+ * note “on disk”.
+ */
 const CRASHED_WIDTHS = [48, 0, 64, 64] as const;
 
 interface CrashButtonProps {
@@ -23,13 +26,13 @@ interface CrashButtonProps {
   /** CSS pixels per stage unit. */
   readonly scale: number;
   readonly obstacles: readonly Box[];
-  /** The nodes' discs, rows and notes, such as “on disk”. */
+  /** The boxes of the nodes' discs, rows of chips and notes, such as “on disk”. */
   readonly texts: readonly Box[];
   /** The boxes of the counts, badges and tags on the stage. */
   readonly markStore: StoreApi<readonly Box[]>;
 }
 
-/** Crash or Restart, beside the selected server's disc. */
+/** The Crash or Restart button beside the selected server's disc. */
 export const CrashButton = ({
   id,
   layout,
@@ -47,12 +50,13 @@ export const CrashButton = ({
   const [placed, setPlaced] = useState<{ readonly seat: string; readonly point: Point }>();
   if (centre === undefined) return null;
   const isBeside = (box: Box): boolean => distanceToBox(centre, box) > 0;
-  // The button stays under the pointer after a crash, so it leaves room for the note that appears then.
+  // The button must stay under the pointer after a crash, so it leaves room for the “on disk” note that appears then.
   const noteRoom = textBoxesOf(layout, { [id]: CRASHED_WIDTHS }, [id]);
   const marks = [...annotations, ...[...texts, ...noteRoom].filter(isBeside)];
   const button = { width: BUTTON_PIXELS.width / scale, height: BUTTON_PIXELS.height / scale };
   const seat = [centre.x, centre.y, metrics.radius, scale].join();
-  // Labels come and go. It moves only to uncover a mark such as “in both”, and never from under the pointer.
+  // Keep the button still as labels come and go. It moves only with its server, or to uncover a badge such as “in both”
+  // while the pointer is elsewhere.
   if (placed?.seat !== seat || (!isPointedAt && coversMark(placed.point, button, marks))) {
     const point = placeButton(
       centre,
@@ -68,7 +72,7 @@ export const CrashButton = ({
   if (point === undefined || (kind !== 'kill' && kind !== 'restart')) return null;
   const label = kind === 'kill' ? 'Crash' : 'Restart';
   const perform = (): void => {
-    // The panel shows what the crash loses, or what the restart brings back.
+    // Open the server's panel, which shows what the crash loses or what the restart brings back.
     own.selectOnStage({ kind: 'node', id });
     own.intervene({ kind, node: id });
   };
@@ -82,7 +86,7 @@ export const CrashButton = ({
       shortcut={crashCommands.toggleCrash}
       onPointerEnter={() => setIsPointedAt(true)}
       onPointerLeave={() => setIsPointedAt(false)}
-      // A double click must not crash and restart it at once.
+      // Ignore the second click of a double click, which would restart the server that has just crashed.
       onClick={({ detail }) => detail < 2 && perform()}
     >
       {label}

@@ -8,14 +8,20 @@ import {
 } from '../layout/geometry.ts';
 
 const DIRECTIONS = 16;
-/** Much of an obstacle is empty room that a node reserves, whereas all of a mark is words. */
+/**
+ * Covering a mark (a label, badge or other text) costs this many times as much as covering an obstacle, much of which
+ * is empty room that a node reserves.
+ */
 const MARK_WEIGHT = 100;
 
 /** Whether a button at a point covers one of these marks. */
 export const coversMark = (point: Point, button: Size, marks: readonly Box[]): boolean =>
   totalOverlap(boxAround(point, button.width / 2, button.height / 2), marks) > 0;
 
-/** Returns the centre of a button that touches a circle, where it stays on the stage and covers the least. Outwards wins a tie. */
+/**
+ * Returns the centre of a button that touches a circle, at the position where it stays on the stage and covers the
+ * least. A tie goes to the position that faces away from the stage's centre.
+ */
 export const placeButton = (
   centre: Point,
   radius: number,

@@ -21,7 +21,7 @@ export class LossCrosses {
     this.#makeElement = makeElement;
   }
 
-  /** Places a cross for each loss, and hides the others. */
+  /** Places a cross for each loss, and hides the unused elements. */
   show(
     losses: readonly Loss[],
     ways: MessageRoutes,
@@ -39,7 +39,7 @@ export class LossCrosses {
     }
   }
 
-  /** Fades the crosses to their strength at a time. */
+  /** Sets each cross's opacity for a virtual time. */
   draw(micros: number): void {
     for (const { element, loss } of this.#crosses)
       if (loss)

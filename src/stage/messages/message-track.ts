@@ -13,14 +13,17 @@ export interface MessageRoutes {
   readonly layout: StageLayout;
   /** Returns the fraction of the lane between two nodes at which the link is cut. */
   readonly cutShare: (from: NodeId, to: NodeId) => number;
-  /** The glide by which the nodes are coming to that layout. */
+  /** The animation by which the nodes are moving to `layout`, if there is one. */
   readonly glide?: Glide | null;
 }
 
-/** The number of straight pieces that stand for a lane in an animation. */
+/** The number of straight segments that approximate a message's path in an animation. */
 const STEPS = { curve: 10, detour: 32 } as const;
 
-/** Returns the track of a mark that is at some fraction of a lane at each time. */
+/**
+ * Returns the track (position as a function of virtual time) of something that moves along a lane. `shareAt` gives the
+ * fraction of the lane at each time.
+ */
 export const trackAlong = (
   lane: Lane,
   startMicros: number,
@@ -36,7 +39,10 @@ export const trackAlong = (
   },
 });
 
-/** Returns the track of a message's shape. A lost one stays until its cross takes its place. */
+/**
+ * Returns the track of a message's symbol. A message that will be lost stays visible at the end of its track, until its
+ * cross replaces it.
+ */
 export const messageTrackOf = (message: MessageInFlight, lane: Lane, cutShare: number): Track => ({
   ...trackAlong(
     lane,
@@ -47,7 +53,10 @@ export const messageTrackOf = (message: MessageInFlight, lane: Lane, cutShare: n
   vanishes: message.diesAtMicros === null,
 });
 
-/** Returns the line that trails a message. Rotating a fixed line would cost more in every frame. */
+/**
+ * Returns the path of the line that trails a message, already at the lane's angle. Rotating a fixed line would cost
+ * more in every frame.
+ */
 export const tailPath = ({ degrees }: Lane): string => {
   const angle = (degrees * Math.PI) / 180;
   const behind = (distance: number): string =>

@@ -49,8 +49,8 @@ const isConnected = (points: ReadonlyMap<NodeId, Point>): boolean => {
 };
 
 /**
- * Returns the node to which an arrow key leads, or null. That is the nearest in its direction. If a node would then be
- * out of reach, Left and Right visit every node in turn instead.
+ * Returns the node to which an arrow key leads, or null. That is normally the nearest node in the key's direction. If
+ * that rule would leave some node unreachable, Left and Right visit every node in turn instead.
  */
 export const neighbour = (
   points: ReadonlyMap<NodeId, Point>,

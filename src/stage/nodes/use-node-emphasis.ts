@@ -46,11 +46,14 @@ const emphasisFlags = (state: SessionState, id: NodeId, epochText?: string): num
   return flags;
 };
 
-/** Returns the attributes and screen-reader text for a node that is selected, hovered, highlighted or faded. Pointing at its epoch in the caption also hovers it. */
+/**
+ * Returns the attributes and screen-reader text for a node that is selected, hovered, highlighted or faded. A node also
+ * counts as hovered while the pointer is on its `epochText`, such as "term 2", in the caption.
+ */
 export const useNodeEmphasis = (id: NodeId, epochText?: string) => {
   const session = useOwnSession();
   const unpoint = (): void => session.setHover(null);
-  // One subscription to a number, because every node's runs after each event.
+  // Use a single subscription that returns bit flags, because every node's selector runs after each event.
   const flags = useSession((state) => emphasisFlags(state, id, epochText));
   const has = (flag: keyof typeof FLAGS): boolean => (flags & FLAGS[flag]) !== 0;
   const light = has('lit') ? 'lit' : has('faded') ? 'faded' : undefined;

@@ -8,7 +8,10 @@ import {
 } from '../layout/geometry.ts';
 import { laneX, laneY } from '../links/lanes.ts';
 
-/** A closed outline of a zone. A zone can have several, including holes. */
+/**
+ * A closed outline of a zone (the area of the stage that belongs to one side of a partition). A zone can have several,
+ * including holes.
+ */
 export type Outline = readonly Point[];
 
 /** The line between two zones. */
@@ -55,6 +58,6 @@ const wholeStage = ({ width, height }: Size): readonly Outline[] => [
   ],
 ];
 
-/** Returns a zone's outlines, or the whole stage if there is no partition. */
+/** Returns the outlines of the zone with the given index, or of the whole stage if there is no partition. */
 export const outlinesOf = (grounds: Zones | null, place: number, size: Size): readonly Outline[] =>
   grounds === null ? wholeStage(size) : (grounds.outlines.get(place) ?? []);

@@ -3,7 +3,7 @@ import { type Box, distance, interpolate, type Point, type Size } from '../layou
 
 /** The approximate side of a cell, in stage units. */
 export const CELL = 8;
-/** On a phone, two sides' labels can be closer than a usual cell is wide. */
+/** The smaller cell size for a phone, where two sides' labels can be closer together than a usual cell is wide. */
 export const PHONE_CELL = 4;
 
 /** A priority queue of cells. Costs are small, so it has one bucket for each whole number. */
@@ -147,7 +147,10 @@ export class Grid {
     return this.#flood(sources, reach + this.side).distances;
   }
 
-  /** Searches from the sources, cheapest cells first. A cell's weight is the same from every side, so its first way is its best. */
+  /**
+   * Searches from the sources, cheapest cells first. A cell costs the same to enter from any neighbour, so the first
+   * path that reaches it is the cheapest.
+   */
   #search(
     sources: readonly number[],
     isGoal: (cell: number) => boolean,
@@ -176,7 +179,10 @@ export class Grid {
     return { costs, previous, goal: -1 };
   }
 
-  /** Returns the corners of the cheapest path from a source to a goal, or null if there is none. Weights are whole or infinite. */
+  /**
+   * Returns the corners of the cheapest path from a source to a goal, or null if there is none. Weights must be
+   * integers or infinite.
+   */
   findPath(
     sources: readonly number[],
     isGoal: (cell: number) => boolean,

@@ -27,9 +27,9 @@ export interface Slice {
 
 /** A shorter drag is treated as accidental. */
 export const MIN_PIXELS = 24;
-/** A line is extended in the direction of this many final pixels, which smooths out hand tremor. */
+/** A line is extended in the direction of its last stretch of this many pixels, which smooths out hand tremor. */
 const END_PIXELS = 48;
-/** A line is a loop if its ends are within this fraction of its length. */
+/** A line counts as a loop if the distance between its ends is less than this fraction of its length. */
 const LOOP_SHARE = 0.2;
 const MIN_LOOP_AREA = 3_600;
 /** The number of segments in the arc around the outside of the stage. */

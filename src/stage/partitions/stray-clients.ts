@@ -20,8 +20,8 @@ import { type CardTarget, placeCards } from '../layout/place-cards.ts';
 const CLEARANCE = 18;
 
 /**
- * Where the servers keep their places, moves each client that stands nearest to another side's server, or too close to its nodes,
- * so that no boundary has to squeeze past it. The `fixed` nodes stay.
+ * For a partition in which the servers do not move, moves each client that is nearest to another side's server, or too
+ * close to that side's nodes, so that no boundary has to squeeze past it. The `fixed` nodes stay where they are.
  */
 export const gatherClients = (
   whole: StageLayout,

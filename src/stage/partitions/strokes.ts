@@ -15,7 +15,7 @@ import { nextServerOf } from '../links/next-request.ts';
 import { stageViewOf } from '../use-stage.ts';
 import { lengthOf, MIN_PIXELS } from './slicing.ts';
 
-/** A longer line draws a partition. */
+/** The longest stroke that cuts only the links that it crosses. A longer line draws a partition. */
 const MAX_STROKE_PIXELS = 72;
 /** A link may bend around a node, so it is followed in this many straight pieces. */
 const PIECES = 15;
@@ -30,7 +30,10 @@ const crosses = (line: readonly Point[], lane: ReturnType<typeof lineBetween>): 
   );
 };
 
-/** Returns the working links that a short stroke crosses. Null if the line draws a partition, as it always does in a challenge or on request. */
+/**
+ * Returns the working links that a short stroke crosses. Returns null if the line should draw a partition instead, as
+ * it always does in a challenge or while the partition tool is active.
+ */
 export const linksUnderStroke = (
   { limits, store }: Session,
   layout: StageLayout,
@@ -45,7 +48,7 @@ export const linksUnderStroke = (
     const target = nextServerOf(state, id) ?? server;
     return target ? [[id, linkedServer(id, target, view.outlooks, layout)]] : [];
   });
-  // A graph's edges are drawn in place of the mesh, and a hash ring's line is no link.
+  // Only drawn links can be cut. A graph topology's edges replace the mesh, and a hash ring's line is not a link.
   const { links, members, topology } = view;
   const mesh = topology && !layout.isBoxed ? [] : idleLinks(members.servers, links);
   const ofServers = topology?.kind === 'graph' ? topology.edges : mesh;
@@ -56,7 +59,7 @@ export const linksUnderStroke = (
       layout.points.has(to) &&
       crosses(line, lineBetween(layout, from, to)),
   );
-  // A stroke across a ring's line is meant for a link too, and must not split the cluster.
+  // On a hash ring, a short stroke that crosses no link was still meant for one, and must not partition the cluster.
   const isRing = topology && topology.kind !== 'graph' && !layout.isBoxed;
   return crossed.length > 0 || isRing ? crossed : null;
 };

@@ -5,7 +5,7 @@ import type { Grid } from './grid.ts';
 
 interface Run {
   readonly points: readonly Point[];
-  /** The group on the other side; -1 along the stage's edge. */
+  /** The group (side of the partition) on the far side of this stretch of outline; -1 along the stage's edge. */
   readonly beyond: number;
 }
 
@@ -49,7 +49,7 @@ interface GroupEdge {
 /** Returns the edges of a group's cells, except those between two of its own cells. */
 const outerEdges = (grid: Grid, groups: Int32Array): Map<number, GroupEdge[]> => {
   const { columns, rows } = grid;
-  // Edges are joined by the identity of their corners.
+  // Create each corner only once, because edges are later joined by the identity of their corner objects.
   const corners: Point[] = [];
   const corner = (column: number, row: number): Point => {
     const index = row * (columns + 1) + column;
@@ -149,11 +149,14 @@ const junctionsOf = (edges: ReadonlyMap<number, readonly GroupEdge[]>): Set<Poin
       meeting.set(to, (meeting.get(to) ?? 0) + 1);
     }
   }
-  // Each boundary edge is counted from both zones.
+  // Each boundary edge is counted from both zones, so an ordinary corner has a count of 4.
   return new Set([...meeting].filter(([, count]) => count !== 4).map(([point]) => point));
 };
 
-/** The least and the greatest distance by which straightening may shift a boundary. */
+/**
+ * The least distance, in cells, by which straightening may shift a boundary. `MAX_SLACK` is the greatest, in stage
+ * units.
+ */
 const MIN_SLACK_CELLS = 0.9;
 const MAX_SLACK = 48;
 

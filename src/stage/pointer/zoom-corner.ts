@@ -26,8 +26,8 @@ export const cornerBox = (
 };
 
 /**
- * The fraction of a single button that may overlap obstacles, since node boxes are larger than
- * their visible parts.
+ * The fraction of a single button that may overlap obstacles. Some overlap is harmless, since nodes' boxes are larger
+ * than their visible parts.
  */
 const TOLERATED_SHARE = 0.2;
 

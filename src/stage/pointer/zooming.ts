@@ -7,7 +7,7 @@ export interface Pinch {
   readonly span: number;
 }
 
-/** A smaller distance between fingers would zoom erratically. */
+/** The least distance between two fingers that is used. A smaller one would zoom erratically. */
 const MIN_SPAN_PIXELS = 20;
 
 /** Returns the pinch formed by two pointers. */
@@ -21,7 +21,7 @@ const MODE_PIXELS = [1, 16, 400] as const;
 const PIXELS_PER_DOUBLING = 240;
 /** Caps the zoom from one event of a coarse wheel. */
 const GREATEST_STEP_PIXELS = 120;
-/** A trackpad pinch arrives as a wheel event with Ctrl and much smaller deltas. */
+/** The multiplier for a trackpad pinch, which arrives as a wheel event with Ctrl and much smaller deltas. */
 const PINCH_PIXELS = 4;
 
 /** Returns the zoom factor for a wheel event, above 1 to zoom in. */
@@ -35,7 +35,7 @@ export const wheelFactor = ({
   return 2 ** (-step / PIXELS_PER_DOUBLING);
 };
 
-/** Returns whether a pointer is on an interactive mark rather than the background. */
+/** Returns whether an event's target is a node, message, link or button, rather than the stage's background. */
 export const isInteractiveTarget = (target: EventTarget): boolean =>
   target instanceof Element &&
   target.closest('[data-node], [data-message], [data-crowd], [data-link], [role="button"]') !==

@@ -32,7 +32,7 @@ export const QuorumShapes = ({ isPlaying, shapes }: QuorumShapesProps) => (
   </g>
 );
 
-/** The mark of a server that is in both quorums of a pair, centred on a point. */
+/** Draws the "in both" badge of a server that is in two intersecting quorums, centred on a point. */
 export const SharedBadge = ({ x, y }: Point) => (
   <g className={styles['badge']} transform={`translate(${x} ${y})`}>
     <rect
@@ -88,7 +88,7 @@ export const QuorumLabels = ({ counts, labels }: Omit<QuorumMarks, 'badges'>) =>
   </>
 );
 
-/** Marks the servers that a pair of quorums shares. */
+/** Draws an "in both" badge at each server that two intersecting quorums share. */
 export const SharedBadges = ({ badges }: Pick<QuorumMarks, 'badges'>) =>
   badges.map(({ box, id }) => (
     <g key={id} data-in-both={id} data-tip={`${id} is a member of both quorums.`}>

@@ -5,23 +5,23 @@ import { PLAIN_SIZE } from './place-label.ts';
 import type { QuorumPicture } from './quorum-picture.ts';
 import { briefCount, shortestCount } from './quorum-text.ts';
 
-/** A quorum's count on the line of its side, or of the whole cluster. */
+/** A quorum's count, written on the heading line of its side of a partition, or of the whole cluster. */
 export interface HeadingCount {
   readonly picture: QuorumPicture;
   readonly box: Box;
-  /** One for each server that is needed, true once it is counted. */
+  /** The dots before the text: one for each server that is needed, true once that server has been counted. */
   readonly pips: readonly boolean[];
   readonly title: string;
   readonly text: string;
 }
 
-/** A quorum, and what must be said of it besides its count. */
+/** A quorum whose count is to be written, with the `remarks` that must accompany the count. */
 export interface CountRequest {
   readonly picture: QuorumPicture;
   readonly remarks: readonly string[];
-  /** Said only if there is room. */
+  /** Optional remarks, which are written only if there is room. */
   readonly asides: readonly string[];
-  /** Set for an earlier quorum that this side did not form, which is named without its count. */
+  /** True for an earlier quorum that this side did not form. It is named without its count. */
   readonly isForeign: boolean;
 }
 
@@ -33,7 +33,7 @@ const SPACE = 5;
 const SEPARATION = 14;
 const MIN_TITLE_WIDTH = 56;
 
-/** Returns the room that pips take before the words. */
+/** Returns the width that a count's dots take before its text. */
 export const pipsWidth = ({ length }: readonly boolean[]): number =>
   length === 0 ? 0 : length * PIP.pitch + SPACE;
 
@@ -54,10 +54,11 @@ const wordingsOf = ({ asides, isForeign, picture, remarks }: CountRequest): read
     text: [...parts, ...remarks].join('; '),
   });
   if (isForeign) return [word([], 'before the partition'), word([], 'earlier')];
-  // `3 of 5` would read as a repeat of the side's size.
+  // A complete quorum uses its brief count, because `3 of 5` would read as a repeat of the side's size.
   const isPlain = isComplete && !isEarlier && lines.length === 1;
   const pips = pipsOf(picture);
-  // Under `cannot commit`, an earlier commit would seem to contradict the heading.
+  // Label an earlier quorum as such. Under `cannot commit`, an earlier commit would otherwise seem to contradict the
+  // heading.
   const when = isEarlier ? ', earlier' : '';
   const brief = briefCount(picture) + when;
   const full = isPlain ? [brief] : lines;
@@ -102,7 +103,10 @@ const write = (request: CountRequest, line: Box, isAtEnd = false): HeadingCount 
   };
 };
 
-/** Writes each quorum at the start of a line. A second one on a single line stands at its end, or is left out. */
+/**
+ * Writes each quorum's count at the start of a line. If two share one line, the second goes at its end, or is left out
+ * if it does not fit.
+ */
 export const writeCounts = (
   requests: readonly CountRequest[],
   lines: readonly Box[],

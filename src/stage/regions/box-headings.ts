@@ -8,13 +8,16 @@ import type { SideStatus } from '../stage-view.ts';
 import type { ShownRegion } from './shown-region.ts';
 
 const INSET = 12;
-/** The status's share of a line that it has with a count. */
+/** The fraction of a line's width that a side's status gets when it shares the line with a quorum's count. */
 const STATUS_SHARE = 0.48;
 
 const boundsOfRegions = (regions: readonly ShownRegion[]): Box =>
   boundsOf(regions.map(({ box }) => box));
 
-/** Reserves the lines above and below the boxes. Two regions have half of each, and otherwise each side has one. */
+/**
+ * Reserves the lines above and below the regions' boxes for each side's status and quorum count. Two regions get half
+ * of each line. Otherwise each side of a partition gets a whole line.
+ */
 export const reserveHeadings = (
   regions: readonly ShownRegion[],
   sideCount: number,
@@ -36,7 +39,7 @@ export const reserveHeadings = (
         counts: [lineAt(true, area, COUNT_LINE.height)],
       };
     const isAbove = (side === cutOff[0]?.side) === isCutOffAbove;
-    // The status stands at a box of its own side, and the count takes the rest of the line.
+    // The status goes next to a box of its own side, and the count takes the rest of the line.
     const nearest = own.filter(({ box }) =>
       isAbove ? box.top < all.top + 1 : box.bottom > all.bottom - 1,
     );
@@ -56,7 +59,10 @@ export const reserveHeadings = (
   });
 };
 
-/** Writes each side's status. Both are named if neither line touches the boxes that are cut off. A healthy cluster has none. */
+/**
+ * Returns the label with each side's status. If the cut-off boxes touch neither the upper nor the lower line, each
+ * label also names its regions. A healthy cluster gets no label.
+ */
 export const labelBoxes = (
   regions: readonly ShownRegion[],
   headings: readonly Heading[],
@@ -64,7 +70,7 @@ export const labelBoxes = (
 ): readonly ZoneLabel[] => {
   if (outlooks.length === 1 && outlooks[0]?.able === true) return [];
   const all = boundsOfRegions(regions);
-  // Below one box, the whole cluster's status would seem to be that region's.
+  // Centre the whole cluster's status. Below one box, it would seem to be that region's.
   if (outlooks.length === 1)
     return labelHeadings(headings, outlooks).map(({ box, ...label }) => ({
       ...label,

@@ -8,7 +8,7 @@ import { heightOf, widthOf } from '../sides/areas.ts';
 import { outlineReach, PADDING, type Seat } from '../sides/seats.ts';
 import { BOX_GAP, type Tier } from './tiers.ts';
 
-/** Servers on an ellipse, with their rows outside it. */
+/** Servers on an ellipse, with their rows of chips outside it. */
 export interface Ellipse {
   readonly seats: ReadonlyMap<NodeId, Required<Seat>>;
   readonly centreX: number;
@@ -21,18 +21,27 @@ interface UnitSeat extends Point {
   readonly tier: Tier;
 }
 
-/** The ellipse is wider than it must be only while the rows keep their `ample` width. */
+/**
+ * The widths of a server's row of chips. The ellipse grows beyond its least width only while the rows keep their
+ * `ample` width.
+ */
 export const ROW_WIDTH = { least: 124, ample: 176 } as const;
-/** The least length of a link within a region and between two, and its least distance from a third disc. */
+/**
+ * The least length of a link within a region (`local`) and between two regions (`remote`), and a link's least distance
+ * from a third disc.
+ */
 const LINK = { local: 26, remote: 44, clearance: 6 };
 /** The half width that the ellipse takes if it can, as a fraction of the boxes' height or width, whichever gives more. */
 const AMPLE_HALF_WIDTH = { ofHeight: 0.5, ofWidth: 0.17 };
-/** The ellipse may leave the middle by this fraction of the width, to make room for cards on one flank. */
+/** The ellipse may shift off centre by this fraction of the width, to make room for clients' cards on one side. */
 const MAX_SHIFT = 0.1;
-/** Further from its disc, a row would no longer seem to belong to it. */
+/** The furthest that a row may be moved from its disc. Any further, it would no longer seem to belong to that disc. */
 const MAX_SETBACK = 88;
 
-/** The highest and the lowest servers stand where they would on a regular polygon. */
+/**
+ * Returns the servers' positions on an ellipse whose half width is 1. The highest and lowest servers are where they
+ * would be on a regular polygon.
+ */
 const unitSeatsOf = (tiers: readonly Tier[]): readonly UnitSeat[] => {
   const levels = tiers.flatMap((tier) => tier.levels.map((level) => ({ ...level, tier })));
   const ys = levels.map(({ y }) => y);
@@ -58,8 +67,9 @@ const stretchOffLine = (point: Point, a: Point, b: Point, gap: number): number =
 };
 
 /**
- * Returns the least half width at which each server is in its box, off its neighbours' link and clear of a quorum
- * of the other regions. An ellipse is convex, so no other link comes nearer.
+ * Returns the least half width of the ellipse at which each server is inside its region's box, clear of the link
+ * between its two neighbours, and clear of the outline of a quorum of the other regions. An ellipse is convex, so no
+ * other link comes nearer.
  */
 const leastHalfWidth = (seats: readonly UnitSeat[], metrics: NodeMetrics): number => {
   const reach = outlineReach(metrics);
@@ -68,7 +78,7 @@ const leastHalfWidth = (seats: readonly UnitSeat[], metrics: NodeMetrics): numbe
     const remote = others.filter(({ tier }) => tier !== seat.tier);
     const clearOf = ([next, ...rest]: readonly UnitSeat[], gap: number): number =>
       next ? stretchOffLine(seat, next, rest.at(-1) ?? next, gap) : 0;
-    // The gap between the boxes already parts two regions.
+    // With only two regions, the gap between their boxes already keeps a server clear of the other region's quorum.
     const isOneOfTwo = remote.every(({ tier }) => tier === remote[0]?.tier);
     return [
       seat.tier.flank === 0 ? 0 : (reach + BOX_GAP / 2 + 1) / Math.abs(seat.x),
@@ -83,7 +93,9 @@ const leastHalfWidth = (seats: readonly UnitSeat[], metrics: NodeMetrics): numbe
   return Math.max(...needs);
 };
 
-/** Returns how far a row must stand back, so that a quorum's outline misses it on its way to another server. */
+/**
+ * Returns how far a row must move away from its disc, so that a quorum's outline from this server to `other` misses it.
+ */
 const setbackFor = (point: Point, other: Point, metrics: NodeMetrics): number => {
   const outwards = (other.x - point.x) * (point.x < 0 ? -1 : 1);
   if (outwards <= 0) return 0;
@@ -92,7 +104,10 @@ const setbackFor = (point: Point, other: Point, metrics: NodeMetrics): number =>
   return clamp(reach - metrics.radius - DOCK_GAP, 0, outwards);
 };
 
-/** Gives the rows the room between an ellipse of this half width and the cards or the edge. */
+/**
+ * Lays out the servers on an ellipse of this half width, and gives their rows the room between the ellipse and the
+ * clients' cards or the stage's edge.
+ */
 const stretchTo = (
   halfWidth: number,
   units: readonly UnitSeat[],
@@ -149,7 +164,10 @@ const hasClearRows = ({ rowWidth, seats }: Ellipse, metrics: NodeMetrics): boole
   );
 };
 
-/** Seats the servers on an ellipse through their levels. Returns null if that leaves no room for their rows. */
+/**
+ * Places the servers on an ellipse, at the heights that their tiers give. Returns null if that leaves no room for their
+ * rows.
+ */
 export const fitEllipse = (
   tiers: readonly Tier[],
   area: Box,

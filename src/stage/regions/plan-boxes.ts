@@ -33,7 +33,10 @@ export interface RegionBox extends RegionGroup {
   readonly flank: Flank;
 }
 
-/** A cluster in boxes, which run clockwise from west to east. It does not depend on time or on cut links. */
+/**
+ * The layout of a cluster with one box for each region, clockwise from west to east. It does not depend on time or on
+ * cut links.
+ */
 export interface BoxPlan {
   readonly frame: StageFrame;
   readonly layout: StageLayout;
@@ -43,13 +46,20 @@ export interface BoxPlan {
 const MAX_SERVERS = 7;
 const MIN_WIDTH = 640;
 const MARGIN = { x: 6, y: 2 };
-/** Two regions stand up to this far apart. */
+/** The widest gap between the boxes if there are only two regions. */
 const WIDE_GAP = 72;
-/** The box at the top reaches this far to each side, which leaves room for its name and an added card. */
+/**
+ * The box at the top extends at least this far to each side of the centre, which leaves room for its name and an added
+ * client's card.
+ */
 const MIN_TOP_REACH = 270;
 const NAME = { inset: 12, type: 18 };
 
-/** The costs of each unit that a row lacks, and of the square of what it lacks of its ample width; of stacked cards; and the weight of a card's own cost. */
+/**
+ * The costs of a layout's flaws. `row` is per unit by which the rows are narrower than their maximum, and `shortRow`
+ * per squared unit below their ample width. `stacked` is for stacked client cards, and `card` multiplies a card size's
+ * own cost.
+ */
 const COSTS = { row: 0.3, shortRow: 0.075, stacked: 15, card: 1.5 };
 /** The usual width of a role, and the cost of each unit by which it is nearer to a neighbour's disc than to its own. */
 const ROLE = { width: 52, strayCost: 4 };
@@ -59,10 +69,13 @@ const DISCS = [
   { metrics: nodeMetrics('compact', 27), cost: 50 },
   { metrics: nodeMetrics('compact', 24), cost: 95 },
 ];
-/** A magnified stage may give up some of its scale, at this cost for all of it. */
+/** The fractions of a magnified stage's scale to try. Shrinking costs `cost` times the fraction that is given up. */
 const SHRINKING = { shares: [1, 0.9, 0.8], cost: 700 };
 
-/** The smallest card is left out, since it cannot show both a reply and its time. */
+/**
+ * The combinations of disc and card sizes to try, cheapest first. The smallest card is left out, since it cannot show
+ * both a reply and its time.
+ */
 const CONTENTS: readonly (Contents & { readonly cost: number })[] = DISCS.flatMap(
   ({ cost, metrics }) =>
     CARD_SIZES.slice(0, -1).flatMap((card) =>
@@ -75,7 +88,10 @@ const CONTENTS: readonly (Contents & { readonly cost: number })[] = DISCS.flatMa
     ),
 ).sort((one, other) => one.cost - other.cost);
 
-/** Returns the room for a region's name and fate, in the outer corner of its box, which no link between servers crosses. */
+/**
+ * Returns the box for a region's name and a word such as “destroyed”. It is in the outer corner of the region's box,
+ * which no link between servers crosses.
+ */
 export const nameBoxOf = ({ box, flank, name }: RegionBox): Box => {
   const width = textWidth(`${formatRegion(name)} destroyed`, NAME.type);
   const left = flank > 0 ? box.right - NAME.inset - width : box.left + NAME.inset;
@@ -86,7 +102,7 @@ export const nameBoxOf = ({ box, flank, name }: RegionBox): Box => {
 export const hullOf = ({ points }: StageLayout, ids: readonly NodeId[]): readonly Point[] =>
   convexHull(ids.flatMap((id) => points.get(id) ?? []));
 
-/** Leaves a line above and below the boxes for counts and headings. */
+/** Returns the area for the regions' boxes, which leaves a line above and below them for counts and headings. */
 const areaOf = ({ overlays, size }: StageFrame): Box => ({
   left: MARGIN.x,
   right: size.width - MARGIN.x,
@@ -117,7 +133,7 @@ const assemble = (
     const innermost = Math.min(...own.map(({ point }) => Math.abs(point.x - centreX)));
     const room = tiers.length === 2 ? innermost - outlineReach(metrics) - PADDING : 0;
     const halfGap = clamp(room, BOX_GAP / 2, WIDE_GAP / 2);
-    // Without a card, the box at the top shrinks, which brings its name near its servers.
+    // If the box at the top has no client, it shrinks, which brings its name near its servers.
     const held = boundsOf(own.flatMap(({ dock, point }) => partsAt(metrics, point, dock)));
     const reach =
       flank === 0 && group.clients.length === 0
@@ -146,7 +162,7 @@ const isOffLinks = ({ layout, regions }: BoxPlan, box: Box): boolean =>
     layout.metrics.radius,
   );
 
-/** Whether the names and cards are clear of the servers and their links. */
+/** Returns whether the regions' names and the clients' cards are clear of the servers and their links. */
 const hasClearWords = (plan: BoxPlan): boolean => {
   const { layout, regions } = plan;
   const parts = regions.flatMap(({ servers }) => servers.flatMap((id) => serverParts(layout, id)));
@@ -224,8 +240,8 @@ const addClients = (plan: BoxPlan, groups: readonly RegionGroup[]): BoxPlan | nu
 };
 
 /**
- * Gives each region a box, on the stage that `ring` frames. Clients other than the `planned` ones move nothing if
- * there is room for them. Returns null for a single region, or if the boxes do not fit.
+ * Gives each region a box, on a stage with the size and scale of `ring`. Adding clients beyond the `planned` ones moves
+ * no other node if there is room for them. Returns null for a single region, or if the boxes do not fit.
  */
 export const planBoxes = (
   members: Members,

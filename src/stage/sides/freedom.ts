@@ -1,10 +1,16 @@
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { StageView } from '../stage-view.ts';
 
-/** How far a partition may rearrange the servers. With `turn` and `open` they keep their order, and `open` also allows two arcs. */
+/**
+ * How far a partition may rearrange the servers. With `any`, they move freely. With `turn` they keep their order on a
+ * ring that may rotate, and `open` also allows that ring to open into two arcs. With `none`, they do not move.
+ */
 export type Freedom = 'any' | 'open' | 'turn' | 'none';
 
-/** Grids keep their places, as do stored positions unless they only group regions. A ring or a chain keeps its order. */
+/**
+ * Returns how far a partition may rearrange the servers. Servers on a grid or at stored positions do not move, unless
+ * the scenario has regions, whose positions only group them. A ring or a chain keeps its order.
+ */
 export const freedomOf = (
   { members, topology }: Pick<StageView, 'members' | 'topology'>,
   { positions = {}, regions }: Pick<Scenario, 'positions' | 'regions'>,

@@ -5,7 +5,7 @@ import type { ZoneLabel } from '../partitions/zone-labels.ts';
 import type { SideStatus } from '../stage-view.ts';
 import { WIDE_STAGE, widthOf } from './areas.ts';
 
-/** The room for a side's heading: a line for its status, and lines for its quorums' counts. */
+/** The room for the heading of one side of a partition: a line for its status, and lines for its quorums' counts. */
 export interface Heading {
   readonly status: Box;
   readonly counts: readonly [reserved: Box, ...spare: Box[]];
@@ -13,12 +13,12 @@ export interface Heading {
 
 const INSET = { x: 12, y: 5 };
 export const STATUS_HEIGHT = 22;
-/** A wider side has room for a client beside its heading. */
+/** The widest that a two-line heading is reserved, so that a wider side has room for a client beside it. */
 const MAX_WIDTH = 400;
-/** A heading on one line leaves a corner this wide to a client that needs it. */
+/** On a wide side, a one-line heading leaves this width free at its right end for a client's card. */
 const CORNER_WIDTH = 150;
 const MIN_SPARE_WIDTH = 200;
-/** The status's share of a heading on one line. */
+/** The fraction of a one-line heading's width that the status gets. The count gets the rest. */
 const STATUS_SHARE = 0.44;
 const STATUS_TYPES = [18, 15] as const;
 

@@ -4,21 +4,24 @@ import { type NodeMetrics, nodeMetrics } from '../layout/node-metrics.ts';
 import type { Both } from './areas.ts';
 import type { Heading } from './headings.ts';
 
-/** The place of a server and its row. */
+/** A slot for a server: the centre of its disc, and the room for its row of chips. */
 export interface Seat {
   readonly point: Point;
-  /** Without one, the role is above the disc and the row below it. */
+  /** The room for the server's row and role. If absent, the role is above the disc and the row below it. */
   readonly dock?: Dock;
 }
 
-/** One side's rectangle, with its seats in clockwise order. */
+/** The layout of one side of a partition: its rectangle, its heading and its servers' slots in clockwise order. */
 export interface SidePlan {
   readonly area: Box;
   readonly heading: Heading;
   readonly seats: readonly Seat[];
 }
 
-/** One way to draw both sides. It is built only if its cost, which is lower for a clearer picture, lets it win. */
+/**
+ * A candidate layout for both sides of a partition. A clearer layout has a lower `cost`, and `build` is called only if
+ * the cost lets it win.
+ */
 export interface Draft {
   readonly metrics: NodeMetrics;
   readonly cost: number;
@@ -28,7 +31,7 @@ export interface Draft {
 /** The margin inside a side's rectangle. */
 export const PADDING = 6;
 
-/** The sizes of discs, with their costs. */
+/** The disc sizes to try, each with the cost that it adds to a layout. */
 export const DISC_SIZES: readonly (readonly [NodeMetrics, cost: number])[] = [
   [nodeMetrics('full', 36), 0],
   [nodeMetrics('compact', 32), 15],
@@ -38,7 +41,7 @@ export const DISC_SIZES: readonly (readonly [NodeMetrics, cost: number])[] = [
   [nodeMetrics('small', 16), 480],
 ];
 
-/** The widths of rows, with their costs. */
+/** The widths to try for the servers' rows of chips, each with the cost that it adds to a layout. */
 export const ROW_WIDTHS: readonly (readonly [width: number, cost: number])[] = [
   [212, 0],
   [174, 15],
@@ -50,7 +53,10 @@ export const ROW_WIDTHS: readonly (readonly [width: number, cost: number])[] = [
 /** Returns how far a quorum's outline reaches from the centre of a disc. */
 export const outlineReach = ({ radius }: NodeMetrics): number => Math.ceil(1.36 * radius) + 1;
 
-/** Further from its disc, a row would seem to be a neighbour's. */
+/**
+ * The step by which a row is moved away from its disc, and the limit. Any further, it would seem to be a neighbour's
+ * row.
+ */
 const SETBACK = { step: 8, most: 40 };
 /** The corners of a row's room are empty, so an outline may cut them by this much. */
 const CORNER_ALLOWANCE = 5;

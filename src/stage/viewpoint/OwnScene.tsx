@@ -44,7 +44,8 @@ const OwnServer = ({
   const { x, y } = layout.points.get(server) ?? ORIGIN;
   const { metrics } = layout;
   const sourceY = layout.points.get(from ?? '')?.y ?? layout.size.height / 2;
-  // A narrow stage has the row below the disc, where it would hide the head of an arrow from below.
+  // On a narrow stage the row of chips is below the disc. Omit the row if it would hide the head of an arrow that comes
+  // from below.
   const hidesArrow = !layout.docks?.has(server) && sourceY > y + metrics.radius;
   return (
     <g
@@ -98,7 +99,10 @@ const OwnServer = ({
   );
 };
 
-/** A message as an arrow from its sender. A timer's arrow comes from its label, on the side of the stage's middle. */
+/**
+ * Draws the server's input. A message is an arrow from its sender. A timer is an arrow from its label, which is placed
+ * towards the middle of the stage.
+ */
 const Input = ({ from, label, layout, server }: PartProps & NonNullable<Viewpoint['input']>) => {
   const { metrics, points, size } = layout;
   const reach = metrics.radius + ARROW_GAP;
@@ -110,7 +114,7 @@ const Input = ({ from, label, layout, server }: PartProps & NonNullable<Viewpoin
   const middle = sender ? interpolate(source, own, 0.5) : source;
   const degrees = (Math.atan2(own.y - source.y, own.x - source.x) * 180) / Math.PI;
   const halfWidth = textWidth(label, ROLE_TYPE) / 2 + LABEL_RADIUS;
-  // On a level arrow the label would hide the line, or even the discs.
+  // Lift the label off a horizontal arrow, where it would hide the line or even the discs.
   const isTight = Math.abs(middle.x - own.x) < halfWidth + reach;
   const lift =
     Math.abs(middle.y - own.y) > reach ? 0 : LABEL_RADIUS + ARROW_GAP + (isTight ? reach : 0);
@@ -134,7 +138,10 @@ const Input = ({ from, label, layout, server }: PartProps & NonNullable<Viewpoin
   );
 };
 
-/** The stage as one server sees it: itself, its input, and the others' names, in the places that they have without a partition. */
+/**
+ * Draws the stage as one server sees it in a role play: itself, its input, and only the names of the other nodes. Nodes
+ * are at their positions without a partition, so that the layout reveals nothing.
+ */
 export const OwnScene = ({ head, pixels, seating, showsClients }: SceneProps) => {
   const {
     members,

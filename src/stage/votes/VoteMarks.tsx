@@ -19,7 +19,10 @@ const Line = ({ isCondensed, text, width, x, y }: TextLine) => (
   </text>
 );
 
-/** A server's count or vote, which takes the place of its role, and the last entry that a refusal compared. */
+/**
+ * Draws a candidate's count or a voter's vote in place of the server's role, and outlines the last log entry if a
+ * refusal compared it.
+ */
 export const VoteMarks = ({ id, layout }: VoteMarksProps) => {
   const hidesReasons = useIsNearQuestion();
   const { entry, label } =
