@@ -32,7 +32,7 @@ const theme = EditorView.theme({
   '.cm-content': { caretColor: 'var(--ink)', padding: 'var(--space-8) 0' },
   // Lines wrap only between words. A name that is longer than the line scrolls instead.
   '.cm-content.cm-lineWrapping': { minWidth: '0', overflowWrap: 'normal', wordBreak: 'normal' },
-  // A wrapped line continues to the right of most indentation.
+  // A hanging indent, so that the continuation of a wrapped line starts further right than most indented code.
   '.cm-line': {
     paddingLeft: 'calc(var(--lab-code-indent) + var(--space-6))',
     textIndent: 'calc(-1 * var(--lab-code-indent))',
@@ -56,7 +56,7 @@ const theme = EditorView.theme({
 
 const setMarks = StateEffect.define<DecorationSet>();
 
-/** Marks describe the code that ran, so an edit removes them. */
+/** The highlighted lines. Any edit clears them, because they describe the code as it was when it ran. */
 const marks = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update: (value, { docChanged, effects }) =>
@@ -68,7 +68,10 @@ const marks = StateField.define<DecorationSet>({
 /** Marks a change that the page made, which must not be reported back as an edit. */
 const fromPage = Annotation.define<true>();
 
-/** Holds the undo history, which CodeMirror clears only when its extension is removed. */
+/**
+ * Wraps the undo history so that it can be reconfigured. Removing and re-adding the extension is the only way to clear
+ * CodeMirror's history.
+ */
 const undoHistory = new Compartment();
 
 interface EditorListeners {
@@ -154,12 +157,12 @@ const highlight = (view: EditorView, lines: readonly number[], className: string
   view.dispatch({ effects: setMarks.of(Decoration.set(ranges, true)) });
   const [first] = ranges;
   if (first === undefined) return;
-  // CodeMirror's own scrolling would also move the page away from the stage.
+  // Scrolls by hand, because CodeMirror's `scrollIntoView` would also scroll the page away from the stage.
   const { top, bottom } = view.lineBlockAt(first.from);
   const { scrollDOM } = view;
   const { clientHeight, scrollTop } = scrollDOM;
-  // The rest of the handler follows its first line, so that line belongs in the upper half.
-  // The first row does not count, because a pinned line may cover it.
+  // Keeps the first highlighted line in the upper half of the editor, so that the rest of the handler is visible below
+  // it. The top row counts as hidden, because a pinned line may cover it.
   if (top < scrollTop + view.defaultLineHeight || bottom > scrollTop + clientHeight / 2)
     scrollDOM.scrollTop = top - clientHeight / 4;
 };
@@ -168,7 +171,10 @@ const highlight = (view: EditorView, lines: readonly number[], className: string
 export const markErrors = (view: EditorView, lines: readonly number[]): void =>
   highlight(view, lines, 'line-threw');
 
-/** Highlights the line that threw, or else the lines that ran, beginning with the handler's. */
+/**
+ * Highlights the line that threw, or else the lines that ran. `ran` must start with the handler's first line, which is
+ * scrolled into view.
+ */
 export const markLines = (view: EditorView, ran: readonly number[], threw: number | null): void =>
   threw === null ? highlight(view, ran, 'line-ran') : markErrors(view, [threw]);
 

@@ -2,7 +2,10 @@ import { indentUnit } from '@codemirror/language';
 import { Compartment, type Extension } from '@codemirror/state';
 import { ViewPlugin } from '@codemirror/view';
 
-/** Adds Python's highlighting and indentation to an editor. They load with it, and it works without them. */
+/**
+ * Returns the editor extension for Python's highlighting and indentation. The language package loads when the editor is
+ * created, and the editor still works if that fails.
+ */
 export const pythonSupport = (): Extension => {
   const language = new Compartment();
   const loader = ViewPlugin.define((view) => {

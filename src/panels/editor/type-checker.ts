@@ -9,7 +9,7 @@ import { PROTOCOL_GLOBALS } from './typing/protocol-globals.ts';
 const FILE = '/code.ts';
 const AMBIENT_FILE = '/ambient.d.ts';
 
-/** The standard library without the browser's, which the sandbox does not have. */
+/** The type declarations of JavaScript's standard library. The DOM's are left out, because the sandbox has no DOM. */
 const libraries = import.meta.glob<string>(
   ['/node_modules/typescript-5/lib/lib.{es5,es20*,esnext*,decorators*}.d.ts', '!**/*.full.d.ts'],
   { query: '?raw', import: 'default', eager: true, exhaustive: true },
@@ -55,13 +55,15 @@ export const createTypeChecker = (imports: Imports): TypeApi => {
   const environment = createVirtualTypeScriptEnvironment(
     createSystem(files),
     [FILE, AMBIENT_FILE],
-    // The package declares its parameter with the types of TypeScript 7, which has no such API.
+    // The cast is needed because `@typescript/vfs` types this parameter with the installed TypeScript 7, which has no
+    // compiler API.
     ts as never,
     {
       strict: true,
-      // A helper without types runs, so it is no error.
+      // A helper without type annotations runs correctly, so it is not reported as an error.
       noImplicitAny: false,
-      // Without its `return`, `{ count: 1 }` is a block with a label.
+      // In a protocol, an unused label is an error. It reveals a missing `return`, without which `{ count: 1 }` parses
+      // as a block with a label.
       allowUnusedLabels: isLab,
       target: ts.ScriptTarget.ES2023,
       lib: [isLab ? 'lib.es2023.d.ts' : 'lib.esnext.d.ts'],
@@ -75,7 +77,7 @@ export const createTypeChecker = (imports: Imports): TypeApi => {
   const service: ts.LanguageService = environment.languageService;
   const load = (source: string): Annotated => {
     const annotated = isLab ? leaveAsWritten(source) : annotate(source);
-    // An empty file counts as missing.
+    // The added line break keeps the file from being empty, which the virtual file system treats as missing.
     const text = `${annotated.text}\n`;
     if (files.get(FILE) !== text) environment.updateFile(FILE, text);
     return annotated;
@@ -86,7 +88,7 @@ export const createTypeChecker = (imports: Imports): TypeApi => {
       (service.getCompletionsAtPosition(FILE, load(source).toText(position), {})?.entries ?? [])
         .filter(({ kind }) => kind !== ts.ScriptElementKind.warning)
         .filter(({ name }) => !name.startsWith(ADDED_PREFIX))
-        // Globals and keywords sort from 15 on.
+        // TypeScript gives globals and keywords a `sortText` of '15' or more.
         .map(({ name, sortText }) => ({ label: name, isLocal: sortText < '15' })),
     describe: async ({ source, position }) => {
       const { toSource, toText } = load(source);

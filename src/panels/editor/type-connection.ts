@@ -16,7 +16,10 @@ const startWorker = (imports: Imports) => {
   return connection;
 };
 
-/** Connects to the type checker, which loads at the first question. If it cannot, it answers nothing and calls `onUnavailable`. */
+/**
+ * Connects to the type checker, whose worker starts at the first request. If the worker fails, each request calls
+ * `onUnavailable` and returns an empty result.
+ */
 export const connectTypeChecker = (imports: Imports, onUnavailable: () => void) => {
   let worker: ReturnType<typeof startWorker> | null = null;
   const started = (): ReturnType<typeof startWorker> => {

@@ -5,7 +5,10 @@ import { replicationTour, sceneOf } from '../../../compare/table/replication.ts'
 import { standalone } from '../../../standalone/page.ts';
 import styles from './SideBySide.module.css';
 
-/** What a comparison shows, and the way into and through the introduction to replication. */
+/**
+ * The conclusion of a comparison, with a link to the tour "Four ways to replicate". Inside that tour, it links to each
+ * of its scenes.
+ */
 export const Takeaway = ({ order }: { readonly order: ComparisonSpec }) => {
   const scene = sceneOf(order);
   return (

@@ -1,7 +1,10 @@
 import { describeRows } from '../../../narration/pairs.ts';
 import type { Clusters } from './open-clusters.ts';
 
-/** Returns a slide's sentence about a step: the table's news, or else the first cluster's that has any. Null at the start. */
+/**
+ * Returns the heading of a presented comparison at a step. If the results table has changed, the heading describes it.
+ * Otherwise it is the caption of the first cluster that has moved on. Returns null at the first step.
+ */
 export const describeStep = (
   { player: { sides, steps }, results }: Clusters,
   index: number,

@@ -31,7 +31,7 @@ const Differences = ({ player }: Pick<OpenedComparison, 'player'>) => {
   );
 };
 
-/** The further tools of two runs. */
+/** The "More tools" menu of two runs side by side. */
 export const ComparisonMenu = (props: ComparisonMenuProps) => {
   const { about, comparison, onDetail, onFigure, opened, showsFigure } = props;
   const { detail, plan, player } = opened;

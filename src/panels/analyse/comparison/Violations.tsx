@@ -27,7 +27,10 @@ const Chips = ({ player, run, side }: ViolationsProps & { readonly run: Run }) =
   ));
 };
 
-/** The properties that one run of a comparison has violated so far. Each leads to its step. */
+/**
+ * The properties that one run of a comparison has violated so far. Clicking a property jumps to the step of its
+ * violation.
+ */
 export const Violations = (props: ViolationsProps) => {
   const run = useShownRun();
   return run && <Chips run={run} {...props} />;

@@ -5,7 +5,10 @@ import type { Run } from '../../../sim/run/run.ts';
 import { omitFields } from '../../../sim/scenario/fields.ts';
 import { comparedUntil } from './compare-rule.ts';
 
-/** Compares a changed run with the same actions under the paper's algorithm, as far as they apply there. */
+/**
+ * Returns the comparison of a run under the user's changed algorithm with the same actions under the original
+ * algorithm. Actions that do not apply to the original are left out of its run.
+ */
 export const comparisonWithOriginal = ({
   nowMicros,
   protocol,

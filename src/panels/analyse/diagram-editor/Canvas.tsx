@@ -56,7 +56,10 @@ export const Canvas = ({ drawing, state, onChange }: CanvasProps) => {
   }, [drawing, width]);
   const current = clampSpot(state.diagram, cursor);
 
-  /** Applies a change and keeps the focus on the line, whose buttons may have been replaced. */
+  /**
+   * Moves the cursor to a spot, applies any change, and focuses that spot's button. The change may have replaced the
+   * button that had the focus.
+   */
   const moveTo = (spot: Spot, next = state): void => {
     flushSync(() => {
       setCursor(spot);
@@ -77,7 +80,8 @@ export const Canvas = ({ drawing, state, onChange }: CanvasProps) => {
     pressed.preventDefault();
   };
   const choose = (spot: Spot): void =>
-    // A gap becomes an event, which takes the next slot.
+    // Even slots are gaps and odd slots are events. Choosing a gap creates an event, so the cursor moves to the odd
+    // slot after it.
     moveTo({ ...spot, slot: spot.slot | 1 }, chooseSpot(state, spot));
 
   return (
@@ -109,7 +113,7 @@ export const Canvas = ({ drawing, state, onChange }: CanvasProps) => {
             onKeyDown={(pressed) => onKeyDown(pressed, button)}
             onPointerDown={(event) => {
               const from = pointIn(event, sheet);
-              // A finger that moves scrolls the diagram.
+              // A touch does not start dragging a message, because a moving finger must scroll the diagram.
               if (event.pointerType !== 'touch') setDrag({ start: button, from, to: from });
             }}
             onPointerUp={() => {

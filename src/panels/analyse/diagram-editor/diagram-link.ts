@@ -24,12 +24,15 @@ export interface DiagramView {
   readonly hidesAnswer: boolean;
 }
 
-/** Earlier releases linked to the diagram alone, in hexadecimal. */
+/** Matches the address format of earlier releases, which encoded only the diagram, in hexadecimal. */
 const RELEASED_ADDRESS = /^#\/course\/diagram\/([\da-f]{4,})/i;
 
 const draftNameOf = ({ diagram }: EditorState): string => `diagram.${hashOf(packDiagram(diagram))}`;
 
-/** Restores text with an error, for an address that holds no text. */
+/**
+ * Restores the stored draft of this diagram's text, if any. A draft exists only for text that had an error. It is used
+ * when the address itself contains no text.
+ */
 const withDraft = (state: EditorState): DiagramView => {
   const text = loadDraft(draftNameOf(state))?.['text'];
   return { state: text === undefined ? state : typeText(state, text), hidesAnswer: false };
@@ -61,7 +64,7 @@ export const problemOf = ({ hidesAnswer, state }: DiagramView): TypedProblem => 
   ...(hidesAnswer && { hidesAnswer }),
 });
 
-/** Stores a change in the address, and text with an error also as a draft. */
+/** Stores the new state in the address. If its text has an error, that text is also stored as a draft. */
 export const storeChange = (before: EditorState, view: DiagramView): void => {
   const { state } = view;
   if (before.textProblem !== null) saveDraft(draftNameOf(before), null);

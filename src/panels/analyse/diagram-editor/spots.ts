@@ -45,7 +45,10 @@ export const spotButtons = (
     });
   });
 
-/** Returns the nearest spot that a diagram has. */
+/**
+ * Returns the nearest spot that exists in the diagram. A spot is an event, or a gap between events, on a process's
+ * line.
+ */
 export const clampSpot = ({ processes }: MessageDiagram, spot: Spot): Spot => {
   const processIndex = clamp(spot.processIndex, 0, processes.length - 1);
   return {

@@ -27,7 +27,7 @@ interface FindsProps {
 
 const Finds = ({ protocol, design, report, isRunning }: FindsProps) => {
   const extent = isRunning ? null : describeExtent(report);
-  // The other kinds have yet to be shrunk.
+  // While the search runs, only stalled runs are shown, because the other kinds of finding have not been shrunk yet.
   const finds = report.finds.filter(({ kind }) => !isRunning || kind === 'stalled');
   return (
     <>

@@ -48,7 +48,7 @@ export const exploreRequestOf = (
   { servers, target, ...bounds }: ExploreForm,
 ): ExploreRequest => ({ scenario: withServers(scenario, servers), target, bounds });
 
-/** Describes a clean result and its limits. */
+/** Returns two sentences for a search that found no violation: what was checked, and what remains unchecked. */
 export const noViolationText = (
   protocol: Protocol,
   { depth, end, states }: ExploreResult,

@@ -7,7 +7,10 @@ import { CRITERION_WORDS, questionText, verdictText } from './verdict-text.ts';
 
 const HOLDS = { holds: true, violated: false, undecided: null, doesNotApply: null } as const;
 
-/** The first criterion and the chosen one always have a button, so that there is a way back. */
+/**
+ * Lists the criteria that get a button, leaving out those that the history does not exercise at all. The first
+ * criterion and the chosen one are always listed, so that the user can switch back.
+ */
 const listExercised = (verdicts: Verdicts, chosen: Criterion): readonly Criterion[] =>
   CRITERIA.filter((id, index) => {
     const verdict = verdicts[id];

@@ -4,7 +4,10 @@ import styles from './RecordedHistory.module.css';
 import { initialScrollPosition, type RecordedChart } from './recorded-bars.ts';
 
 const LANE_PIXELS = 28;
-/** With few operations there is room for labels; with many, only their overlap shows. */
+/**
+ * Returns the width in pixels of one position on the time axis. A short history gets wide bars with room for labels. In
+ * a long one, only their overlap shows.
+ */
 const stepPixels = (length: number): number => Math.min(140, Math.max(64, 1_200 / length));
 
 /** A history's bars, with a lane per client, initially scrolled to the violation. */

@@ -13,7 +13,7 @@ interface TableGridProps {
   readonly onCorrect: (corrections: TableCorrections) => void;
 }
 
-/** A table as it was read, with a choice of role above each column. */
+/** Shows a pasted table as it was parsed. A menu above each column lets the user correct its role, such as Process. */
 export const TableGrid = ({
   table,
   reading,

@@ -24,7 +24,7 @@ export type Recorded =
     }
   | { readonly kind: 'problem'; readonly line: number; readonly reason: string };
 
-/** A typed history is judged between keystrokes, so its search is short. */
+/** The search budget for a typed history. It is small, because the history is judged again after every keystroke. */
 const TYPED_BUDGET_STEPS = 100_000;
 
 const optionsOf = (read: HistoryRead): CheckOptions => ({
@@ -48,7 +48,10 @@ const judgeBy = (
 export const judgeTyped = (read: HistoryRead): Verdicts =>
   judgeBy(read, CRITERIA, { ...optionsOf(read), budgetSteps: TYPED_BUDGET_STEPS });
 
-/** Judges a valid recording by the criteria that `judgeRecorded` leaves for later. */
+/**
+ * Judges a recorded history by every criterion except linearizability, which `judgeRecorded` checks. The text must
+ * parse.
+ */
 export const judgeWeaker = (text: string): Verdicts => {
   const read = readHistory(text, null);
   return judgeBy(

@@ -8,7 +8,7 @@ export interface RecordedBar {
   readonly from: number;
   readonly to: number;
   readonly outcome: HistoryOperation['outcome'];
-  /** `read x = 7`. */
+  /** The bar's label, such as `read x = 7`. */
   readonly text: string;
   /** Whether it is part of the counterexample. */
   readonly violates: boolean;

@@ -3,7 +3,10 @@ import type { Table, TableCorrections } from '../../../check/tables/table.ts';
 import { capitalised } from '../../../scenario/wording.ts';
 import type { TypedReading } from './typed-reading.ts';
 
-/** A larger table is cut short, since its roles show in the first rows. */
+/**
+ * The most rows and columns of a pasted table that are displayed. The first rows are enough to check each column's
+ * role.
+ */
 export const MAX_SHOWN = { rows: 200, columns: 110 } as const;
 
 /** Returns the roles that a column can be given. */
@@ -29,7 +32,10 @@ export const withRole = (
   ],
 });
 
-/** Identifies a table by its headings. Corrections last for as long as this stays the same. */
+/**
+ * Returns a key that identifies a table by its headings. The user's corrections apply only while this key stays the
+ * same.
+ */
 export const headingsOf = (table: Table | null): string =>
   JSON.stringify(table?.columns.map(({ heading }) => heading.text) ?? []);
 

@@ -6,7 +6,10 @@ import { findTypedTable, readTyped } from './typed-reading.ts';
 
 const NONE: TableCorrections = {};
 
-/** Reads a typed text, with the corrections that the user has made to a table with the same headings. */
+/**
+ * Parses a typed history or schedule. The user's corrections to its table apply only if the table still has the
+ * headings for which they were made.
+ */
 export const useTypedReading = ({ table: chosen, text }: TypedProblem, isForSchedules: boolean) => {
   const headings = useMemo(
     () => headingsOf(findTypedTable(text, isForSchedules).table),

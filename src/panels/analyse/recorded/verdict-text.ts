@@ -22,7 +22,7 @@ export const CRITERION_WORDS: Readonly<
 const STARTS_EMPTY = ' This assumes that the object starts empty.';
 const STARTS_EMPTY_TYPED = `${STARTS_EMPTY} To change that, add a line such as "initially 5".`;
 
-/** A longer order is too long to read. */
+/** The most operations for which a verdict spells out their legal order. A longer list would be too long to read. */
 const MAX_ORDERED = 20;
 
 const orderText = (

@@ -34,7 +34,10 @@ export const Chart = ({ form, isLogarithmic, measure, name, onOpen, result }: Dr
     const picture = draw({ form, isLogarithmic, measure, result }, width);
     // The frame has the accessible name, and the table below has the same data.
     picture.setAttribute('aria-hidden', 'true');
-    /** On a touch screen the pointer leaves the chart before the click fires. */
+    /**
+     * The dot that a click opens. It is remembered, because on a touch screen the pointer leaves the chart before the
+     * click fires.
+     */
     let near: Dot | null = null;
     picture.addEventListener('input', () => {
       near = picture.value ?? (picture.matches(':hover') ? null : near);

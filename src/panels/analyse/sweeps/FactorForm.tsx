@@ -22,7 +22,7 @@ const useFactors = (): readonly Factor[] => {
   const text = useStore(trialsJob.store, ({ progress }) =>
     JSON.stringify(progress?.points[0]?.scenario),
   );
-  // The form keeps its fields, and the focus, while a changed sweep starts.
+  // Remembers the last scenario while a changed sweep has none yet, so that the form keeps its fields and the focus.
   const [known, setKnown] = useState<string | undefined>(text);
   if (text !== undefined && text !== known) setKnown(text);
   const { latest = [] } = useAsync(

@@ -4,7 +4,10 @@ import styles from './Tables.module.css';
 
 const plain = { isVerdict: false, unit: '' } as const;
 
-/** Reference values beside our own, with their source, and why one differs where that is known. */
+/**
+ * A table of published reference values beside the measured ones. Each has its source and, if the two disagree, any
+ * known reason.
+ */
 export const Published = ({ result }: { readonly result: SweepResult }) => {
   const { checks, sweep, measures, points } = result;
   const there = points.map(({ levels }) => String(levels.map(({ label }) => label)));

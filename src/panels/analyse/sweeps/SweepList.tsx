@@ -9,7 +9,7 @@ import { goTo } from '../../../session/routing/opening.ts';
 import { catalogue } from '../../common/catalogue.ts';
 import styles from './Sweeps.module.css';
 
-/** The sweeps that are listed outside the fold, in order. */
+/** The sweeps that are listed under "Start here", in order. The others are in a collapsed section. */
 const FEATURED_IDS = [
   'latency-under-load',
   'throughput-by-mix',

@@ -4,7 +4,7 @@ import type { DrawingForm, Sweep } from '../../../sim/protocol/sweep.ts';
 
 /** One trial in a chart. */
 export interface Dot {
-  /** The index of its combination of levels. */
+  /** The index of the trial's combination of factor levels in `SweepResult.points`. */
   readonly point: number;
   readonly seed: number;
   readonly value: number;
@@ -107,7 +107,10 @@ export const axisTitle = ({ id, isVerdict, title, unit }: RunMeasure): string =>
 const isShare = ({ id }: Pick<RunMeasure, 'id'>): boolean =>
   id === 'stale-reads' || id === 'found-reads';
 
-/** Marks shares that are always 0 or 1 as verdicts, so that their mean is plotted instead of their median. */
+/**
+ * Sets `isVerdict` on each share measure, such as stale reads, that is 0 or 1 in every trial. Its mean is then plotted
+ * instead of its median.
+ */
 export const markBinaryMeasures = (result: SweepResult): SweepResult => ({
   ...result,
   measures: result.measures.map((measure, place) => ({

@@ -186,7 +186,10 @@ const cumulative = (
   };
 };
 
-/** For a verdict, returns one run with the rarer outcome. */
+/**
+ * For a measure that is true or false in each trial, picks one trial with the rarer outcome. `dots` must be in
+ * ascending order.
+ */
 const rarerOf = (dots: readonly Dot[]): readonly Dot[] => {
   const mean = dots.reduce((sum, { value }) => sum + value, 0) / dots.length;
   return mean > 0.5 ? dots.slice(0, 1) : dots.slice(-1);
@@ -196,7 +199,7 @@ const rarerOf = (dots: readonly Dot[]): readonly Dot[] => {
 const spreadOut = (dots: readonly Dot[]): readonly Dot[] =>
   [0.05, 0.5, 0.95, 1].flatMap((share) => atQuantile(dots, share) ?? []);
 
-/** With more lines than this, their bands would hide each other. */
+/** The most lines that get percentile bands. With more lines, the bands would hide each other. */
 const MOST_BANDS = 3;
 
 const bands = (
@@ -517,7 +520,7 @@ export const draw = (part: ChartSpec, width: number): Picture => {
   const marginTop = LINE_HEIGHT + head.height + 20;
   const marginBottom = 48;
   const near = { x: 'x', y: 'y', maxRadius: 24 } as const;
-  // Without a legend or a title of its own, a plot is an SVG element.
+  // The cast is safe, because Plot returns a bare SVG element unless its own legend or title options are used.
   return Plot.plot({
     width,
     height: (height ?? usual) + marginTop + marginBottom,

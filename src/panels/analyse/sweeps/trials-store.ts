@@ -3,5 +3,5 @@ import { registerGlobal } from '../../../runtime/stores.ts';
 import type { Sweep } from '../../../sim/protocol/sweep.ts';
 import { createMeasuringJob } from '../../common/measuring-job.ts';
 
-/** The latest sweep's trials. They are kept while the user views one of its runs. */
+/** The job that runs a sweep's trials. It is global, so its results survive while the user opens one of those runs. */
 export const trialsJob = registerGlobal(createMeasuringJob<Sweep, SweepResult>(runSweep));

@@ -2,7 +2,10 @@ import { createContext, type ReactNode, useContext } from 'react';
 import { createPortal } from 'react-dom';
 import { Status } from '../../../ui/Status.tsx';
 
-/** The place beside a problem's text. Null where a verdict stays with its picture. */
+/**
+ * The element beside a problem's text field into which `Verdict` renders. If it is null, the verdict is rendered in
+ * place, with its picture.
+ */
 export const VerdictPlace = createContext<HTMLElement | null>(null);
 
 /** A verdict, shown beside the text that it judges. */

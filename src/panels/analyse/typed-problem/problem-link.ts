@@ -4,7 +4,10 @@ import { packText } from '../../../scenario/links/pack-text.ts';
 import { unpackText } from '../../../scenario/links/payload.ts';
 
 const VERSION = 1;
-/** More than any of the boxes judges, and few enough for any text to fit in a link. */
+/**
+ * The longest text that a link can contain. It is more than any page judges, and small enough that any text of this
+ * length fits in a link.
+ */
 const MAX_CHARACTERS = 15_000;
 
 const problemSchema = v.object({
@@ -23,7 +26,10 @@ const problemSchema = v.object({
     }),
   ),
   criterion: v.exactOptional(v.string()),
-  /** A message diagram in its standard form, since a drawn one need not follow from its text. */
+  /**
+   * The message diagram in its standard text form. It is stored besides `text`, because a diagram that was drawn by
+   * hand may not follow from that text.
+   */
   diagram: v.exactOptional(v.string()),
   hidesAnswer: v.exactOptional(v.boolean()),
 });
@@ -46,7 +52,10 @@ export const problemAddress = (page: ProblemPage, problem: TypedProblem): string
     ? null
     : `#/course/${page}/${VERSION}/${packText(JSON.stringify(v.parse(problemSchema, problem)))}`;
 
-/** Returns the problem in an address, or why it cannot be opened. A page's bare address has neither. */
+/**
+ * Returns the problem that is encoded in an address, or the reason why it cannot be opened. If the address encodes no
+ * problem, both fields are missing.
+ */
 export const readProblemAddress = (
   hash: string,
 ): { readonly problem?: TypedProblem; readonly error?: string } => {

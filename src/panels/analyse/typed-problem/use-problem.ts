@@ -20,7 +20,10 @@ export const showInAddress = (page: ProblemPage, problem: TypedProblem): void =>
   if (isOn(page)) replaceAddress(problemAddress(page, problem) ?? `#/course/${page}`);
 };
 
-/** Reports links to the open page. The router ignores the one that it opened last, although edits have replaced it. */
+/**
+ * Calls `onOpen` when the user follows a link to the page that is already open. The router would ignore the link that
+ * it opened last, even though edits have changed the problem since.
+ */
 export const useReopening = (page: ProblemPage, onOpen: (hash: string) => void): void =>
   useEffect(() => {
     const open = (): void => {

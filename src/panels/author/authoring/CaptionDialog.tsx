@@ -71,7 +71,8 @@ export const CaptionDialog = ({ run, kind, index = -1 }: AuthoringForm & { reado
     ...captionValues(caption ?? { atMicros: run.nowMicros, text: '' }),
     end: formatSeconds(suggestedEndMicros(scenario, run.nowMicros)),
   });
-  // The next step must follow the new stop, which is a microsecond after the one that is shown.
+  // If a stop already exists at this time, the new stop is placed a microsecond later. After saving, the run seeks
+  // there, so that the author's next step is added after the new stop.
   const { nowMicros } = run;
   const followsStop =
     caption === undefined &&

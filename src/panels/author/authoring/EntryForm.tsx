@@ -34,7 +34,10 @@ interface EntryFormProps {
   readonly onCancel: () => void;
 }
 
-/** The initial field values for a kind, so that nothing has to be chosen twice. */
+/**
+ * Gives each drop-down field of an action's kind a valid value: the current one if it is offered, or else the first
+ * choice. The field `to` gets the second choice, so that it differs from `from`.
+ */
 const withFirstChoices = (
   kind: InterventionKind,
   values: FieldValues,
@@ -85,7 +88,8 @@ export const EntryForm = ({
       return;
     }
     setWrong(null);
-    // Keep its position among simultaneous events only if its time is unchanged.
+    // `afterStep` is the action's position among the events of its instant, so it is kept only if the time is
+    // unchanged.
     const { afterStep } = entry;
     const keepsStep = afterStep !== undefined && atMicros === entry.atMicros;
     onSubmit({ atMicros, ...(keepsStep ? { afterStep } : {}), intervention });

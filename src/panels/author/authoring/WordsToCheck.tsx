@@ -5,7 +5,10 @@ import type { Caption } from '../../../sim/scenario/scenario.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './WordsToCheck.module.css';
 
-/** Names the stops whose words an edit may have made false. Shows its children if there is none. */
+/**
+ * A notice that names the stops whose captions an edit of the run may have made false. If there are none, it shows its
+ * children instead.
+ */
 export const WordsToCheck = ({ children }: { readonly children?: ReactNode }) => {
   const text = useSession(describeStopsToCheck);
   if (text === null) return children;
@@ -17,7 +20,7 @@ export const WordsToCheck = ({ children }: { readonly children?: ReactNode }) =>
   );
 };
 
-/** Marks the row of such a stop. */
+/** A "Check" tag for a stop's row, shown if an edit of the run may have made one of these captions false. */
 export const CheckTag = ({ captions }: { readonly captions: readonly Caption[] }) =>
   useSession(({ ownWords }) => captions.some((each) => needsCheck(ownWords, each))) && (
     <>

@@ -95,8 +95,8 @@ export const applyCaption = (
   }
   const caption = { ...before, atMicros, text, ...(ask && { ask }) };
   const others = changeCaption(scenario, index, null);
-  // Carries the list of steps over to the edited scenario. If a stop and an action are at the same instant, only that
-  // list records their order.
+  // Reuses the run's computed steps for the scenario without this caption. If a stop and an action are at the same
+  // instant, only those steps record their order.
   keepSteps(scenario, others);
   const edited =
     before?.atMicros === atMicros

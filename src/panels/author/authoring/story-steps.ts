@@ -9,7 +9,10 @@ export type AuthoredStep = { readonly atMicros: Micros } & (
   | {
       readonly kind: 'stop';
       readonly captions: readonly Caption[];
-      /** The time of an action that shares its instant, but comes after it: an edited run's result and its next request. */
+      /**
+       * Set to the stop's time if an action at the same instant comes after the stop, not before it. In an edited run,
+       * this happens when a request is made at the stop that shows the previous result.
+       */
       readonly sharedMicros?: Micros;
     }
 );
@@ -17,7 +20,10 @@ export type AuthoredStep = { readonly atMicros: Micros } & (
 const precedesAction = (step: AuthoredStep | undefined): boolean =>
   step?.kind === 'stop' && step.sharedMicros === step.atMicros;
 
-/** Lists a story's steps in the order in which the reader sees them. Most stops show the actions of their own instant. */
+/**
+ * Lists a story's actions and stops in the order in which the reader sees them. At one instant, actions come before the
+ * stop, unless that stop has `sharedMicros`.
+ */
 export const stepsOf = (story: Scenario): readonly AuthoredStep[] => {
   const { script, captions = [] } = story;
   return [
@@ -36,14 +42,21 @@ export const stepsOf = (story: Scenario): readonly AuthoredStep[] => {
   );
 };
 
-/** Returns the time that shows a step. For an action that follows a stop of its instant, that is a microsecond later. */
+/**
+ * Returns the time to seek to in order to show a step. That is the step's own time, or a microsecond later for an
+ * action that follows a stop at the same instant.
+ */
 export const shownMicrosOf = (steps: readonly AuthoredStep[], step: AuthoredStep): Micros =>
   step.atMicros +
   Number(
     steps.some((each) => each !== step && each.atMicros === step.atMicros && precedesAction(each)),
   );
 
-/** Returns the earliest time of a step that follows another. Whatever follows a stop is a microsecond later, unless it shared its instant before. */
+/**
+ * Returns the earliest time at which `step` can follow `previous`. It is a microsecond later unless the two may share
+ * an instant. After an action, any step may, except a stop with `sharedMicros`. After a stop with `sharedMicros`, an
+ * action may.
+ */
 const earliestAfter = (previous: AuthoredStep | undefined, step: AuthoredStep): Micros => {
   if (previous === undefined) return 0;
   const mayShare =
@@ -79,7 +92,7 @@ export const withSteps = (scenario: Scenario, steps: readonly AuthoredStep[]): S
 export const insertStep = (scenario: Scenario, step: AuthoredStep): Scenario => {
   const steps = stepsOf(scenario);
   const index = steps.findLastIndex((each) => shownMicrosOf(steps, each) <= step.atMicros) + 1;
-  // It goes before a step that is only a microsecond later, which `withSteps` then delays.
+  // The new step goes before any step that is only a microsecond later, which `withSteps` then delays if necessary.
   return withSteps(scenario, steps.toSpliced(index, 0, step));
 };
 

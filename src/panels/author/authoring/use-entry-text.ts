@@ -5,7 +5,10 @@ import { labelMessages } from '../../../session/branches/script-messages.ts';
 import { useSession } from '../../../session/store.ts';
 import type { ScriptEntry } from '../../../sim/scenario/intervention.ts';
 
-/** Returns a function that words the open script's entries, and names their messages as the captions do. */
+/**
+ * Returns a function that describes an entry of the open script in words. It names messages in the same way as the
+ * captions do.
+ */
 export const useEntryText = (): ((entry: ScriptEntry) => string) => {
   const protocol = useSession(({ run }) => run?.protocol);
   const scenario = useSession(({ run }) => run?.scenario);

@@ -5,7 +5,7 @@ import guide from './guide.md?raw';
 
 const SECTIONS = guide.split(/^(?=## )/m);
 
-/** One screen about writing a machine. */
+/** The Guide dialog: one screen on how to write a protocol as a machine. */
 export const Guide = ({ onClose }: { readonly onClose: () => void }) => (
   <Dialog roomy title="Writing a machine" onClose={onClose}>
     <div className={styles['guide']}>

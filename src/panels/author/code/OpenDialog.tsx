@@ -98,7 +98,7 @@ const ShortMachineRow = ({
   );
 };
 
-/** Offers the short machines, the drafts in this browser and the file chooser. */
+/** The Code pane's Open dialog. It offers the short example machines, the drafts in this browser and a file chooser. */
 export const OpenDialog = ({ current, onOpen, onClose }: OpenDialogProps) => {
   const [drafts] = useState(listCodeDrafts);
   const sources = drafts.map(({ source }) => source);

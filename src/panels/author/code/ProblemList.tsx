@@ -4,7 +4,10 @@ import styles from './CodePane.module.css';
 
 interface ProblemListProps {
   readonly problems: readonly ListedProblem[];
-  /** Whether the first problem has refused a Run, and so is announced. */
+  /**
+   * True if the first problem stopped the code from running when the user pressed Run. It is then announced as an
+   * alert.
+   */
   readonly isRefused: boolean;
   readonly onLine: (line: number) => void;
 }

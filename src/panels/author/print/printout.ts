@@ -5,13 +5,13 @@ import type { PrintedQuestion } from '../../../session/story/printed-story.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import type { RunDrawing } from '../../inspect/run-diagram/drawing.ts';
 
-/** One stop on paper. */
+/** One printed page, which shows one stop of a run (a moment with a caption). */
 export interface Page {
-  /** Missing where two runs have their own times. */
+  /** The time of the stop. Undefined if the page shows two runs that are at different times. */
   readonly atMicros?: Micros;
-  /** A caption that belongs to both clusters. */
+  /** On a page with two clusters, a caption that applies to both. */
   readonly caption?: string;
-  /** One cluster, which has its figure beside it, or two. */
+  /** The clusters on the page: either one, with its figure beside it, or two. */
   readonly sides: readonly StillSide[];
   readonly question?: PrintedQuestion | null;
 }
@@ -20,12 +20,12 @@ export interface Page {
 export interface Printout {
   readonly title: string;
   readonly pages: readonly Page[];
-  /** What a long run's pages leave out: `the run before 26.4 s`. */
+  /** Describes what a long run's pages leave out, such as `the run before 26.4 s`. */
   readonly omission?: string | undefined;
   /** The open What if table, with its revealed cells if answers are hidden. */
   readonly cases?: { readonly view: Session; readonly revealed: readonly number[] | undefined };
   readonly diagram?: RunDrawing | undefined;
-  /** A pair's results. */
+  /** For a pair of clusters, the table with each request's result in both. */
   readonly table?: {
     readonly caption: string;
     readonly titles: readonly string[];

@@ -1,7 +1,10 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Page } from './printout.ts';
 
-/** Sizes are measured, and effects run, a few frames after the change that causes them. */
+/**
+ * The number of frames without any change after which the pages count as drawn. Sizes are measured, and effects run, a
+ * few frames after the change that causes them.
+ */
 const QUIET_FRAMES = 8;
 
 /**

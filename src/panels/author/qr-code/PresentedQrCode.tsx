@@ -11,10 +11,10 @@ const loadUrl = async (): Promise<string | null> => {
   return link.kind === 'link' ? link.url : null;
 };
 
-/** The QR code of what a presentation showed when it was opened. */
+/** A full-screen QR code for a presentation. It links to what was on screen when the code was opened. */
 export const PresentedQrCode = ({ onClose }: { readonly onClose: () => void }) => {
   const { error, value } = useAsync(loadUrl);
-  // Without the code that makes links, the address is the nearest thing.
+  // If making the link failed, as when its module cannot be loaded, the page's current address is used instead.
   const url = error === undefined ? value : shareUrl(location.href);
   return url !== undefined && <QrScreen url={url} onClose={onClose} />;
 };

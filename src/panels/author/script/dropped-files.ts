@@ -1,6 +1,9 @@
 import { isHiddenPath } from '../../../course/homework/hidden-files.ts';
 
-/** Stops reading a folder that is beyond any limit on files, so that it is refused. */
+/**
+ * Reading a dropped folder stops after this many files. The number exceeds every limit on files, so such a drop is then
+ * refused.
+ */
 const MOST_FILES = 200_001;
 
 const entriesOf = async (folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> => {

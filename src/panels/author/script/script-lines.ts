@@ -6,7 +6,10 @@ import type { RowKeys } from './row-keys.ts';
 
 /** An action or caption in the script panel. */
 export type ScriptLine = {
-  /** Stable for an entry or caption, so that typed text stays with it. */
+  /**
+   * The line's React key. It stays the same when the entry or caption moves, so that text typed in its form stays with
+   * it.
+   */
   readonly key: string;
   readonly atMicros: Micros;
 } & (

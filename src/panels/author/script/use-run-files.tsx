@@ -6,7 +6,10 @@ import { fileNameOf, saveFile } from '../../../ui/save-file.ts';
 import { messageOf } from '../../common/use-async.ts';
 import { requestImport } from './request-import.ts';
 
-/** Formats the page's run. A scenario holds neither code nor a second cluster, so such a run is saved as its link. */
+/**
+ * Returns the file extension and content for saving the open run. A run with the user's code or a second cluster is
+ * saved as its link, because a scenario file can contain neither.
+ */
 const formatRun = async (): Promise<readonly [extension: string, content: Blob]> => {
   const { protocol, scenario } = session.playback.theRun();
   if (protocol.code || session.store.getState().companion) {
@@ -33,7 +36,7 @@ const save = async (): Promise<void> => {
 
 interface RunFiles {
   readonly save: () => Promise<void>;
-  /** Shows the file chooser, which needs `input` on the page. */
+  /** Opens the file chooser. The caller must render `input` for this to work. */
   readonly open: () => void;
   readonly input: ReactNode;
 }

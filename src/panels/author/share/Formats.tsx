@@ -24,9 +24,9 @@ const DiagramIcon = () => (
   </Icon>
 );
 
-/** The things that a page can be shared as. A format that it lacks is disabled. */
+/** The forms in which a page can be shared. The button of any format that is missing here is disabled. */
 export interface Shareable {
-  /** Undefined while it is being made, and null if that failed. */
+  /** The page's link. It is undefined while being made, and null if that failed. */
   readonly link: SharedLink | null | undefined;
   readonly picture?: SharedPicture | undefined;
   readonly isFromStart?: boolean;
@@ -38,7 +38,7 @@ interface FormatsProps extends Shareable, Pick<Action, 'run'> {
   readonly onSaveFile: (() => void) | undefined;
 }
 
-/** Share's six formats, above the one that is open. */
+/** The Share dialog's six format buttons, and below them the embed code or QR code that the user has opened. */
 export const Formats = (props: FormatsProps) => {
   const { isFromStart = false, link, onSaveFile, onSlides, picture, run, url } = props;
   const [shown, setShown] = useState<'diagram' | 'deck' | 'embed' | 'qr' | null>(null);

@@ -18,7 +18,10 @@ const warningOf = (text: string, isShared: boolean): string | null => {
     : null;
 };
 
-/** The line for a note or a question. It keeps a text that is too long, so that the user chooses what to cut. */
+/**
+ * The text field for a note or question that goes with a link. It warns about text that is too long rather than
+ * truncating it, so that the user chooses what to cut.
+ */
 export const NoteField = ({ isShared, onChange, text }: NoteFieldProps) => {
   const warning = warningOf(text, isShared);
   return (

@@ -30,7 +30,7 @@ const download = async (title: string, protocol: string, address: string): Promi
     rolePlays: [protocol],
   });
 
-/** Shares a role play in a run's formats: at the question or result on screen, or from its start. */
+/** The Share dialog of a role play. It links to the question or result on screen, or to the first decision. */
 export const ShareRolePlay = ({ anchor, onClose, player, title }: ShareRolePlayProps) => {
   const state = useStore(player.store);
   const { index, isOver, shown } = state;

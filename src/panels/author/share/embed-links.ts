@@ -5,10 +5,14 @@ import { hasOwnActions } from '../../../session/story/own-run.ts';
 import { lectureItem } from './lecture-item.ts';
 import type { LinkStart } from './share-link.ts';
 
-/** The hashes of a run at its first action, and at the moment shown. */
+/** The two links for embedding a run: `play` opens at its first action, and `paused` at the moment shown. */
 export type EmbedLinks = Readonly<Record<'play' | 'paused', string>>;
 
-/** Returns the two ways to embed the page's run. With a note, another run or no action there is no choice, and its link is embedded. */
+/**
+ * Returns the two links for embedding the open run. Returns undefined if there is no such choice: for a challenge, a
+ * moment with a note or an indistinguishable run, or a run without actions of the user. The ordinary link is then
+ * embedded.
+ */
 export const embedLinksOf = async (
   place: SharedView,
   start: LinkStart,

@@ -4,16 +4,17 @@ interface DeckWindow {
 }
 
 /**
- * On a reveal.js slide, passes a remote's keys to the frame, which turns the slide after its last stop. It waits
- * for the frame to accept them, so that one that fails to load cannot hold up the lecture.
+ * On a reveal.js slide, passes a remote's keys to the frame, which turns the slide after its last stop. Keys are passed
+ * only once the frame has accepted them, so that a frame that fails to load cannot block the lecture.
  *
- * reveal.js starts the frames of the opening slide before they have loaded, so this repeats the signal.
- * Its alternative, `data-src`, shows nothing outside a deck and restarts the run on every visit.
+ * reveal.js sends `slide:start` to the frames of the first slide before they have loaded, so this function sends it
+ * again. The alternative, reveal.js's `data-src`, shows nothing outside a deck and restarts the run on every visit.
  *
- * The speaker view is a second window with its own copy of the deck. Its heartbeat tells the audience's copy where
- * to listen for keys. Only the audience's frame steps, so that the slide turns once, and the preview follows its address.
+ * The speaker view is a second window with its own copy of the deck. From its heartbeat message, the audience's copy
+ * learns to listen for keys in that window too. Only the audience's frame steps, so that the slide turns once, and the
+ * speaker's preview follows that frame's address.
  *
- * The function's text is pasted into the frame's `onload` attribute, so it can use nothing else from Quorate.
+ * This function's text is pasted into the frame's `onload` attribute, so it can use nothing else from Quorate.
  */
 export function joinDeck(frame: HTMLIFrameElement): void {
   const slide = frame.closest('.reveal section');
@@ -58,7 +59,7 @@ export function joinDeck(frame: HTMLIFrameElement): void {
       data.remoteHash !== address
     ) {
       address = data.remoteHash;
-      // Inside an attribute, a bare `URL` is the document's address.
+      // `window.URL` is needed, because in an event handler attribute a bare `URL` means `document.URL`.
       const url = Object.assign(new window.URL(frame.src), { hash: address });
       frame.contentWindow?.location.replace(url);
     } else if (source?.opener === window && origin === window.origin && /reveal-notes/.test(data)) {

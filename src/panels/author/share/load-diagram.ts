@@ -5,7 +5,10 @@ import { openStill } from '../../../session/lecture/open-still.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { drawSharedRun, type RunDrawing } from '../../inspect/run-diagram/drawing.ts';
 
-/** Draws the diagram that Share saves. A story that is shared from its start is drawn to its last stop, wherever its reader is. */
+/**
+ * Draws the message diagram that the Share dialog saves. A story that is shared from its start is drawn up to its last
+ * stop, even if the user has not got that far.
+ */
 export const loadDiagram = async (
   run: Run,
   isFromStart: boolean,

@@ -11,7 +11,7 @@ import {
 
 /** The names in one file. A definition is the name's node in its declaration. */
 export interface Bindings {
-  /** Returns null for a global. */
+  /** Returns the definition that a use of a name refers to, or null for a global. */
   readonly definitionOf: (use: Syntax) => Syntax | null;
   readonly usesOf: (definition: Syntax) => readonly Syntax[];
   /** Returns whether a name is declared once and never assigned to. */
@@ -54,7 +54,8 @@ export const isWritten = (node: Syntax): boolean => {
   const isInPattern =
     /^(ArrayExpression|ObjectExpression|ArrayPattern|ObjectPattern)$/.test(parent.name) ||
     (/^(Pattern)?Property$/.test(parent.name) && parent.parts.at(-1) === node);
-  // The parser takes a member in a pattern for an expression, and then fails at the `=`.
+  // Checks the next token directly, because Lezer parses a member inside a destructuring pattern as an expression, and
+  // then fails at the `=`.
   if (/^(=|of|in)$/.test(siblingOf(node)?.text ?? '') && parent.name !== 'BinaryExpression')
     return true;
   if (isInPattern || wrappedBy(parent) === node) return isWritten(parent);

@@ -7,7 +7,10 @@ import { partOf, type Value, type Values } from './values.ts';
 
 const BRANCHES = /^(If|Switch|Try|For|While|Do)Statement$/;
 
-/** A function may lie this deep in lists, objects and calls, as in `[assign({ count: () => 1 })]`. */
+/**
+ * How deeply a function may be nested in arrays, objects and calls and still be found, as in `[assign({ count: () => 1
+ * })]`.
+ */
 const MAX_DEPTH = 3;
 
 const isBlock = (node: Syntax | null): boolean => /^(Block|SwitchBody)$/.test(node?.name ?? '');

@@ -26,19 +26,25 @@ import {
   wrappedBy,
 } from './syntax.ts';
 
-/** The steps of a route besides `.name`: any key or index, a function's result, and any route at all. */
+/** The special steps of a route, besides `.name`: any key or index, a function's result, and any route at all. */
 const [ANY_KEY, RESULT, ANYWHERE] = ['*', '()', '**'];
 
-/** An expression, and the route from its value to the member that is watched. The route's last step is that member. */
+/**
+ * An expression whose value may contain the watched member of the literal. `route` is the path from that value to the
+ * member, such as `['.idle', '.after']`, and its last step is the member itself.
+ */
 interface Holder {
   readonly node: Syntax;
   readonly route: readonly string[];
 }
 
-/** The next holders, or null if the member may change. */
+/** The holders that a value flows into next, or null if the watched member may be changed there. */
 type Flow = readonly Holder[] | null;
 
-/** Beyond these limits a literal counts as changed, so that no file takes long to read. */
+/**
+ * Limits on the number of holders followed, for one literal and for the whole file. Beyond them a literal counts as
+ * changed, so that no file takes long to analyse.
+ */
 const MAX_HOLDERS = 500;
 const MAX_HOLDERS_IN_FILE = 300_000;
 
@@ -46,11 +52,14 @@ const CHANGING_METHODS =
   /^\.(apply|bind|call|copyWithin|fill|pop|push|reverse|shift|sort|splice|unshift|__\w+__)$/;
 const CALLBACK_METHODS = /^\.(every|filter|find\w*|flatMap|forEach|map|reduce\w*|some|toSorted)$/;
 const XSTATE_METHODS = /^(createAction|createMachine|createStateConfig|extend|provide)$/;
-/** Global functions that change no argument. The result of the second kind may hold a part of one. */
+/**
+ * Global functions that never change their arguments. The result of one in `HOLDING_CALLS` may also contain a part of
+ * an argument.
+ */
 const READING_CALLS =
   /^((console|JSON|Math)\.\w+|Array\.isArray|Object\.(keys|hasOwn)|String|Number)$/;
 const HOLDING_CALLS = /^Object\.(entries|freeze|fromEntries|seal|values)$/;
-/** The parents that only read a value, or drop it. */
+/** The kinds of parent node that only read a value or discard it. */
 const READERS =
   /^(Export\w+|ExpressionStatement|ImportGroup|Interpolation|UnaryExpression|\w+Type|(If|While|Switch|Do)Statement|ForInSpec)$/;
 
@@ -64,7 +73,7 @@ const mayMatch = (one: string | undefined, other: string): boolean =>
 
 const anywhereIn = (node: Syntax): Holder => ({ node, route: [ANYWHERE] });
 
-/** Whether the value may be the literal itself, and not only something that holds it. */
+/** Returns whether a holder's value may be the literal itself, rather than something that contains it. */
 const mayBeLiteral = ({ route }: Holder): boolean => route.length === 1;
 
 const join = (flows: readonly Flow[]): Flow =>
@@ -96,7 +105,7 @@ const localFunctionOf = (given: Syntax, bindings: Bindings): Syntax | null => {
     : null;
 };
 
-/** Returns whether a function reaches its caller's values without a parameter. */
+/** Returns whether a function uses `arguments`, through which it could reach a value without naming a parameter. */
 const usesHiddenArguments = ({ text }: Syntax): boolean => /\barguments\b/.test(text);
 
 const intoArgument = (holder: Holder, call: Syntax, bindings: Bindings): Flow => {
@@ -175,7 +184,7 @@ const outOfFunction = ({ node, route }: Holder, file: File): Flow => {
   ]);
 };
 
-/** Returns the name or pattern that a declaration gives a value to. */
+/** Given the value in a declaration, returns the name or pattern that it is assigned to. */
 const targetOf = (value: Syntax): Syntax | undefined =>
   siblingOf(value, siblingOf(value, -2)?.name === 'TypeAnnotation' ? -3 : -2);
 
@@ -221,7 +230,7 @@ const intoParent = (holder: Holder, parent: Syntax, file: File): Flow => {
 /** What the search knows of a whole file. */
 interface File {
   readonly bindings: Bindings;
-  /** Whether an object's method may change that object. */
+  /** True if the file uses `this` outside a class, so that any method of an object may change that object. */
   readonly usesThis: boolean;
 }
 
@@ -235,7 +244,9 @@ const follow = (holder: Holder, file: File): Flow => {
 const idOf = ({ node, route }: Holder): string =>
   JSON.stringify([node.from, node.to, node.name, route]);
 
-/** Returns the function that tells whether a literal's member may change. For an array, the key is null. */
+/**
+ * Returns a function that says whether other code may change a literal's member. For an array, pass null as the key.
+ */
 export const createChangeTest = (
   nodes: readonly Syntax[],
   bindings: Bindings,

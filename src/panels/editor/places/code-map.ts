@@ -1,4 +1,4 @@
-/* Says where in the user's source a step ran. The README beside this file explains how. */
+/* Maps a step of a user's protocol to the places in its source that ran. The README beside this file explains how. */
 
 import { uniqBy } from 'es-toolkit/array';
 import { memoize } from 'es-toolkit/function';
@@ -60,7 +60,8 @@ const createCodeMap = ({ machine }: Protocol, text: string): CodeMap => {
     return { ...PLAIN_MARK, kind, place, name, quorums, read, ...guard };
   };
 
-  // Doubled carriage returns are one line break to the sandbox, and two to the editor.
+  // The sandbox counts two carriage returns and a line feed as one line break, and the editor as two, so their line
+  // numbers differ. No statements are matched in such a file.
   const keys = readStatementKeys(text.includes('\r\r\n') ? [] : nodes, source);
   const statementsIn = memoize((code: Found | null) =>
     listStatements(values, keys, code?.value ?? null),
@@ -109,7 +110,10 @@ const createCodeMap = ({ machine }: Protocol, text: string): CodeMap => {
 
 const codeMaps = new WeakMap<Protocol, CodeMap>();
 
-/** Returns the map of a protocol that was written in the page, or null for any other. It reads the source only once. */
+/**
+ * Returns the code map of a protocol that was written in the page, or null for any other protocol. The map is cached,
+ * so the source is parsed only once.
+ */
 export const codeMapOf = (protocol: Protocol): CodeMap | null => {
   if (protocol.code === undefined) return null;
   const map = codeMaps.get(protocol) ?? createCodeMap(protocol, protocol.code.source);

@@ -1,4 +1,4 @@
-/* Words the condition of a guard from its source, on one line. */
+/* Formats the condition of a guard from its source, as one line of text. */
 import { anyMessage } from '../../../kit/statechart/update.ts';
 import {
   descendantsOf,
@@ -36,11 +36,14 @@ const formatFunction = (callee: Syntax): string => {
   return formatNode(result && !second ? unwrap(result) : (callee.parts.at(-1) ?? callee));
 };
 
-/** Words the test of a `when` guard for the type of the event. */
+/** Describes a `when` guard's test of the event's type, as in "the event is Vote". */
 export const formatEventTest = (expected: string): string =>
   `the event is ${expected === anyMessage ? 'a message from a server' : expected}`;
 
-/** Returns a guard's condition, such as `term > my.currentTerm`. Names inside `not`, `and` and `or` give way to their own. */
+/**
+ * Returns a guard's condition, such as `term > my.currentTerm`. A named guard inside `not`, `and` or `or` is replaced
+ * by its own condition.
+ */
 export const formatCondition = (
   values: Values,
   findGuard: FindGuard,
@@ -62,7 +65,7 @@ export const formatCondition = (
       .map((text) => (/\|\||&&| \? /.test(text) ? `(${text})` : text))
       .join(OPERATORS[callee]);
   if (callee) return formatNode(node);
-  // The arguments of `atLeast(3)` say more than the function that it returns.
+  // A call such as `atLeast(3)` is shown as written, because its arguments say more than the function that it returns.
   if (isFunction(node))
     return unwrap(guard.node).name === 'CallExpression' ? written : formatFunction(node);
   const type = values.resolve(values.membersOf(value, 'type')[0]?.value) ?? value;

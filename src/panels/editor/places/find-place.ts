@@ -1,4 +1,7 @@
-/* Follows a path through the source. Where it cannot be sure of the next key, it stops at the place that it has reached. */
+/*
+ * Finds where a path in a protocol's definition, such as `states`, `candidate`, `on`, is written in the source. If the
+ * next key cannot be located for certain, it returns the last place reached, marked as inexact.
+ */
 import type { Path } from '../../../kit/statechart/visits.ts';
 import type { ServerSource } from './server-source.ts';
 import { childOf, keyNodeOf } from './syntax.ts';
@@ -12,7 +15,7 @@ import {
   type Values,
 } from './values.ts';
 
-/** The place of a part, with its expression if the place is exact. */
+/** Where a part of the definition is written. `value` is its expression, or null if the place is not exact. */
 export interface Found {
   readonly place: Place;
   readonly value: Value | null;
@@ -26,7 +29,10 @@ const placeOf = ({ whole }: Member, isExact: boolean): Place => {
   return { from, to, keyTo: key?.to ?? from, valueFrom: value?.from ?? from, isExact };
 };
 
-/** Continues from the candidates for one key. The part is known to exist, so a single candidate must be it. */
+/**
+ * Follows the rest of a path, given the candidates for its current key. The part is known to exist, so a single
+ * candidate must be the right one even if it is uncertain.
+ */
 const descend = (
   values: Values,
   candidates: Candidates,
@@ -34,7 +40,7 @@ const descend = (
   outer: Member | null,
 ): Found | null => {
   const [member, second] = candidates;
-  // The kit adds some handlers of its own.
+  // No candidate means that the source lacks this part, as for the handlers that the kit adds by itself.
   if (member === undefined) return null;
   if (member === null || second !== undefined)
     return outer && { place: placeOf(outer, false), value: null };
@@ -54,7 +60,10 @@ export const findPart = (
     ? server.machine && { place: placeOf(server.machine, false), value: null }
     : descend(values, values.membersOf(server.root, key), rest, server.machine);
 
-/** Finds the definition of a named guard or action, or an operand in it: `guards`, `canLead`, 1. It is exact or null. */
+/**
+ * Finds the definition of a named guard or action, or of an operand in it, by a path such as `guards`, `canLead`, 1.
+ * Returns null unless the place is exact.
+ */
 export const findDefinition = (
   values: Values,
   { implementations }: ServerSource,

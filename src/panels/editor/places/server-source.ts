@@ -3,7 +3,9 @@ import { initializerOf } from './bindings.ts';
 import { childOf, type Syntax, siblingOf } from './syntax.ts';
 import { argumentOf, type Member, type Value, type Values } from './values.ts';
 
-/** The expressions at which the paths of visits start. */
+/**
+ * The expressions that define the servers. The path of every state, transition, guard or action starts at one of them.
+ */
 export interface ServerSource {
   /** The machine's configuration, or the definition that has the handlers. */
   readonly root: Value | null;
@@ -72,7 +74,8 @@ export const findServerSource = (
   const exported = listExports(nodes).map((node) => values.resolve({ node }));
   const protocol = exported.find((each) => each?.callee === 'defineProtocol');
   if (!protocol) {
-    // A file may export only a machine. An export that cannot be read may be a protocol with another one.
+    // A file may export just a machine, without `defineProtocol`. That machine is trusted only if no unresolved export
+    // could be a protocol with a different machine.
     const definesProtocol = nodes.some(({ text }) => text === 'defineProtocol');
     const isSure = !definesProtocol && exported[0] !== null;
     const machine = exported.find((each) => readMachine(each).root !== null);

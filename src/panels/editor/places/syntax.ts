@@ -7,9 +7,9 @@ export interface Syntax extends Range {
   readonly name: string;
   readonly text: string;
   readonly parent: Syntax | null;
-  /** With punctuation and comments. */
+  /** All child nodes, including punctuation and comments. */
   readonly children: readonly Syntax[];
-  /** Without punctuation and comments. A syntax error counts as a part. */
+  /** The child nodes without punctuation and comments. A syntax error counts as a part. */
   readonly parts: readonly Syntax[];
 }
 
@@ -38,7 +38,8 @@ export const parse = (source: string): readonly Syntax[] => {
     },
     leave: () => void open.pop(),
   });
-  // JavaScript ends a comment at Unicode's two separators, and Lezer does not. Code that it has not seen could change anything.
+  // JavaScript ends a line comment at U+2028 or U+2029, but Lezer does not, so such a comment can hide code. That code
+  // could change anything, so the file is treated as empty.
   const hidesCode = nodes.some(
     ({ name, text }) => name === 'LineComment' && /[\u2028\u2029]/.test(text),
   );
@@ -83,7 +84,10 @@ export const descendantsOf = (
 /** Returns whether a node is a function of any form, which includes a method. */
 export const isFunction = (node: Syntax): boolean => childOf(node, 'ParamList') !== undefined;
 
-/** Returns the expression whose value a node has, as `(x)`, `x!`, `x<T>`, `<T>x` and `x as T` have that of `x`. */
+/**
+ * If a node only wraps another expression, as `(x)`, `x!`, `x<T>`, `<T>x` and `x as T` wrap `x`, returns that
+ * expression.
+ */
 export const wrappedBy = ({ name, parts }: Syntax): Syntax | undefined => {
   if (name === 'PrefixCast') return parts.at(-1);
   const isWrapper =

@@ -7,7 +7,7 @@ export interface Range {
   readonly to: number;
 }
 
-/** A property with its key, or an item of a list. */
+/** The range of a part of the definition in the source: a property including its key, or an item of a list. */
 export interface Place extends Range {
   /** The end of the key. For an item of a list, it equals `from`. */
   readonly keyTo: number;
@@ -19,9 +19,11 @@ export interface Place extends Range {
 
 /** What a step did at one place in the source. */
 export interface Mark extends Pick<Visit, 'name' | 'quorums' | 'read'> {
-  /** A `branch` is a statement that ran, in an action or handler in which some statements may not. */
+  /**
+   * `branch` is a statement that ran, inside an action or handler that has branches and so may skip some statements.
+   */
   readonly kind: Visit['kind'] | 'branch';
-  /** Null if the source does not show the part. A named action's place is its definition. */
+  /** Where the part is written, or null if it could not be located. A named action's place is its definition. */
   readonly place: Place | null;
   /** A false guard's condition on one line, such as `term > my.currentTerm`. */
   readonly condition: string | null;
@@ -29,14 +31,17 @@ export interface Mark extends Pick<Visit, 'name' | 'quorums' | 'read'> {
   readonly definition: Place | null;
 }
 
-/** A state of a machine, or a role of handlers. */
+/** Where a state is defined in the source. In a protocol that is written as handlers, each role counts as a state. */
 export interface StatePlace {
   /** Its path with dots: `backup.trusting`. */
   readonly name: string;
   readonly path: readonly string[];
   readonly isInnermost: boolean;
   readonly place: Place | null;
-  /** The object that defines the state. It lies outside `place` if that names a constant. */
+  /**
+   * The object literal that defines the state. It lies outside `place` if the state's property only refers to a
+   * constant.
+   */
   readonly body: Range | null;
 }
 

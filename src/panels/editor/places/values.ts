@@ -25,36 +25,39 @@ import {
 /** An expression, with the arguments of the calls through which it was reached. */
 export interface Value {
   readonly node: Syntax;
-  /** By the definition of their parameter. */
+  /** The argument bound to each parameter, keyed by the parameter's definition. Null is an unknown argument. */
   readonly bound?: ReadonlyMap<Syntax, Value | null> | undefined;
   /** For a call of XState or the kit, the function's name: `setup`, or `.provide` for a method. */
   readonly callee?: string;
-  /** The object of such a method. */
+  /** If `callee` is a method, the object that it is called on. */
   readonly receiver?: Value;
 }
 
 /** A property or an item that may define a member. */
 export interface Member {
   readonly whole: Syntax;
-  /** Null for a getter. */
+  /** The member's value, or null for a getter or setter. */
   readonly value: Value | null;
   /** False if it depends on a condition, or if its key is unknown. */
   readonly isCertain: boolean;
 }
 
-/** The members that may define a key, latest first and up to the first certain one. Null stands for unknown code. */
+/**
+ * The members that may define a key, from the latest in the source back to the first that is certain. Null means code
+ * that could not be analysed.
+ */
 export type Candidates = readonly (Member | null)[];
 
 /** Limits on one search, so that recursive or very repetitive code cannot hang the page. */
 const MAX_DEPTH = 100;
 const MAX_STEPS = 2_000;
-/** The properties, items and other nodes that all searches of one file may read. */
+/** The total number of properties, items and other nodes that all searches in one file may read. */
 const MAX_NODES_READ = 2_000_000;
 
 /** The calls that return their argument. */
 const IDENTITIES = /^(\.createStateConfig|\.createAction)$/;
 
-/** Returns a part of a value's expression, in the same calls. */
+/** Returns a sub-expression of a value, with the same bound arguments. Returns null for a spread or a missing node. */
 export const partOf = ({ bound }: Value, node: Syntax | undefined): Value | null =>
   node && node.name !== 'Spread' ? { node, bound } : null;
 
@@ -77,7 +80,7 @@ export const firstDefined = <Source>(
   return found;
 };
 
-/** Returns candidates that apply only under a condition. */
+/** Returns the same candidates marked as uncertain, for use when they apply only under a condition. */
 export const uncertain = (candidates: Candidates): Candidates =>
   candidates.map((each) => each && { ...each, isCertain: false });
 
@@ -92,7 +95,10 @@ const enumMembersOf = (body: Value, key: string): Candidates => {
   return [whole ? { whole, value: partOf(body, value), isCertain: true } : null];
 };
 
-/** Follows constants, members, spreads, computed keys and functions with one result. */
+/**
+ * Resolves expressions without running the code. It follows constants, members, spreads, computed keys and functions
+ * with a single result.
+ */
 export class Values {
   readonly #bindings: Bindings;
   readonly #mayChange: ReturnType<typeof createChangeTest>;
@@ -131,7 +137,7 @@ export class Values {
     });
   }
 
-  /** Lists the items of an array. Null stands for any number of unknown ones. */
+  /** Lists the items of an array. A null in the list means any number of unknown items. */
   itemsOf(given: Value | null): readonly (Value | null)[] {
     return this.#limited([null], () => {
       const list = this.resolve(given);
@@ -239,7 +245,8 @@ export class Values {
     const bound = new Map(callee.bound);
     const parameters = parametersOf(node);
     for (const [index, parameter] of parameters.entries()) {
-      // A rest parameter is no single argument, and a default may replace one.
+      // A rest parameter or one with a default is bound as unknown. The first is not a single argument, and the default
+      // may replace the argument.
       const isPlain =
         parameters[index - 1]?.name !== 'Spread' &&
         ![1, 2].some((offset) => siblingOf(parameter, offset)?.name === 'Equals');

@@ -7,7 +7,7 @@ import { runField } from './state.ts';
 import { stateTokens } from './tokens.ts';
 import { userActivity } from './user-activity.ts';
 
-/** Lets an editor draw a run, which `showRun` gives it. */
+/** The editor extension that draws a run on its code. Pass the run to it with `showRun`. */
 export const runView: Extension = [
   runField,
   stepMarks,

@@ -1,4 +1,7 @@
-/* The gutter's signs. A click there, or a key in the code, goes to the next time that a line runs. */
+/*
+ * Draws signs in the editor's gutter for what the shown step did on each line. A click in the gutter, or a shortcut in
+ * the code, goes to the next step that runs that line.
+ */
 import { type EditorState, type Extension, Facet, RangeSet } from '@codemirror/state';
 import { type EditorView, GutterMarker, gutter, keymap, lineNumbers } from '@codemirror/view';
 import { editorShortcuts, toCodeMirrorKey } from '../../../session/commands/editor.ts';
@@ -6,7 +9,10 @@ import { createSpan } from './create-span.ts';
 import styles from './Gutter.module.css';
 import { runField, shownRunOf } from './state.ts';
 
-/** The signs, weakest first. A line shows only its strongest. `idle` is code that did not run in this step. */
+/**
+ * The signs, from lowest to highest priority. A line shows only its highest. `idle` is runnable code that did not run
+ * in this step.
+ */
 const SIGNS = ['idle', 'ran', 'ignored', 'enclosing', 'false', 'taken'] as const;
 
 /** A sign in the gutter. */
@@ -66,7 +72,10 @@ class SignMarker extends GutterMarker {
   }
 }
 
-/** The gutter asks for its markers at every update, also while scrolling, so a facet keeps them until the run changes. */
+/**
+ * Caches the gutter's markers until the run changes, because the gutter asks for them at every update, even while
+ * scrolling.
+ */
 const markers = Facet.define<RangeSet<GutterMarker>>();
 
 const goToRunAt = ({ state }: EditorView, offset: number): boolean => {

@@ -3,7 +3,7 @@ import { Decoration, EditorView } from '@codemirror/view';
 
 /** A wrapped line continues this many columns to the right of its first character. */
 const HANG_COLUMNS = 2;
-/** A deeper indent would leave too little of a phone's 42 columns. */
+/** The largest hanging indent. A deeper one would leave too little of a phone's 42 columns. */
 const MAX_COLUMNS = 20;
 
 /** The extension that wraps each line to the right of its own indentation, so that the nesting of states stays readable. */

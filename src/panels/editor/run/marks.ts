@@ -5,7 +5,10 @@ import { range } from 'es-toolkit/math';
 import styles from './StepMarks.module.css';
 import { overlaps, runField, type StepMark, shownRunOf } from './state.ts';
 
-/** Match what may share a line with code that is highlighted as whole lines: punctuation and a comment. */
+/**
+ * These patterns match what may share a line with highlighted code (punctuation and a comment). If nothing else does,
+ * whole lines are highlighted.
+ */
 const AROUND_PROPERTY = /^[\s,]*(\/\/.*)?$/;
 const AROUND_STATEMENT = /^([\s;{}]|else)*(\/\/.*)?$/;
 

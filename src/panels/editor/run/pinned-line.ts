@@ -1,5 +1,8 @@
-/* Keeps a state's first line, with its tokens, at the top of the editor while the rest of that state scrolls under it.
- * Outside every state, as in the machine's own `on`, it lists the occupied states instead. */
+/*
+ * Pins a state's first line, with the tokens of the servers in that state, to the top of the editor while the rest of
+ * the state scrolls under it. If the view is outside every state, as in the machine's own `on`, the pinned line lists
+ * the occupied states instead.
+ */
 import type { Extension, Text } from '@codemirror/state';
 import { EditorView, type PluginValue, ViewPlugin, type ViewUpdate } from '@codemirror/view';
 import { uniqBy } from 'es-toolkit/array';
@@ -38,7 +41,8 @@ interface Layout {
 }
 
 /**
- * Returns the state to pin: the innermost that has begun above the view, and of which more than closing brackets remain.
+ * Returns the state whose first line to pin: the innermost state that begins above the view, and that still has more
+ * than closing brackets below the pinned line.
  * @param topOffset the start of the first line that is wholly in view
  * @param offset the start of the line below the pinned one
  */
@@ -61,7 +65,10 @@ const pinnedOf = (doc: Text, run: ShownRun, topOffset: number, offset: number): 
   return { from, number, text, ignored, seating: seatTokens(enclosing.name, run.tokens) };
 };
 
-/** Returns the tokens of every occupied state, without empty seats, or null if the line of any state is in view. */
+/**
+ * Returns the tokens of every occupied state, without empty slots. Returns null if any state's first line is in view,
+ * or if no state is occupied.
+ */
 const summaryOf = ({ program, tokens }: ShownRun, visible: SourceRange): Seating[] | null => {
   const occupied = uniqBy(occupiedStates(program, tokens), ({ name }) => name);
   const showsState = program.states.some(({ from }) => visible.from <= from && from <= visible.to);
@@ -76,7 +83,8 @@ const measure = (view: EditorView): Layout | null => {
   const { contentDOM, documentPadding, scrollDOM, state } = view;
   const run = shownRunOf(state);
   const top = scrollDOM.scrollTop - documentPadding.top;
-  // Nothing could scroll the file's first line out from under the pinned one.
+  // Nothing is pinned at the top of the file, where the pinned line would cover the first line and no scrolling could
+  // uncover it.
   if (run === null || top < view.defaultLineHeight) return null;
   const bottom = top + view.defaultLineHeight;
   const cursor = view.hasFocus ? view.coordsAtPos(state.selection.main.head) : null;
@@ -126,12 +134,13 @@ class PinnedLine implements PluginValue {
 
   constructor(view: EditorView) {
     this.#view = view;
-    // The line repeats code that a screen reader finds in the editor.
+    // Hidden from screen readers, because the line only repeats code that they find in the editor.
     this.#dom.setAttribute('aria-hidden', 'true');
     this.#dom.translate = false;
     this.#dom.hidden = true;
     this.#dom.dataset['pinned'] = '';
-    // The line lies over the scrolling element, so the browser would not scroll the code under the pointer.
+    // Forwards the mouse wheel. The pinned line is not inside the scrolling element, so the browser would not scroll
+    // the code under it.
     this.#dom.addEventListener('wheel', ({ deltaY }) => view.scrollDOM.scrollBy(0, deltaY), {
       passive: true,
     });

@@ -1,4 +1,4 @@
-/* Scrolls marked code into view, and no further. CodeMirror's own scrolling would also move the page. */
+/* Scrolls highlighted code into view within the editor only. CodeMirror's own scrolling would also move the page. */
 import type { EditorView } from '@codemirror/view';
 import { prefersReducedMotion } from '../../../session/page/reduced-motion.ts';
 import type { SourceRange } from './state.ts';
@@ -63,7 +63,8 @@ const requestScroll = (
       const isNear = Math.abs(distance) < height;
       const isSmooth = isNear && !isCorrection && !prefersReducedMotion();
       view.scrollDOM.scrollBy({ top: distance, behavior: isSmooth ? 'smooth' : 'instant' });
-      // CodeMirror estimates the heights of distant lines, and measures them only once they are drawn.
+      // After a long jump, measures again and corrects the position. CodeMirror only estimates the heights of distant
+      // lines until it draws them.
       if (!isNear && !isCorrection) requestAnimationFrame(() => requestScroll(view, ranges, true));
     },
   });

@@ -11,7 +11,10 @@ export interface SourceRange {
 
 /** A part of the source, and what one step did there. */
 export interface StepMark extends SourceRange {
-  /** `ran` is an action. `branch` is a statement that ran inside an action or a handler. */
+  /**
+   * `taken` is a transition or handler that was taken, `false` a guard that was false, and `ignored` a state that
+   * ignored the event. `ran` is an action, and `branch` is a statement that ran inside an action or a handler.
+   */
   readonly kind: 'taken' | 'false' | 'ignored' | 'ran' | 'branch';
   /** False if the range only encloses the code that the mark is about. */
   readonly isExact: boolean;
@@ -26,13 +29,13 @@ export interface StateRange extends SourceRange {
   readonly isExact: boolean;
 }
 
-/** A server, as it is drawn on the lines of its states. */
+/** A server's token: the small disc that is drawn on the first line of each state that the server is in. */
 export interface Token {
   readonly server: string;
   /** The server's CSS colour on the stage. */
   readonly colour: string;
   readonly leads: boolean;
-  /** Whether the marked step is this server's. */
+  /** True if this server took the step that is highlighted. */
   readonly isActing: boolean;
   /** The full names of the active states at every depth. A crashed server has none. */
   readonly states: readonly string[];
@@ -43,7 +46,10 @@ export interface Program {
   readonly source: string;
   /** Parents come before their children. */
   readonly states: readonly StateRange[];
-  /** The transitions, handlers and actions, whose lines the gutter can go to. */
+  /**
+   * The ranges of the transitions, handlers and actions. A click in the gutter beside one goes to the next step that
+   * runs it.
+   */
   readonly runnable: readonly SourceRange[];
   /** Goes to the next time that a line runs. */
   readonly onLine: (line: SourceRange) => void;

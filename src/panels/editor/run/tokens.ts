@@ -1,4 +1,7 @@
-/* Draws a token for each server at the end of its state's first line. */
+/*
+ * Draws a token (a small disc with a server's name) for each server, at the end of the first line of the state that it
+ * is in.
+ */
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
 import { countBy } from 'es-toolkit/array';
 import { isEqual } from 'es-toolkit/predicate';
@@ -7,21 +10,30 @@ import { createSpan } from './create-span.ts';
 import { runField, shownRunOf, type Token } from './state.ts';
 import styles from './Token.module.css';
 
-/** A larger cluster shares this many seats, and the last one counts the servers that have none. */
+/**
+ * The most token slots on a line. In a larger cluster the servers share these, and the last slot counts those that do
+ * not fit.
+ */
 const MAX_SEATS = 9;
 
-/** The tokens on one state's line. Every state has equally many seats, so no line rewraps when a server moves. */
+/**
+ * The token slots on one state's line. Every state has the same number of slots, so no line rewraps when a server
+ * changes state.
+ */
 export interface Seating {
   readonly state: string;
-  /** An empty seat is null. */
+  /** The token in each slot, or null if the slot is empty. */
   readonly seats: readonly (Token | null)[];
-  /** The servers that are in the state, but have no seat. */
+  /** The servers that are in the state, but for which no slot is left. */
   readonly unseated: readonly string[];
-  /** Whether the cluster has a name such as `n10`, for which every seat is wider. */
+  /** True if a server has a long name such as `n10`. Every slot is then wider. */
   readonly hasLongNames: boolean;
 }
 
-/** Seats the servers that are in a state. Up to nine servers each have the same seat in every state. */
+/**
+ * Assigns a slot to each server that is in a state. In a cluster of up to nine, each server has the same slot in every
+ * state.
+ */
 export const seatTokens = (state: string, tokens: readonly Token[]): Seating => {
   const isInside = (token: Token): boolean => token.states.includes(state);
   const hasLongNames = tokens.some(({ server }) => server.length > 2);
@@ -61,7 +73,10 @@ const drawToken = (view: EditorView, { colour, isActing, leads, server }: Token)
   return token;
 };
 
-/** Draws a state's seats. `hasLabel` puts the state's name before them, for a line that does not make it clear. */
+/**
+ * Draws a state's row of token slots. `hasLabel` puts the state's name before them, for a line that does not show which
+ * state they belong to.
+ */
 export const drawSeats = (view: EditorView, seating: Seating, hasLabel: boolean): HTMLElement => {
   const { hasLongNames, seats, state, unseated } = seating;
   const row = createSpan(styles['seats']);

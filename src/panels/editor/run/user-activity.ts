@@ -1,4 +1,4 @@
-/* Notices when the user works in the editor, so that the run does not scroll the code away from her. */
+/* Tracks when the user works in the editor, so that following the run does not scroll the code away meanwhile. */
 import { type EditorView, ViewPlugin } from '@codemirror/view';
 import { readClock } from '../../../runtime/clock.ts';
 
@@ -15,7 +15,8 @@ export const userActivity = ViewPlugin.define((view) => {
     destroy: () => listening.abort(),
   };
   const record = ({ target, type }: Event): void => {
-    // A press on a token asks for that server's step, as a press on the stage does.
+    // A press on a server's token does not count as working in the editor. Like a press on the stage, it asks for that
+    // server's step.
     const isInside =
       target instanceof Element && view.dom.contains(target) && !target.matches('[data-token]');
     if (isInside) Object.assign(activity, { touchedAtMillis: readClock(), hasMovedOn: false });
@@ -31,8 +32,9 @@ export const userActivity = ViewPlugin.define((view) => {
 });
 
 /**
- * Returns whether the run must leave the scroll position alone: the editor has the focus, or was touched in the last 5 s.
- * `isRequested` marks a step that the user asked for. If she did so outside the editor, as with Next, it need not wait.
+ * Returns whether following the run must not scroll the editor, because the editor has the focus or was touched in the
+ * last 5 s. `isRequested` is true for a step that the user asked for. If the user did that outside the editor, as with
+ * the Next button, the 5 s do not apply.
  */
 export const isInUse = (view: EditorView, isRequested: boolean): boolean => {
   const activity = view.plugin(userActivity);

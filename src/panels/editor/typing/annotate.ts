@@ -33,7 +33,10 @@ const TYPES = `${ADDED_PREFIX}Types`;
 const MACHINE_TYPES = `import('quorate').MachineTypes<${TYPES}>`;
 const MACHINE = `import('xstate').StateMachine<${MACHINE_TYPES}['context']${', any'.repeat(13)}>`;
 
-/** TypeScript checks the names in an argument more strictly than elsewhere, so these functions take one and return it. */
+/**
+ * Declarations that are added to the checked file. TypeScript checks the names in an argument more strictly than
+ * elsewhere, so expressions are wrapped in calls of these functions.
+ */
 const DECLARATIONS = `
   type $quorateDigit = 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9;
   type $quorateServer = \`n\${$quorateDigit}\${$quorateDigit | 0 | ''}\`;
@@ -43,8 +46,8 @@ const DECLARATIONS = `
 `.replaceAll('\n', '');
 
 /**
- * The overload of `defineProtocol` for a machine, by itself. After any error in a call, TypeScript would take the first
- * overload, to which the key `machine` is unknown.
+ * The type of only the overload of `defineProtocol` that takes a machine. With both overloads, any error in a call
+ * would make TypeScript fall back to the first, which does not know the key `machine`.
  */
 const DEFINE_MACHINE = `<M extends import('xstate').AnyStateMachine>(definition:
   Partial<import('/quorate/kit/protocol/definition').ProtocolOptions<import('/quorate/kit/statechart/types').TypesOf<NoInfer<M>>>> &
@@ -58,7 +61,10 @@ const surround = (node: ts.Node, before: string, after: string): readonly Insert
   { position: node.end, text: after },
 ];
 
-/** An unknown key is no error in what a callback returns, such as that of `assign`. */
+/**
+ * Wraps each object literal that an `assign` callback returns in `$quorateExact`. TypeScript does not otherwise report
+ * an unknown key in a callback's result.
+ */
 const checkAssignedKeys = (call: ts.CallExpression): readonly Insertion[] =>
   call.arguments
     .filter(ts.isFunctionLike)
@@ -81,7 +87,10 @@ const typeProtocol = (call: ts.CallExpression | undefined, type: string): readon
     ? []
     : [{ position: call.expression.end, text: `<${type}>` }];
 
-/** Any string can be compared with `node.id`, or looked up with `in`. */
+/**
+ * Adds a check of the string in `node.id === '…'` or `'…' in event`. TypeScript accepts any string there, so it would
+ * miss a misspelt server or field.
+ */
 const checkString = ({ left, operatorToken, right }: ts.BinaryExpression): readonly Insertion[] => {
   const isLookup = operatorToken.kind === ts.SyntaxKind.InKeyword;
   if (isLookup && ts.isStringLiteral(left) && /^(event|operation)$/.test(right.getText()))
@@ -147,7 +156,10 @@ const inferTypes = (nodes: Nodes, protocol: ts.CallExpression | undefined): Infe
   return isTyped || machines.length === 0 ? null : inferMachine(nodes, protocol, machines);
 };
 
-/** Without a type argument, TypeScript checks the invariants before it has inferred the machine's type. */
+/**
+ * Adds the machine's type as the type argument of `defineProtocol`. Without it, TypeScript checks the invariants before
+ * it has inferred that type.
+ */
 const nameMachine = (protocol: ts.CallExpression | undefined): readonly Insertion[] => {
   const machine = valueAt(protocol?.arguments[0], 'machine');
   return machine && ts.isIdentifier(machine)

@@ -11,7 +11,7 @@ export interface TypeProblem extends CodeProblem {
   readonly from: number;
   readonly to: number;
   readonly message: string;
-  /** Whether it is about a field, key or literal that no member of its type has. */
+  /** True if the error is about an unknown name: a field, key or string literal that no member of its type has. */
   readonly isAboutName: boolean;
 }
 
@@ -34,7 +34,10 @@ const causeOf = (text: string | ts.DiagnosticMessageChain): string => {
   return next ? causeOf(next) : text.messageText;
 };
 
-/** TypeScript spells out a whole member of the union that lacks a field, which takes lines for an event. */
+/**
+ * Returns a one-sentence summary of a diagnostic. A field that only some members of a union have gets its own wording,
+ * because TypeScript would spell out a whole member, which takes several lines for an event.
+ */
 const summarise = ({ code, messageText }: ts.Diagnostic): string => {
   const cause = causeOf(messageText);
   const [, field] = /^Property '(\w+)' does not exist/.exec(cause) ?? [];
@@ -43,13 +46,19 @@ const summarise = ({ code, messageText }: ts.Diagnostic): string => {
     : cause;
 };
 
-/** An error in a transition is reported at its event. Returns the guard under that key that returns nothing, if any. */
+/**
+ * TypeScript reports an error in a transition at its event's key. Given that key, returns the guard under it that
+ * returns nothing, if any.
+ */
 const findEmptyGuard = (key: ts.Node): ts.Node | undefined =>
   descendantsOf(ts.isPropertyAssignment(key.parent ?? key) ? key.parent : key)
     .flatMap((node) => valueAt(node, 'guard') ?? [])
     .find((guard) => ts.isFunctionLike(guard) && resultsOf(guard).length === 0);
 
-/** Lists the errors in a file, in the order of the source. Inferred types prove little but names, so they add no others. */
+/**
+ * Lists the errors in a file, in source order. If its types were inferred, they are reliable only for names, so other
+ * errors that depend on those types are left out.
+ */
 export const findErrors = (
   service: ts.LanguageService,
   fileName: string,

@@ -67,15 +67,17 @@ const listHandled = (nodes: Nodes, tables: readonly (ts.Node | undefined)[]): re
     .filter((type) => !type.includes('*'));
 
 /**
- * Returns the events that are sent or handled. One that is only sent or only handled may be a slip. If one spelling is
- * sent and another is handled, the sender's counts.
+ * Returns the names of the events that are sent or handled. A name that is only sent or only handled may be a typo, and
+ * is corrected to a similar name if there is one. If one spelling is sent and another is handled, the sent one is taken
+ * as correct.
  */
 const matchEvents = (sent: readonly string[], handled: readonly string[]): readonly string[] => {
   const matched = sent.filter((type) => handled.includes(type));
   const unhandled = difference(sent, handled).map((type) =>
     respell(type, withoutRelatives(type, matched)),
   );
-  // An application's machine often has a `REQUEST` of its own.
+  // A name in capitals is not corrected to the built-in `request`, because an application's machine often has a
+  // `REQUEST` of its own.
   const builtIn = (type: string) => (type === type.toUpperCase() ? [] : ['request']);
   const unsent = difference(handled, sent).map((type) =>
     respell(type, [...unhandled, ...builtIn(type), ...withoutRelatives(type, matched)]),

@@ -35,7 +35,10 @@ const listHelperKeys = (nodes: Nodes): readonly string[] =>
     .filter((literal) => valueAt(literal, 'type') === undefined)
     .flatMap(keysOf);
 
-/** Returns the type of a collection, which has names of its own such as `length`, or `any` for another object. */
+/**
+ * Returns the type for a value that is an array, Set or Map, which have members of their own such as `length`. Returns
+ * `any` for any other object, and undefined otherwise.
+ */
 const collectionOf = (value: ts.Node | undefined): string | undefined => {
   if (value === undefined) return undefined;
   if (ts.isArrayLiteralExpression(value)) return 'any[]';
@@ -67,7 +70,8 @@ export const inferState = (
     ],
     first,
   );
-  // A field that is never read may misspell one on the other side.
+  // A field that is never read may be a typo. An initial field is then corrected to a similar field that a step sets,
+  // and the other way round.
   const fields = uniq([
     ...first.map((name) =>
       read.includes(name)

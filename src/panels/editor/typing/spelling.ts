@@ -1,4 +1,7 @@
-/* Keeps a misspelt name out of the inferred types, where it would declare itself and so be no error. */
+/*
+ * Keeps misspelt names out of the inferred types. Otherwise the typo would become part of the type, and never be
+ * reported.
+ */
 import { distance } from 'fastest-levenshtein';
 
 const MIN_LETTERS = 3;
@@ -9,17 +12,21 @@ const sortLetters = (name: string): string => name.split('').sort().join('');
 const differsBySlip = (one: string, other: string): boolean => {
   if (one === other || Math.max(one.length, other.length) < MIN_LETTERS) return false;
   if (one.toLowerCase() === other.toLowerCase()) return true;
-  // A replaced letter often makes another word, as in `ping` and `pong`, and a digit does too.
+  // A replaced letter or an added digit does not count as a typo, because it often makes a different name, as in `ping`
+  // and `pong`.
   if (one.length === other.length)
     return distance(one, other) === 2 && sortLetters(one) === sortLetters(other);
   return distance(one, other) === 1 && one.replace(/\D/g, '') === other.replace(/\D/g, '');
 };
 
-/** Returns the one of `names` that a name misspells, or else the name itself. */
+/** Returns the entry of `names` of which `name` looks like a typo, or else `name` itself. */
 export const respell = (name: string, names: readonly string[]): string =>
   names.find((other) => differsBySlip(name, other)) ?? name;
 
-/** Leaves out the names that only extend a name or shorten it, as `nack` and `acks` do `ack`. */
+/**
+ * Filters out the names that contain `name` or are contained in it, as `nack` and `acks` contain `ack`. These are
+ * related names rather than typos.
+ */
 export const withoutRelatives = (name: string, names: readonly string[]): readonly string[] => {
   const folded = name.toLowerCase();
   return names.filter((other) => {

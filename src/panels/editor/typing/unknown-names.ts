@@ -15,9 +15,9 @@ export interface UnknownName {
 
 /** TypeScript's codes for "Property does not exist". */
 const MISSING_PROPERTY = [2339, 2551];
-/** Its codes for a comparison and for a `case` whose types have no overlap. */
+/** TypeScript's codes for a comparison or a `case` whose types have no overlap. */
 const NO_OVERLAP = [2367, 2678];
-/** Its codes for a value that does not fit: not assignable, an unknown key or a missing key. */
+/** TypeScript's codes for a value that does not fit its type: not assignable, an unknown key or a missing key. */
 const MISFIT = [2322, 2345, 2353, 2559, 2561, 2739, 2740, 2741, 2820];
 
 const MAX_LISTED = 12;
@@ -94,7 +94,8 @@ const checkKeys = (checker: ts.TypeChecker, literal: ts.ObjectLiteralExpression)
   return literal.properties.flatMap(({ name: node }): readonly UnknownName[] => {
     const name = nameOf(node);
     if (node === undefined || name === undefined || fields.includes(name)) return [];
-    // A pattern, such as XState's `xstate.done.${string}`, is no property.
+    // A key may also match an index signature, such as XState's `xstate.done.${string}`, which is not listed among the
+    // fields.
     const key = checker.getStringLiteralType(name);
     const patterns = types.flatMap((type) => checker.getIndexInfosOfType(type));
     if (patterns.some(({ keyType }) => checker.isTypeAssignableTo(key, keyType))) return [];
@@ -131,7 +132,8 @@ const checkComparison = (checker: ts.TypeChecker, node: ts.Node): readonly Unkno
   const types = other
     ? uniqBy(declaredMembersOf(checker, other), (type) => checker.typeToString(type))
     : [];
-  // A constant that selects a variant, as in `MODE === 'fast'`, has one value at a time.
+  // A type with a single member is not checked. It is usually a constant that selects a variant, as in `MODE ===
+  // 'fast'`, where a different string is no mistake.
   return literal && types.length > 1 ? checkLiteral(checker, literal, types) : [];
 };
 

@@ -9,7 +9,7 @@ import { revealInBlock } from '../../inspect/algorithm/reveal-line.ts';
 import { StaticListing } from '../../inspect/algorithm/StaticListing.tsx';
 import styles from './Challenge.module.css';
 
-/** A challenge's algorithm, which opens at its first change and cannot be edited. */
+/** The read-only pseudocode of a challenge's changed algorithm, scrolled to the first change. */
 export const ChangedListing = ({ protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>) => {
   const { value: listing, error } = useAsync(useCallback(() => loadListing(protocol), [protocol]));
   const box = useRef<HTMLElement>(null);

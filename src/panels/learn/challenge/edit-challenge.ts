@@ -4,7 +4,10 @@ import { parseMove } from '../../../course/challenges/moves.ts';
 import { setAuthoring } from '../../../session/story/authoring.ts';
 import { openRun } from '../../common/open-run.ts';
 
-/** Opens a challenge for authoring. A won game becomes its stored solution and sets its par. */
+/**
+ * Opens a challenge for authoring. If `won` is given, its moves become the stored solution, and their number becomes
+ * the par.
+ */
 export const editChallenge = ({ protocol, scenario }: LoadedChallenge, won?: Game): void => {
   const solved = won && {
     challenge: {

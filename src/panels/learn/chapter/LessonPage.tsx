@@ -52,7 +52,10 @@ const loadText = async (hash: string) => {
   return { lesson, address, chapter: await loadChapter(address) };
 };
 
-/** A chapter, opened at a lesson's section. It lists the lesson's items, by which an embed is scored. */
+/**
+ * A lesson's page: a chapter opened at the lesson's section, with the lesson's items listed after that section. An
+ * embedded lesson is scored by those items.
+ */
 export const LessonPage = ({
   hash,
   pictures,

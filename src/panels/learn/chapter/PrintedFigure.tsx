@@ -6,7 +6,7 @@ import styles from './Chapter.module.css';
 import { FigurePictures, type FigureProps } from './LiveFigure.tsx';
 import { loadPrintout } from './load-figure.ts';
 
-/** A figure on paper: the steps that make its point, and what its controls would show. */
+/** The printed version of a chapter's figure: pictures of its chosen steps, and the results of its controls as text. */
 export const PrintedFigure = ({ part, pictures }: FigureProps) => {
   const { value, error } = useAsync(useCallback(() => loadPrintout(part), [part]));
   if (error !== undefined) return <ErrorMessage text={error} />;

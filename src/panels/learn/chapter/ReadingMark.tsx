@@ -24,7 +24,10 @@ interface ReadingMarkProps {
   readonly chapter: Chapter;
 }
 
-/** Marks the end of a chapter. It keeps the reader's place until they come near it, and then ticks the chapter. */
+/**
+ * An invisible marker at the end of a chapter. It records the section being read until the marker comes near the view,
+ * and then records the chapter as read.
+ */
 export const ReadingMark = ({ address, chapter }: ReadingMarkProps) => {
   const [, wasReached, ref] = useInView();
   useEffect(() => {

@@ -10,7 +10,10 @@ export const findShownSection = ({ parts }: Chapter) =>
       return heading !== null && heading.getBoundingClientRect().top < innerHeight / 3;
     });
 
-/** Returns that section as Share offers it. */
+/**
+ * Returns the title and link that the Share dialog offers for a chapter: those of the section being read, or else of
+ * the whole chapter.
+ */
 export const sharedSection = (address: string, chapter: Chapter): SharedPage => {
   const section = findShownSection(chapter);
   return section

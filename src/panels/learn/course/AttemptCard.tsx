@@ -47,7 +47,7 @@ const FinishButton = ({ finishing: { confirm, explain } }: FinishProps) => {
   );
 };
 
-/** How the student's attempt on a learning platform stands, and the way to finish it. */
+/** Shows the status of the student's attempt on a learning platform, with a button to finish it. */
 export const AttemptCard = () => {
   const attempt = useAttempt((state) => state.attempt);
   const omitted = attempt?.omittedTitles ?? [];

@@ -43,7 +43,10 @@ const LocalWorkStrip = ({ titles }: { readonly titles: string }) => {
   );
 };
 
-/** On every page of a SCORM package, asks to reopen a stale visit, and names the work that stays in this browser. */
+/**
+ * The notices on every page of a SCORM package. One asks the student to reopen the activity if this visit was idle so
+ * long that it has stopped saving. The other names the work that is stored only in this browser.
+ */
 export const AttemptNotices = () => {
   const isStale = useAttempt(({ attempt }) => attempt?.isStale);
   const titles = useAttempt(({ attempt }) => attempt?.omittedTitles?.join(', '));

@@ -10,7 +10,7 @@ const findLink = async () => {
   return next && !next.isStart ? continueLinkOf(COURSE_HOME, next) : null;
 };
 
-/** The entry of Try this that leads a returning student to where they stopped. */
+/** The "Continue the course" entry in the Try this tab, which takes a returning student to where they stopped. */
 export const ContinueCard = () => {
   const { value: link } = useAsync(findLink);
   return link && <StoryLink href={link.href} title="Continue the course" summary={link.title} />;

@@ -7,7 +7,10 @@ interface CourseNavigationProps extends Pick<ComponentProps<typeof SubNavigation
   readonly current: 'units' | 'practice' | 'teach';
 }
 
-/** The three parts of Course. A learning platform shows only what its lecturer has packaged. */
+/**
+ * The links to the course's three pages: Units, Practice and Teach. They are hidden on a learning platform, which shows
+ * only what the lecturer has packaged.
+ */
 export const CourseNavigation = (props: CourseNavigationProps) => {
   const address = useCourseContext(followedCourseAddress);
   const isOnPlatform = useWorkStorage((storage) => storage.isOnPlatform);

@@ -31,7 +31,10 @@ const ReviewLink = ({ progress }: CourseView) => {
   return latest && <a href={REVIEW_ADDRESS}>Review your mistakes</a>;
 };
 
-/** The two figures of progress: the score and the units passed, or, where every item counts, the items and their points. */
+/**
+ * The student's totals. A course that is scored by its quizzes shows the score and the units passed. Any other shows
+ * the items done and their points.
+ */
 export const Totals = (view: CourseView) => {
   const result = scoreByChecks(view.course, view.progress);
   if (result === null) return <ItemTotals {...view} />;

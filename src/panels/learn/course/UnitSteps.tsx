@@ -13,11 +13,11 @@ interface StepsProps {
   readonly view: CourseView;
 }
 
-/** A link to each of some steps. */
+/** Renders a link for each of these steps. */
 export const StepLinks = ({ steps, view }: StepsProps) =>
   steps.map((step) => <StepLink key={step.item.key} step={step} view={view} />);
 
-/** One row for the exercises that the quiz asks, with a link to each. */
+/** A single row for all the exercises that prepare for the unit's quiz, with a link to each. */
 const Exercises = ({ steps, view }: StepsProps) => {
   const first = steps.find(({ status }) => status !== 'done') ?? steps[0];
   return (

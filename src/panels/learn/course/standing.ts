@@ -3,10 +3,12 @@ import { formatPoints, type ItemProgress } from '../../../course/progress.ts';
 import type { Step } from '../../../course/unit-progress.ts';
 import { formatCount } from '../../../kit/presentation/words.ts';
 
-/** How a link shows a student's work. `tried` is finished, but has not earned a tick. */
+/**
+ * The student's status on an item, as its link shows it. `tried` means finished with mistakes, so the link has no tick.
+ */
 export interface Standing {
   readonly status: ItemProgress['status'] | 'tried';
-  /** Shown unless the status is `new`. */
+  /** The status in words, such as "Done" or "2 of 3 done". It is not shown if the status is `new`. */
   readonly standing: string;
 }
 
@@ -39,7 +41,7 @@ export const standingOnPath = (step: Step): Standing => {
   return { status, standing: status === 'done' ? 'Done' : 'Started' };
 };
 
-/** Describes the work on a path's exercises together. */
+/** Describes the student's combined status on all the exercises among a unit's main steps. */
 export const standingOfExercises = (steps: readonly Step[]): Standing => {
   const done = steps.filter(({ status }) => status === 'done').length;
   const missed = steps.filter(hadMistakes).length;

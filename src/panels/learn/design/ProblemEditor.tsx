@@ -41,7 +41,10 @@ interface TogglesProps<Value> {
   readonly options: readonly Value[];
   readonly format?: (value: Value) => string;
   readonly chosen: readonly Value[];
-  /** The fewest and the most that may be chosen. With exactly one, a choice replaces it. */
+  /**
+   * The fewest and the most options that may be chosen. If the maximum is 1, choosing an option replaces the current
+   * one.
+   */
   readonly range: readonly [minimum: number, maximum: number];
   readonly onChange: (chosen: readonly Value[]) => void;
 }

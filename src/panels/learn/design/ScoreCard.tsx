@@ -8,7 +8,9 @@ interface ScoreCardProps extends Score {
   readonly onRestore: (design: Design) => void;
 }
 
-/** The time to minimise, beside the record and the learner's own best. */
+/**
+ * Shows the design's time, which the learner tries to minimise, beside the best known time and the learner's own best.
+ */
 export const ScoreCard = (props: ScoreCardProps) => {
   const { better, goal, hasRun, isRecord, onRestore, onWatch, proof, remark, text } = props;
   return (

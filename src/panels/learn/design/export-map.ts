@@ -13,7 +13,7 @@ import outline from '../../run/setup/outline.json' with { type: 'json' };
 import { layOutRoute } from './route-geometry.ts';
 import type { Judgement } from './use-judgement.ts';
 
-/** At this size, the labels of neighbouring regions do not touch. */
+/** The factor by which the exported map is enlarged, so that the labels of neighbouring regions do not touch. */
 const SCALE = 1.7;
 const DOT_DIAMETER = 12;
 const ACCENT = cssColour('accent');

@@ -4,7 +4,7 @@ import outline from '../../run/setup/outline.json' with { type: 'json' };
 
 type Point = typeof outline.sites.tokyo;
 
-/** A figure for some pairs of regions, with the western one first. */
+/** A number for each of some pairs of regions. A key names the western region first. */
 type RouteTable = Readonly<Partial<Record<`${WorldRegion},${WorldRegion}`, number>>>;
 
 /** The height at which each route across the Pacific leaves the map and enters it again. */
@@ -15,7 +15,10 @@ const PACIFIC_Y: RouteTable = {
   'virginia,sydney': 228,
 };
 
-/** The horizontal position of each time that would lie under servers, users or another time if it were halfway. */
+/**
+ * The x coordinate of a route's round-trip label, for the routes where a label halfway along would lie under servers,
+ * users or another label.
+ */
 const LABEL_X: RouteTable = {
   'california,saopaulo': 158,
   'california,dublin': 226,
@@ -36,7 +39,7 @@ const LABEL_X: RouteTable = {
   'tokyo,sydney': 531.5,
 };
 
-/** A route's lines and the centre of its time, in the outline's coordinates. */
+/** A route's line segments and the centre of its round-trip label, in the coordinates of the map's outline. */
 interface RouteShape {
   readonly segments: readonly (readonly [Point, Point])[];
   readonly label: Point;

@@ -6,8 +6,9 @@ import { useViewKeys } from '../../common/use-view-keys.ts';
 import { watchingHandlers } from './WatchedStage.tsx';
 
 /**
- * Takes the page's keys. Forward plays each design's failure once, before it leaves for a slide that may have the
- * solution. Returns whether a press is waiting for the verdicts.
+ * Handles the keyboard and a presenter's remote on a design problem's page. Next first plays the current design's
+ * failing run once, and only then goes to the next slide, which may show the solution. Returns whether a press of Next
+ * is waiting for the design's verdicts.
  */
 export const useRemote = (
   workbench: Workbench,
@@ -15,7 +16,8 @@ export const useRemote = (
   isJudging: boolean,
   watchFailure: (() => void) | undefined,
 ): boolean => {
-  // A class that comes back from the next slide has seen the failure.
+  // The design whose failing run has been shown. If the presenter has stepped back from the next slide, the class has
+  // seen it already.
   const [seen, setSeen] = useState(useCourseContext.getState().isReturning ? design : undefined);
   const [pressedAt, setPressedAt] = useState<typeof design>();
   if (watched && seen !== design) setSeen(design);

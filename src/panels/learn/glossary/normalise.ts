@@ -1,4 +1,7 @@
-/** Folds plurals and UK spellings. The results are only compared, so they need not be real words. */
+/**
+ * Replacements that map plurals and UK spellings to one form. The results are only compared, so they need not be real
+ * words.
+ */
 const FOLDS: readonly (readonly [RegExp, string])[] = [
   [/['’]s$/, ''],
   [/(?<=..)ies$/, 'y'],

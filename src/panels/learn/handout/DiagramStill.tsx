@@ -13,10 +13,13 @@ import { windowAround } from '../../inspect/diagram/time-scale.ts';
 import { Problem } from '../course/Frame.tsx';
 import styles from './Handout.module.css';
 
-/** With its lanes' names and margins, the image is as wide as the page. */
+/** The width of the plot area. With the lanes' names and the margins, the image is then as wide as the page. */
 const PLOT_PIXELS = 612;
 
-/** An image holds its colours, so it takes those of paper whatever the theme. */
+/**
+ * Calls `draw` with the light theme active. An image's colours are fixed when it is drawn, and it is printed on white
+ * paper.
+ */
 const inLightTheme = <Value,>(draw: () => Value): Value => {
   const { dataset } = document.documentElement;
   const { theme } = dataset;

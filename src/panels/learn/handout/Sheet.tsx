@@ -8,7 +8,10 @@ interface SheetProps {
   readonly number: number;
   readonly title: string;
   readonly opensPart?: true | undefined;
-  /** Draws the slide with its heading, which it keeps on one page with the first picture. */
+  /**
+   * Renders the slide's content. It receives the heading, so that it can keep the heading on the same page as the first
+   * picture.
+   */
   readonly children: (heading: ReactNode) => ReactNode;
 }
 

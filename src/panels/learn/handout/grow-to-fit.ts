@@ -1,7 +1,10 @@
-/** A taller picture would not fit on one page with its title. */
+/** The greatest height of a picture. A taller one would not fit on one page with its title. */
 const MAX_PIXELS = 860;
 
-/** Makes a picture's box taller while its content scrolls, which paper cannot. Returns a function that stops this. */
+/**
+ * Makes a picture's box taller whenever its content overflows, because paper cannot scroll. Returns a function that
+ * stops watching the box.
+ */
 export const growToFit = (box: HTMLElement | null): (() => void) | undefined => {
   if (box === null) return undefined;
   const grow = (): void => {

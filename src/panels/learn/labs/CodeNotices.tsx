@@ -30,7 +30,10 @@ const listVersions = (own: LabSession): readonly MenuItem[] =>
     onSelect: () => own.restore(source),
   }));
 
-/** The bar above the editor: the choice about a link's code, or else the draft's other versions. */
+/**
+ * The bar above a lab's editor. If the code came from a link, it offers to keep that code or return to the draft.
+ * Otherwise it can offer the draft's earlier versions.
+ */
 export const CodeNotice = ({ own }: NoticeProps) => {
   const isLinked = useStore(own.store, (state) => state.isLinked);
   const offersVersions = useStore(
@@ -58,7 +61,9 @@ export const CodeNotice = ({ own }: NoticeProps) => {
   );
 };
 
-/** Says beside a grade that a link's code earns nothing. */
+/**
+ * Shown beside a grade if the code came from a link. It says that the code does not count until the student keeps it.
+ */
 export const KeepNotice = ({ own }: NoticeProps) =>
   useStore(own.store, ({ graded, isLinked }) => isLinked && graded !== null) && (
     <div className={styles['keep']}>

@@ -37,7 +37,7 @@ interface LabTabsProps extends Workspace {
 /** A lab's row of tabs, and their views. Every view stays mounted, and so keeps its scroll position and its layout. */
 export const LabTabs = ({ onLine, own, simulator, view, ...workspace }: LabTabsProps) => {
   useLayoutEffect(() => {
-    // The focus would be lost with the view that has just been hidden.
+    // If the focus is inside the view that has just been hidden, moves it to the active tab so that it is not lost.
     if (document.activeElement?.closest('[inert]'))
       document.getElementById(tabId(PANEL_ID, view))?.focus();
   }, [view]);

@@ -5,7 +5,7 @@ import type { Tab } from '../../../ui/TabList.tsx';
 /** The state of the page that decides which tabs a lab has. */
 export interface Workspace {
   readonly hasRun: boolean;
-  /** Whether the editor stands beside the tabs. */
+  /** True if the editor is shown beside the tabs, rather than in a tab of its own. */
   readonly isSplit: boolean;
 }
 
@@ -25,6 +25,6 @@ const isOffered = (view: LabView, { hasRun, isSplit }: Workspace): boolean =>
 export const listTabs = ({ hints }: Lab, workspace: Workspace): readonly Tab<LabView>[] =>
   TABS.filter(({ id }) => isOffered(id, workspace) && (id !== 'hints' || hints.length > 0));
 
-/** Returns the open tab, or the task if that tab has gone. */
+/** Returns the tab to show: `view`, or the task if that tab is no longer offered. */
 export const shownView = (view: LabView, workspace: Workspace): LabView =>
   isOffered(view, workspace) ? view : 'task';

@@ -17,7 +17,10 @@ interface WatchStoryProps {
   readonly children?: ReactNode;
 }
 
-/** Opens story text on the stage. After Back, the button regains focus, which restores the student's place. */
+/**
+ * A button that compiles a story's text and opens it in the simulator. After the browser's Back, the button regains the
+ * focus, which scrolls the lesson to where the student was.
+ */
 export const WatchStory = ({ story, label, atMicros, children = label }: WatchStoryProps) => {
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {

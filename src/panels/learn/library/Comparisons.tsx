@@ -24,7 +24,10 @@ const protocols = catalogue
   .map(({ id, title }) => ({ value: id, label: title }));
 const stories = storyList().map(({ id, title }) => ({ value: id, label: title }));
 
-/** The choice outlives the page, so that Back from a run returns to its table. */
+/**
+ * The chosen protocols, fault and seeds. They are stored outside the page, so that Back from a run returns to the same
+ * table.
+ */
 const choice = createGlobalStore<ComparisonView>(() =>
   defaultComparison('leader-cut-off', [{ protocol: 'raft' }, { protocol: 'dynamo' }]),
 );

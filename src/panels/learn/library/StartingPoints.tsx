@@ -17,7 +17,8 @@ const Questions = () => (
         <li key={id}>
           <a href={address} data-scenario>
             {PICTURE_THEMES.map((theme) => (
-              // A browser does not fetch a lazy image while it is hidden.
+              // There is an image for each theme, but only the visible one is downloaded, because a browser does not
+              // fetch a hidden lazy image.
               <img
                 key={theme}
                 className={styles[theme]}

@@ -3,7 +3,7 @@ import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
 /** Protocols of one kind. */
 export interface Family {
   readonly name: string;
-  /** The problem that they solve; empty for a family that the map does not know. */
+  /** The problem that the family's protocols solve, as a question. It is empty for a family that is not in `LEVELS`. */
   readonly problem: string;
   readonly protocols: readonly CatalogueProtocol[];
 }

@@ -5,7 +5,7 @@ import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
 import { lineAddress } from '../../../session/free-play/preset-address.ts';
 import type { SearchDocument } from './search-documents.ts';
 
-/** The headings of these blocks mean little outside their listing. */
+/** Titles for the search results of these pseudocode blocks, whose own headings mean little outside the listing. */
 const BLOCK_TITLES: Readonly<Record<string, string>> = {
   assume: 'Assumptions',
   durable: 'Durable state',
@@ -13,7 +13,7 @@ const BLOCK_TITLES: Readonly<Record<string, string>> = {
   define: 'Definitions',
 };
 
-/** Where prose has the same words, it explains them too. */
+/** The score factor for pseudocode. It ranks below prose with the same words, because the prose also explains them. */
 const CODE_WEIGHT = 0.85;
 
 const formatLine = ({ comment, text }: Line): string =>

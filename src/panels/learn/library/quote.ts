@@ -2,13 +2,22 @@ import { contentWords, findNames, indexedWords, phraseKey, stem } from './query-
 import type { Matches } from './ranking.ts';
 import type { Passage, SearchDocument } from './search-documents.ts';
 
-/** A quotation continues with whole sentences up to this many characters, since a reason often follows its claim. */
+/**
+ * The usual maximum length of a quotation. It continues with whole sentences up to this length, since a reason often
+ * follows its claim.
+ */
 const QUOTE_LENGTH = 280;
 
-/** A shorter text is a title or a theorem's name, which says nothing without what follows. */
+/**
+ * The minimum length of a quotation. A shorter text is a title or a theorem's name, which says nothing without what
+ * follows.
+ */
 const SHORTEST_QUOTE = 45;
 
-/** A story opens at a caption only if that has this many times as much of the query as its title and summary. */
+/**
+ * A result quotes and opens a passage, such as a story's caption, only if that raises its coverage of the query by this
+ * factor over the title and summary alone.
+ */
 const CAPTION_MARGIN = 1.3;
 
 const coverageOf = (text: string, words: readonly Matches[]): number => {
@@ -40,7 +49,8 @@ export const findDefinition = (
   if (summary !== '') return undefined;
   const mentions = (text: string): boolean =>
     findNames(contentWords(text.toLowerCase()), (key) => key === topicKey).keys.length > 0;
-  // "CAP theorem" defines CAP, but "availability zones" is another topic than availability.
+  // A bold term defines the topic only if the whole term is one of the section's topics. "CAP theorem" defines CAP, but
+  // "availability zones" does not define availability.
   const isTopic = (term: string): boolean =>
     mentions(term) && topics.map(phraseKey).includes(phraseKey(term));
   return (
@@ -50,7 +60,10 @@ export const findDefinition = (
   );
 };
 
-/** Returns the text that a result shows, and the place that it opens. */
+/**
+ * Returns the text that a search result shows, and the link that it opens: the best passage if that adds enough, or
+ * else the summary.
+ */
 export const quoteOf = (
   { category, href, passages = [], summary, title }: SearchDocument,
   best: Passage | undefined,

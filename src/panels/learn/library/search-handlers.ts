@@ -10,7 +10,10 @@ export interface QuotedResults extends Omit<SearchResults, 'documents' | 'quote'
   readonly count: number;
 }
 
-/** The worker handlers for the site's search. The page lists the documents, since that needs the course's code. */
+/**
+ * The worker's handlers for the site's search. The page builds the list of documents and sends it, because building it
+ * needs the course's code.
+ */
 export type SiteSearchApi = {
   readonly indexSite: (site: {
     readonly catalogue: readonly CatalogueProtocol[];

@@ -6,7 +6,10 @@ import { sheetOf } from '../sheet/sheet-of.ts';
 import { namesWith } from './protocol-names.ts';
 import type { SearchDocument } from './search-documents.ts';
 
-/** The words that ask for a protocol's Summary when they stand beside its name. */
+/**
+ * A query that has one of these words next to a protocol's name, such as "raft cheat sheet", finds that protocol's
+ * Summary.
+ */
 const SUMMARY_WORDS = [
   'pseudocode',
   'cheat sheet',
@@ -17,10 +20,16 @@ const SUMMARY_WORDS = [
   'exam',
 ];
 
-/** A sheet mentions most of its protocol's terms, but a run or a chapter explains them. */
+/**
+ * The score factor for a revision sheet. It mentions most of its protocol's terms, but a run or a chapter explains them
+ * and should rank higher.
+ */
 const SHEET_WEIGHT = 0.85;
 
-/** A table is found by its protocols' names, and ranks low on the words of its title. */
+/**
+ * The score factor for a table of rival protocols. It is low, because such a table should be found by its protocols'
+ * names rather than by the words of its title.
+ */
 const RIVALS_WEIGHT = 0.6;
 
 const formatStatement = (statement: Statement): string => {

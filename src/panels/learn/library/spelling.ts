@@ -1,6 +1,9 @@
 import { distance } from 'fastest-levenshtein';
 
-/** Short words are often abbreviations, where one edit gives a different topic: 2PC and 2PL. */
+/**
+ * Returns how many edits a spelling correction may make to a word. A short word gets none, because it is often an
+ * abbreviation in which one edit changes the topic, as in 2PC and 2PL.
+ */
 export const allowedEdits = ({ length }: string): number => (length < 5 ? 0 : length < 9 ? 1 : 2);
 
 /** Lists a word with each pair of adjacent letters swapped, a common typo that costs two edits. */

@@ -7,7 +7,10 @@ import styles from './Protocol.module.css';
 import { type ProtocolProps, Stories } from './Stories.tsx';
 import { StudySteps } from './StudySteps.tsx';
 
-/** The links of a protocol's page, for choosing a story from another page. It runs nothing. */
+/**
+ * A short version of a protocol's page, for the Library dialog. It has the links and the revision sheet, but runs no
+ * simulation.
+ */
 export const ProtocolEntry = (props: ProtocolProps) => {
   const { id, summary, title } = props.protocol;
   const sheet = sheetOf(props.protocol);

@@ -16,7 +16,7 @@ const STEPS = {
   quiz: ['Quiz', ClipboardCheck],
 } as const;
 
-/** A step folds its further links. */
+/** The number of links that a step shows before the rest are collapsed. A single extra link is shown too. */
 const SHOWN_COUNT = 3;
 
 const Links = ({
@@ -42,7 +42,7 @@ const Links = ({
   </ul>
 );
 
-/** Watch, Break it, Read, Practise and Quiz. */
+/** The steps for studying a protocol, each with its links: Watch, Break it, Read, Practise and Quiz. */
 export const StudySteps = (props: ProtocolProps) => {
   const { protocol } = props;
   const { value: isWatched = false } = useAsync(

@@ -19,7 +19,10 @@ const isLoaded = (): boolean => document.documentElement.dataset['pending'] === 
 interface SummaryProps {
   readonly protocol: CatalogueProtocol;
   readonly heading: Ref<HTMLHeadingElement>;
-  /** The rule whose counterexample the address opens, without the protocol's ID. */
+  /**
+   * The rule whose counterexample the page's address asks to open, or null. It is the rule's ID without the prefix
+   * `PROTOCOL/`.
+   */
   readonly why: string | null;
 }
 

@@ -5,10 +5,13 @@ import { INTRODUCTION } from '../../../session/routing/page-links.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { loadFigure } from '../chapter/load-figure.ts';
 
-/** The introductions that are about a diagram, and not about the cluster. */
+/** The protocols whose introduction shows the diagram instead of the cluster. */
 const DIAGRAMS: readonly string[] = ['concurrency-control', 'messages'];
 
-/** Returns the index of the first stop at which the run has moved on from the stop that sets the scene. */
+/**
+ * Returns the index of the first stop by which any event has happened since the first stop, which only sets the scene.
+ * Returns 0 if there is none.
+ */
 const findActiveStop = ({ run: { played, protocol }, stops }: ShownFigure): number => {
   const run = Run.start(protocol, played, { monitors: false });
   run.advanceTo(stops[0]?.atMicros ?? 0);
@@ -36,7 +39,7 @@ export const loadIntroduction = async (protocol: string) => {
     line: 1,
   };
   const figure = await loadFigure(part);
-  // A figure has no tools, so it leaves out the stops that ask the reader to use one.
+  // Leaves out the stops that ask the reader to use a tool, because a figure has no toolbar.
   const stops = figure.stops.filter(
     (stop) =>
       !figure.run.scenario.captions?.some(

@@ -50,7 +50,10 @@ const listExperiments = ({
     : [{ title: 'What if a server crashes?', href: casesAddress(id), note: 'Table' }]),
 ];
 
-/** One of each kind comes first, so that a lab is not folded away behind the exercises. */
+/**
+ * Lists a protocol's exercises, challenges and labs. One of each kind comes first, so that a lab is not hidden in the
+ * collapsed part of the list behind the exercises.
+ */
 const listPractice = (protocol: string): readonly StudyLink[] => {
   const kinds = listPracticeOn(protocol);
   return [
@@ -64,7 +67,10 @@ const listPractice = (protocol: string): readonly StudyLink[] => {
   }));
 };
 
-/** A unit's quiz is offered only if the unit has exercises on the protocol. */
+/**
+ * Returns the links to the chapter that covers a protocol, and to its unit's quiz. The quiz is offered only if the unit
+ * has exercises on that protocol.
+ */
 const findInCourse = (protocol: string): Record<'read' | 'quiz', readonly StudyLink[]> => {
   const text = chapterTexts.find(({ id }) => id === chapterOf(protocol));
   const { chapter, title = '' } = (text && loadBuiltInCourse().units[text.number - 1]) ?? {};
@@ -101,7 +107,7 @@ export const hasWatched = async (protocol: string): Promise<boolean> => {
   return (await measureListedProgress(items)).done > 0;
 };
 
-/** Lists the steps that have something for a protocol, with the student's stored progress. */
+/** Lists the study steps that have at least one link for a protocol, with the student's stored progress. */
 export const listStudySteps = (
   protocol: CatalogueProtocol,
   isWatched: boolean,

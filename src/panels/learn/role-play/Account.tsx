@@ -22,14 +22,17 @@ interface EventsProps {
   readonly isRunOn: boolean;
 }
 
-/** The way from a choice to its result. Each line has its room from the start, and appears when the stage gets there. */
+/**
+ * Lists the events that lead from the user's choice to its result. Each line's space is reserved from the start, and
+ * the line appears when the run reaches its event.
+ */
 export const Events = ({ events, isMoving, isRunOn }: EventsProps) => {
   const list = useRef<HTMLOListElement>(null);
   const dueCount = useSession(
     ({ run }) => events.filter(({ index }) => !isMoving || index < (run?.eventCount ?? 0)).length,
   );
   useEffect(() => {
-    // Scrolling the line into view would also scroll the page around an embed.
+    // Sets `scrollTop` by hand, because `scrollIntoView` would also scroll the page that embeds this one.
     const line = list.current?.children[dueCount - 1];
     if (list.current && line instanceof HTMLElement)
       list.current.scrollTop = isMoving

@@ -24,7 +24,10 @@ interface DecisionListProps {
   readonly children: ReactNode;
 }
 
-/** A button that lists the decisions by title, with the mark of each first choice, and opens any of them. */
+/**
+ * A menu button that opens any of the role play's decisions. It lists each by title, and says whether the user's first
+ * choice there was correct.
+ */
 export const DecisionList = ({ children, player }: DecisionListProps) => (
   <MenuButton look="bare" tip="Go to any decision" groups={() => [listDecisions(player)]}>
     {children}

@@ -3,7 +3,10 @@ import { rivalsAddress } from '../../../course/sheets/address.ts';
 import { findRivals } from '../../../course/sheets/rivals.ts';
 import { standalone } from '../../../standalone/page.ts';
 
-/** A line of links to the tables that have any of these protocols. An exported file has no library. */
+/**
+ * A line of links to the tables of rival protocols that include any of these protocols. An exported file shows nothing,
+ * because it has no library.
+ */
 export const RivalLinks = ({ ids }: { readonly ids: readonly string[] }) => {
   const tables = findRivals(ids);
   if (standalone || tables.length === 0) return null;

@@ -7,10 +7,10 @@ import { ErrorMessage } from '../../common/ErrorMessage.tsx';
 import styles from './Sheet.module.css';
 import { useShowWhy } from './use-show-why.ts';
 
-/** A table with more columns than this is stacked on a tablet too. */
+/** A table with more columns than this gets the stacked layout on a tablet, and not only on a phone. */
 const MAX_TABLET_COLUMNS = 4;
 
-/** A line that ends after "2f" in "2f + 1" reads as another bound. */
+/** Prevents a line break inside a sum. "2f + 1" broken after "2f" would read as a different bound. */
 const keepSumsWhole = (text: string): string => text.replace(/ ([+−]) /g, '\u00a0$1\u00a0');
 
 interface Following {
@@ -40,7 +40,10 @@ const Statements = ({ cell, onFollow }: Following & { readonly cell: readonly St
     </p>
   ));
 
-/** A revision sheet, or several side by side. Where the columns do not fit, each line lists them. */
+/**
+ * A protocol's revision sheet as a table, or several sheets side by side. On a narrow screen, each row stacks its cells
+ * under their column names.
+ */
 export const SheetTable = ({
   grid: { columns, rows },
   title,
@@ -57,7 +60,8 @@ export const SheetTable = ({
       showWhy(rule);
     }
   };
-  // The columns' names stand below any opening lines that all share. In a head, print repeats them on each page.
+  // The row of column names goes below any first rows that all columns share. If there are none, it is a `thead`, which
+  // print repeats on each page.
   const namesIndex = rows.findIndex(({ cells }) => cells.length > 1);
   const names = (
     <tr key="columns" className={styles['columns']}>

@@ -4,7 +4,7 @@ import styles from './Slide.module.css';
 import { SlideBody } from './SlideBody.tsx';
 import { StageContext } from './stage-context.ts';
 
-/** The factors by which the type may shrink, largest first. A slide that still does not fit scrolls. */
+/** The factors by which the font may shrink to fit a slide, largest first. A slide that still does not fit scrolls. */
 const TYPE_SCALES = [1, 0.93, 0.86, 0.8, 0.73, 0.67] as const;
 
 const overflows = (element: Element): boolean =>

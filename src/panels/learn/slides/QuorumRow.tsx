@@ -20,7 +20,7 @@ const QuorumBar = ({ firstColumn, label, size }: Bar & { readonly firstColumn: n
   </b>
 );
 
-/** A row of servers between two quorums that overlap as little as possible. It scales with its type. */
+/** A row of servers between two quorums that overlap as little as possible. Its size follows the font size. */
 export const QuorumRow = ({ quorums, servers }: QuorumRowProps) => (
   <div className={styles['servers']}>
     {quorums && <QuorumBar {...quorums[0]} firstColumn={1} />}

@@ -25,7 +25,7 @@ const StillChart = lazyComponent(
   async () => (await import('../../inspect/states/StillChart.tsx')).StillChart,
 );
 
-/** A figure that is at least this wide takes the large type of a presentation. */
+/** A figure that is at least this many pixels wide uses the larger font of a presentation. */
 const MIN_PRESENTED_PIXELS = 460;
 
 const StillRun = ({ picture, size }: { readonly picture: RunPicture; readonly size: Size }) => {

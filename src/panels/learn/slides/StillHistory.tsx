@@ -6,9 +6,11 @@ import { historyPicture } from '../../analyse/recorded/pictures/history-picture.
 import { useContentSize } from '../../common/use-content-size.ts';
 import styles from './Still.module.css';
 
-/** The magnifications to try, largest first. At 1.3, the smallest type has 18 px. */
+/** The magnifications to try, largest first. At 1.3, the smallest text is 18 px. */
 const SCALES = [2, 1.75, 1.5, 1.4, 1.3, 1.2, 1.1, 1, 0.9, 0.8] as const;
-/** In a narrower layout the bars are too short to show what overlaps. */
+/**
+ * The narrowest layout of a history, in pixels. In a narrower one, the bars would be too short to show which overlap.
+ */
 const MIN_LAYOUT_WIDTH = 360;
 
 const fitHistory = ({ read, verdict }: HistoryFigure, { height, width }: Size) => {

@@ -13,12 +13,15 @@ const BlockSlide = lazyComponent(
   () => <main data-loading />,
 );
 
-/** A text that needs scrolling is left at its end, so the remote returns there. */
+/**
+ * Scrolls a slide to its end if the presenter has stepped back to it. A long slide is left only after scrolling to its
+ * end, so Back returns there.
+ */
 const enter = (main: HTMLElement | null): void => {
   if (main && useCourseContext.getState().isReturning) main.scrollTop = main.scrollHeight;
 };
 
-/** A lecture's heading, text or slide block. */
+/** A lecture's slide that has no run: a heading, plain paragraphs, or a Markdown slide with an optional figure. */
 export const TextSlide = ({
   hash,
   stage,

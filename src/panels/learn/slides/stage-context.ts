@@ -1,4 +1,7 @@
 import { createContext, type ReactNode } from 'react';
 
-/** The stage with its frame loop, for a slide that shows a cluster. Panels may not import it. */
+/**
+ * Provides the stage, with its frame loop, to a slide that shows a cluster. It is passed through a context because
+ * panels may not import the stage.
+ */
 export const StageContext = createContext<ReactNode>(null);

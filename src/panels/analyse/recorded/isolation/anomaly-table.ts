@@ -8,7 +8,7 @@ import {
 } from '../../../../scenario/schedules/anomalies.ts';
 import { playSchedule } from '../../../../scenario/schedules/play-schedule.ts';
 
-/** The methods, as choices for a list. */
+/** The concurrency control methods, as choices for a drop-down list. */
 export const METHODS = Object.entries(METHOD_NAMES).map(([value, label]) => ({
   value: value as Method,
   label,

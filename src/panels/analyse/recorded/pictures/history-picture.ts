@@ -24,7 +24,10 @@ const ROW_HEIGHT = 66;
 const BAR_HEIGHT = 26;
 const POINT_SIZE = 22;
 const GAP = 14;
-/** The share of the axis by which an operation that never returns outlasts the others. */
+/**
+ * How far the bar of an operation that never returns extends past the last stated time, as a share of the history's
+ * length.
+ */
 const OPEN_SHARE = 0.12;
 
 interface Bar extends Span {
@@ -51,7 +54,7 @@ const placeText = (text: string, size: number, wanted: number, width: number) =>
   return { x, start: x - half, end: x + half };
 };
 
-/** Gives a process a further row wherever its bars or their labels would collide. */
+/** Splits one process's bars into rows, adding a row wherever two bars or their labels would collide. */
 const stackBars = (bars: readonly Bar[], size: number, width: number) => {
   const placed = bars
     .toSorted((a, b) => a.from - b.from)
@@ -87,7 +90,10 @@ const drawPoint = (number: number, x: number, y: number): Shape => ({
   lines: [{ text: `${number}`, size: FONT.normal }],
 });
 
-/** Marks the stated times that have room for their names. */
+/**
+ * Draws a labelled tick on the time axis for each start and end time. A tick whose label would overlap the previous one
+ * is skipped.
+ */
 const drawTicks = (
   bars: readonly (Bar & { readonly y: number })[],
   axisY: number,

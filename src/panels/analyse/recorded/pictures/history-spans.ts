@@ -2,10 +2,12 @@ import { describeMicros } from '../../../../check/describe.ts';
 import { layOutIntervals } from '../../../../check/notation/format-intervals.ts';
 import type { HistoryRead } from '../../../../check/recorded/read-history.ts';
 
-/** An operation's place on the time axis, with the names of its times if it has any. */
+/** An operation's extent on the time axis. `times` has the labels of its start and end, if the history states them. */
 export interface Span {
   readonly from: number;
-  /** Infinite if it may take effect at any later time. */
+  /**
+   * The end of the operation. It is infinite if the operation never returned, and so may take effect at any later time.
+   */
   readonly to: number;
   readonly times?: readonly [start: string, end: string];
 }
@@ -18,7 +20,8 @@ const measure = ({ history, implied, isTimed }: HistoryRead): readonly Span[] =>
     });
   const { intervals, labels, timing } = implied;
   const periods = intervals.flatMap(({ period }) => (period ? [period] : []));
-  // A date is too large for a number to keep its milliseconds.
+  // Times are made relative to the first one before they become numbers, because an absolute date is too large for a
+  // number to keep its precision.
   const origin = periods[0]?.[0] ?? 0n;
   if (periods.length === intervals.length)
     return periods.map(([start, end, ...times]) => ({
@@ -37,7 +40,10 @@ export const spansOf = (read: HistoryRead): readonly Span[] =>
     read.history[index]?.outcome === 'unknown' ? { ...span, to: Number.POSITIVE_INFINITY } : span,
   );
 
-/** Gives each finite span of a linearization a point inside it, in order and spread over the room that there is. */
+/**
+ * Chooses a linearization point inside each of these finite spans. The points are in the given order, and are spread as
+ * evenly as the spans allow.
+ */
 export const placePoints = (ordered: readonly Span[]): readonly number[] => {
   let previous = Number.NEGATIVE_INFINITY;
   return ordered.map(({ from }, index) => {
@@ -48,12 +54,15 @@ export const placePoints = (ordered: readonly Span[]): readonly number[] => {
   });
 };
 
-/** An operation that takes less of the axis is hidden by its linearization point. */
+/**
+ * The smallest share of the axis at which an operation is still visible. A shorter bar is hidden by its linearization
+ * point.
+ */
 const MIN_VISIBLE_SHARE = 0.04;
 
 /**
- * Shortens the long stretches in which no operation starts or ends, if they would make one too short to see. The order of
- * all times stays. Returns the middles of those stretches too.
+ * Shortens the long stretches in which no operation starts or ends, if an operation would otherwise be too short to
+ * see. The order of all times is preserved. `breaks` has the middle of each shortened stretch.
  */
 export const shortenIdleTime = <Bar extends Span>(
   spans: readonly Bar[],

@@ -13,7 +13,7 @@ import type { Figure } from '../../../../sim/protocol/figure.ts';
 import type { Picture } from '../../../inspect/picture/export-figure.tsx';
 import { drawLane, namesWidth, withFigureBelow } from './lanes.ts';
 
-/** A larger graph is too dense to read. */
+/** A precedence graph with more transactions than this is not drawn, because it would be too dense to read. */
 const MAX_DRAWN_TRANSACTIONS = 8;
 const ROW_HEIGHT = 46;
 const STEP_HEIGHT = 32;
@@ -88,7 +88,10 @@ const layOutSteps = (
   };
 };
 
-/** Draws a schedule with a lane for each transaction. A verdict marks its steps, and one on serializability adds the graph. */
+/**
+ * Draws a schedule with a lane for each transaction. The steps that a verdict names are highlighted, and a verdict on
+ * serializability also adds the precedence graph.
+ */
 export const schedulePicture = (
   title: string,
   read: ScheduleRead,

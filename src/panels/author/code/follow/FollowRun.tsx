@@ -13,11 +13,11 @@ interface FollowRunProps {
   readonly view: EditorView;
   /** Whether the editor's text differs from the code on the stage. */
   readonly isEdited: boolean;
-  /** Whether the editor marks the line of an error, which the run must not scroll away. */
+  /** True if the editor highlights the line of an error. Following the run then does not scroll the editor. */
   readonly hasErrorLine: boolean;
 }
 
-/** Marks the run in the editor, and describes the marked step in a strip below it. */
+/** Highlights the code of the run's current step in the editor, and describes that step in a strip below it. */
 export const FollowRun = ({ hasErrorLine, isEdited, view }: FollowRunProps) => {
   const following = useFollowedStep(isEdited);
   const step = following.status === 'following' ? following : null;

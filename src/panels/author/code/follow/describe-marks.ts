@@ -12,8 +12,8 @@ const MEANINGS: Readonly<Record<StepMark['kind'], string>> = {
 };
 
 /**
- * Returns the marks and tokens as text for a screen reader, such as `Line 40: false guard. n1 is in candidate.`
- * The editor itself has only the lines that are in view.
+ * Describes the editor's highlights and server tokens for a screen reader, such as `Line 40: false guard. n1 is in
+ * candidate.` This is needed because the editor renders only the lines that are in view.
  */
 export const describeMarks = ({ marks, program, tokens }: ShownRun): string =>
   [

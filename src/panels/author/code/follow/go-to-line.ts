@@ -31,8 +31,9 @@ export const runsAny = (
   );
 
 /**
- * Goes to the next step that runs a line, or else to the last. A line on which nothing begins, such as `target: 'leader',`,
- * stands for the code around it, so the caption names that code's first line.
+ * Goes to the next step that runs a line, or to the last such step if none follows. A line on which no transition,
+ * action or statement begins, such as `target: 'leader',`, counts as the enclosing one, and the caption names that
+ * one's first line.
  */
 export const goToLine = (code: CodeMap, line: SourceRange): void => {
   const places = runnableOn(code, line);

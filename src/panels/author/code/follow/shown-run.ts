@@ -17,7 +17,10 @@ import {
   type Token,
 } from '../../../editor/run/state.ts';
 
-/** Lists the states that the source shows. A state that has a constant to itself, as in `const leader = { … }`, is listed there too. */
+/**
+ * Lists the source range of each state that could be located. A state that is defined in a constant of its own, as in
+ * `const leader = { … }`, gets a second range there.
+ */
 export const stateRangesOf = ({ states }: CodeMap): readonly StateRange[] =>
   states.flatMap(({ body, isInnermost, name, place }) => {
     if (place === null) return [];
@@ -29,7 +32,10 @@ export const stateRangesOf = ({ states }: CodeMap): readonly StateRange[] =>
     return hasConstant ? [range, { ...range, ...body }] : range;
   });
 
-/** Lists the marks that the source shows. A state that ignored an event is marked only at its name. */
+/**
+ * Converts a step's marks to editor ranges, leaving out those that could not be located. A state that ignored an event
+ * is marked only at its name.
+ */
 export const stepMarksOf = (marks: readonly Mark[]): readonly StepMark[] =>
   marks.flatMap(({ kind, place }) => {
     if (place === null) return [];
@@ -66,8 +72,8 @@ export const tokensOf = ({ protocol, world }: Run, acting: NodeId | null): reado
 const PRIORITIES: readonly StepMark['kind'][] = ['taken', 'false', 'ignored', 'branch', 'ran'];
 
 /**
- * Lists what to scroll to, the most important first. Of several transitions that is the last, which decided the result.
- * A step without marks, such as a restart, shows the line of its server's state.
+ * Lists the ranges to scroll into view, the most important first. Among several transitions, the last comes first,
+ * because it decided the result. A step without marks, such as a restart, gets the line of its server's state.
  */
 export const rangesToReveal = ({ marks, program, tokens }: ShownRun): readonly SourceRange[] => {
   if (marks.length === 0) {

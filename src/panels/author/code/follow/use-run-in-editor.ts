@@ -33,13 +33,17 @@ export const useRunInEditor = (
   const isRequested = step?.isRequested ?? false;
   const program = useMemo(() => code && programOf(code), [code]);
   const marks = useMemo(() => stepMarksOf((record && code?.marksOf(record)) ?? []), [code, record]);
-  // The run changes in place, so the tokens are read at every render. `showRun` ignores those that are equal.
+  // The run is mutated in place, so the tokens are read again at every render. `showRun` does nothing if they are
+  // unchanged.
   const shown = program &&
     step && { program, marks, tokens: tokensOf(step.run, record?.node ?? null) };
   useEffect(() => showRun(view, shown));
   useEffect(() => () => showRun(view, null), [view]);
 
-  /** The last program that has had a step in view. Until then, the editor shows the file's header and imports. */
+  /**
+   * The last program for which a step was shown. A different program must be scrolled to its first step, because the
+   * editor still shows the file's header and imports.
+   */
   const introduced = useRef<Program | null>(null);
   const scrollToStep = useEffectEvent(() => {
     if (!shown || !step) return;

@@ -7,7 +7,10 @@ import { IconButton } from '../../../../ui/IconButton.tsx';
 import { ChevronIcon } from '../../../../ui/icons.tsx';
 import styles from './StepStrip.module.css';
 
-/** The step's time, the way into its server, and the arrows that visit every step. */
+/**
+ * The controls of the strip below the editor: the step's time, a link to its server's panel, and arrows to the previous
+ * and next step.
+ */
 export const StepControls = ({ step }: { readonly step: FollowedStep }) => {
   const { record, server } = step;
   const hasPanel = useSession(({ inspectorPlace }) => inspectorPlace !== null);

@@ -18,7 +18,7 @@ import { UnhandledEvents } from './UnhandledEvents.tsx';
 
 interface StepStripProps {
   readonly following: Following;
-  /** The source of the followed run's protocol. */
+  /** Maps the run's steps to places in the protocol's source. Null if the protocol was not written in the page. */
   readonly code: CodeMap | null;
   /** Scrolls the editor to a guard. */
   readonly onReveal: (range: Range) => void;
@@ -108,7 +108,10 @@ const Step = ({
   );
 };
 
-/** Describes the step that the editor marks. Its height is fixed, so that the code does not move from step to step. */
+/**
+ * The strip below the editor, which describes the step whose code is highlighted. Its height is fixed, so that the code
+ * does not move from step to step.
+ */
 export const StepStrip = ({ code, following, onReveal }: StepStripProps) => {
   if (following.status === 'following')
     return (

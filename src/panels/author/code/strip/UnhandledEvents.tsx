@@ -5,7 +5,10 @@ import type { Protocol } from '../../../../sim/protocol/protocol.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import styles from './StepStrip.module.css';
 
-/** Names the messages and timers that no state handles. Such a step changes nothing, so Next and Play would pass it. */
+/**
+ * A notice that names the messages and timers that no state handles. Receiving one changes nothing, so Next and Play
+ * would skip that step and the user would not notice.
+ */
 export const UnhandledEvents = ({ protocol }: { readonly protocol: Protocol }) => {
   const text = useMemo(() => listUnhandledEvents(protocol).join(' '), [protocol]);
   const [dismissed, setDismissed] = useState('');

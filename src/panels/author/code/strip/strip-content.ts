@@ -1,4 +1,7 @@
-/* Gathers what the strip shows of a step: the words of a server's panel, and the guards as the source has them. */
+/*
+ * Gathers the content of the strip below the editor for one step: the description that a server's panel also uses, and
+ * the guards as they are written in the source.
+ */
 import { nounOf } from '../../../../kit/statechart/quorum.ts';
 import type { QuorumCount } from '../../../../kit/statechart/visits.ts';
 import { createVariableReader } from '../../../../narration/variables.ts';
@@ -24,7 +27,7 @@ const UNPLACED = 'Part of this step is computed code, which has no mark.';
 export interface FalseGuard {
   readonly name: string | null;
   readonly condition: string | null;
-  /** What it read: `2 of the 3 needed`, `with currentTerm=3`. It may be empty. */
+  /** The values that the guard read, such as `2 of the 3 needed` or `with currentTerm=3`. It may be empty. */
   readonly remark: string;
   /** Where its condition is written. */
   readonly range: Range | null;
@@ -33,13 +36,16 @@ export interface FalseGuard {
 /** One step, as the strip shows it. */
 export interface StripContent {
   readonly step: StepDescription;
-  /** Its result, apart from its messages and its notes: `goes from “candidate” to “leader”`, `votes: 3 of the 3 needed`. */
+  /**
+   * The step's results other than its messages and notes, such as `goes from “candidate” to “leader”` or `votes: 3 of
+   * the 3 needed`.
+   */
   readonly results: readonly string[];
   readonly guards: readonly FalseGuard[];
   readonly context: readonly ContextItem[];
-  /** Says why the marks are missing or inexact, or is null. */
+  /** Explains why the highlights in the code are missing or inexact. Null if they are complete and exact. */
   readonly caveat: string | null;
-  /** All of that but the unchanged variables, in sentences for a screen reader. */
+  /** The whole content except the unchanged variables, as sentences for a screen reader. */
   readonly speech: string;
 }
 
@@ -54,7 +60,7 @@ const toFalseGuard = ({ condition, definition, name, place, quorums, read }: Mar
     return { name, condition, remark: values && `with ${values}`, range };
   }
   const remark = quorums.map(quorums.length > 1 ? nameCount : formatCount).join(', ');
-  // An inline `quorum` is named after its arguments, which its condition shows.
+  // An inline `quorum` guard's name only repeats its arguments, which its condition shows, so that name is left out.
   return { name: definition || !condition ? name : null, condition, remark, range };
 };
 
@@ -99,7 +105,8 @@ export const stripContentOf = (
   const counts = marks?.flatMap(({ kind, quorums }) => (kind === 'taken' ? quorums : [])) ?? [];
   const context = describeContext(statesAround(run, record));
   const caveat = caveatOf(marks);
-  // That a server stays in its only state goes without saying, and the row Ignored names the state too.
+  // "stays in …" is left out if the machine has only one state, or if the event was ignored, since the Ignored row
+  // already names the state.
   const isStayNews = code.states.length > 1 && step.ignored === null;
   const state = step.move ?? (isStayNews ? `stays in ${step.states}` : null);
   return {

@@ -9,14 +9,15 @@ import { useShownRun } from '../../../common/use-shown-run.ts';
 import { useShownStep } from '../../../common/use-shown-step.ts';
 
 /**
- * Returns the step that the code follows, and renders again whenever the panels do.
+ * Returns the step whose code the editor highlights, or the reason why there is none. It renders again whenever the
+ * other panels do.
  * @param isEdited whether the editor's text differs from the code on the stage
  */
 export const useFollowedStep = (isEdited: boolean): Following => {
   const run = useShownRun();
   const server = useSession(selectedServerOf);
   const isRequested = useSession(({ mode }) => mode !== 'playing');
-  // The marks would answer the question.
+  // No step is followed while a story's question is open, because the highlights would give away the answer.
   const isAsking = useIsAsking();
   const protocol = run?.protocol.code && !isEdited && !isAsking ? run.protocol : null;
   const reader = useMemo(() => protocol && createVariableReader(protocol), [protocol]);

@@ -23,24 +23,31 @@ import type { Run } from '../../../../sim/run/run.ts';
 import type { Page, Printout } from '../printout.ts';
 import { describeRunBefore, keepLatestActions, MAX_PAGES } from './latest-steps.ts';
 
-/** Whether a run goes on by itself, so that it has no last result to end on. */
+/** Returns whether a run is open-ended, so that it has no final result at which a printout could end. */
 const isPlayground = (run: Run): boolean =>
   !followsPhases(run) ||
   !(isFreePlay(run.scenario) || hasAccount(run) || run.scenario.script.length > 0);
 
-/** Returns a session's latest steps in order: one more than fit, if it has so many. */
+/**
+ * Returns a session's latest steps in time order. It returns at most `MAX_PAGES + 1`, so that the caller can tell
+ * whether any are left out.
+ */
 const listLatestSteps = async (played: Session, signal: AbortSignal): Promise<RunStep[]> => {
   const steps: RunStep[] = [];
   for (const step of runStepsBackwards(played)) {
     if (steps.unshift(step) > MAX_PAGES) break;
-    // The action before it needs a forecast, so the page may respond first.
+    // Yields to the event loop, because listing the previous action's steps needs a lookahead (a copy of the run,
+    // simulated ahead), which is slow.
     if (step.isAction) await new Promise((resolve) => setTimeout(resolve));
     signal.throwIfAborted();
   }
   return steps;
 };
 
-/** Describes a moment between two steps by the latest outcome, even a routine one such as a busy cluster's tenth commit. */
+/**
+ * Returns a step for a moment that lies between two steps. Its caption is the latest outcome so far, even a routine one
+ * such as a busy cluster's tenth commit.
+ */
 const describeMoment = ({ playback, store }: Session, moment: Moment): RunStep => {
   const run = playback.theRun();
   const step = { ...moment, subject: undefined, isAction: false };
@@ -71,8 +78,8 @@ const listSteps = async (run: Run, signal: AbortSignal) => {
 };
 
 /**
- * Makes a page for each step of a run without written captions, up to its last action's result. A playground
- * ends at the moment shown, and an idle cluster has only that page.
+ * Makes a page for each step of a run that has no written captions, up to the result of its last action. An open-ended
+ * run stops at the moment shown, and a cluster without any action gets only one page.
  */
 export const loadRunPages = async (
   run: Run,
@@ -84,7 +91,7 @@ export const loadRunPages = async (
   const kept = keepLatestActions(steps, ({ isAction }) => isAction);
   const entries = kept.map((step) => ({ ...step, scenario }));
   const stills = await openStills(run.protocol, entries, shown, signal);
-  // Only the recent outcomes of a very long playground are known.
+  // True if the run is so long that only its recent outcomes were read. The earlier part is then reported as left out.
   const isUnread = !followsPhases(run) && run.eventCount > MOST_EVENTS_READ;
   return {
     pages: stills.map(({ atMicros, subject, text, view }) => ({
@@ -95,7 +102,10 @@ export const loadRunPages = async (
   };
 };
 
-/** Makes the two pages of “For all n3 knows…”: one moment of the first run, and then of the other. */
+/**
+ * Makes the two pages for an indistinguishable run (“For all n3 knows…”): one moment of the user's run, and the same
+ * moment of the other run.
+ */
 export const loadBothRunsPages = async (
   first: SharedView,
   other: SharedView,

@@ -2,7 +2,7 @@ import type { Drawing } from '../../../inspect/diagram/export/diagram-svg.ts';
 
 const SLIDE = { width: 1_280, height: 720, margin: 32 } as const;
 
-/** An image is drawn at once, so every animation must be at its end. */
+/** CSS that makes every animation finish at once, because the image is captured immediately. */
 const STILL = '* { animation-duration: 0s !important; animation-delay: 0s !important }';
 
 /** Copies an element, with an image in place of each canvas. */
@@ -18,7 +18,10 @@ const copyDrawn = (source: HTMLElement): HTMLElement => {
   return copy;
 };
 
-/** Wraps a slide of the preview in a 16:9 SVG document. One with too much text gets a larger sheet. */
+/**
+ * Wraps a slide of the preview in a 16:9 SVG document. A slide with too much text gets a larger document of the same
+ * shape.
+ */
 export const drawSlide = (slide: HTMLElement, pageStyles: string): Drawing => {
   const height = Math.max(SLIDE.height, slide.offsetHeight + 2 * SLIDE.margin);
   const width = Math.round((height * SLIDE.width) / SLIDE.height);
@@ -29,7 +32,7 @@ export const drawSlide = (slide: HTMLElement, pageStyles: string): Drawing => {
   const body = document.createElement('body');
   body.style.cssText = `height: ${height}px; padding-top: ${SLIDE.margin}px; background: var(--panel)`;
   body.append(style);
-  // The parent sets the slide's size and type.
+  // A shallow copy of the parent is included, because its styles set the slide's size and font.
   body
     .appendChild(slide.parentElement?.cloneNode() ?? document.createElement('div'))
     .appendChild(copy);

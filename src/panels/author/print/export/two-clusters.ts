@@ -17,7 +17,10 @@ import type { Run } from '../../../../sim/run/run.ts';
 import type { Printout } from '../printout.ts';
 import { describeRunBefore, keepLatestActions, MAX_PAGES } from './latest-steps.ts';
 
-/** Makes a page for each stop at which Next shows a pair, and its table of results. */
+/**
+ * Builds the printout of a pair of clusters: a page for each moment at which the Next button stops, and then the table
+ * of results.
+ */
 export const loadPairPrintout = async (
   run: Run,
   given: Partner,
@@ -48,7 +51,10 @@ export const loadPairPrintout = async (
   };
 };
 
-/** Makes a page for each step of two runs. A last step that is only offered is left out until the user takes it. */
+/**
+ * Builds the printout of two runs side by side, with a page for each step. An optional last step, which the player only
+ * suggests, is left out unless the user has gone to it.
+ */
 export const loadComparisonPrintout = async (
   title: string,
   player: ComparisonPlayer,

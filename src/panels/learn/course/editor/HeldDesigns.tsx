@@ -3,12 +3,15 @@ import frame from '../Frame.module.css';
 
 interface HeldDesignsProps {
   readonly designs: readonly HeldDesign[];
-  /** The links whose designs students get. */
+  /** The links of the items whose saved design is shown to students. */
   readonly kept: readonly string[];
   readonly onChange: (kept: readonly string[]) => void;
 }
 
-/** Names each item that holds a design, and lets the lecturer show that design to students. */
+/**
+ * Lists each item whose link contains a saved design for a design problem, and lets the lecturer choose to show that
+ * design to students.
+ */
 export const HeldDesigns = ({ designs, kept, onChange }: HeldDesignsProps) =>
   designs.length > 0 && (
     <div role="group" aria-label="Designs" className={frame['stack']}>

@@ -12,12 +12,15 @@ import { describeItem } from '../ItemLink.tsx';
 
 interface LectureRowProps {
   readonly block: ItemBlock;
-  /** Unique on the page: `step 2.3`. */
+  /** The row's name, which is unique on the page, such as `step 2.3`. */
   readonly name: string;
   readonly onChange: (block: ItemBlock) => void;
 }
 
-/** An item of a lecture, with its title as a field. A title that is left empty returns to the item's own. */
+/**
+ * The editor's row for an item of a lecture, with a field for its title. If the field is left empty, the item's default
+ * title is used.
+ */
 export const LectureRow = ({ block, name, onChange }: LectureRowProps) => {
   const { link, title } = block;
   const { value: item, error } = useAsync(useCallback(() => loadItem({ link, title: '' }), [link]));

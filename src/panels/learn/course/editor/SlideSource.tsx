@@ -11,7 +11,7 @@ interface SlideSourceProps {
   readonly onChange: (text: string) => void;
 }
 
-/** A slide block as text, with its first mistake. */
+/** The text field for a slide's Markdown, with its first mistake below. */
 export const SlideSource = ({ onChange, text }: SlideSourceProps) => {
   const { latest, error } = useAsync(
     useCallback(

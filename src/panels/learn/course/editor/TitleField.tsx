@@ -4,7 +4,10 @@ import { type CourseEditor, formerTitleOf } from '../../../../session/course/cou
 import { Button } from '../../../../ui/Button.tsx';
 import frame from '../Frame.module.css';
 
-/** A course's title, and the question that a new title raises for an assignment which students may have. */
+/**
+ * The field for a course's title. If the lecturer renames an assignment that students may already have, it asks whether
+ * this is still the same assignment.
+ */
 export const TitleField = ({ editor }: { readonly editor: CourseEditor }) => {
   const title = useStore(editor.store, ({ course }) => course.title);
   const formerTitle = useStore(editor.store, formerTitleOf);

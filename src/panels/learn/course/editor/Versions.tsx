@@ -25,7 +25,10 @@ const describeVersion = (version: Course, missing: number, extra: number): strin
   return `The version of “${version.title}” that is saved in this browser ${differences.join(', and ') || `has the same ${noun}s, with other wording or in another order`}.`;
 };
 
-/** Offers a stored version of the course with work that the editor does not show. */
+/**
+ * Shown if this browser has stored a version of the course that differs from the one in the editor. The user can open
+ * it, merge the two, or keep the current one.
+ */
 export const VersionOffer = ({ editor }: { readonly editor: CourseEditor }) => {
   const { course, offer } = useStore(editor.store);
   if (offer === undefined) return null;

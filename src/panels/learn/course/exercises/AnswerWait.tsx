@@ -3,7 +3,7 @@ import type { RequestWait } from '../../../../narration/waits.ts';
 import { WaitDiagram } from '../../../inspect/wait/WaitDiagram.tsx';
 import { waitAxisOf } from '../../../inspect/wait/wait-axis.ts';
 
-/** The diagram of the wait that an answer describes. */
+/** The diagram of what a request waited for, shown with an exercise's answer about that request. */
 export const AnswerWait = ({ wait }: { readonly wait: RequestWait }) => {
   const axis = useMemo(() => waitAxisOf([wait]), [wait]);
   return <WaitDiagram wait={wait} axis={axis} zoom={1} />;

@@ -102,7 +102,7 @@ const TimelinePicture = ({ arrows, lanes, marks }: Timeline) => {
   );
 };
 
-/** The facts that an exercise gives. */
+/** The given data of an exercise: its prompt, and any timeline, figure and tables. */
 export const Given = ({ figure, prompt, tables, timeline }: Exercise) => (
   <div className={`${frame['card']} ${styles['given']}`}>
     <p>{prompt}</p>

@@ -7,11 +7,14 @@ import styles from './Exercise.module.css';
 interface TaskFeedbackProps {
   readonly field: ExerciseField;
   readonly response: string;
-  /** The link to a run that fails. */
+  /** The link to the run of the model answer. */
   readonly proofLink: string | undefined;
 }
 
-/** What happened in the run that a student chose, with a link to it. */
+/**
+ * The feedback on an answer that is checked by simulating it. It says what happened in the student's run, and links to
+ * that run.
+ */
 export const TaskFeedback = ({ field, proofLink, response }: TaskFeedbackProps) => {
   const attempt = useMemo(() => playResponse(field, response), [field, response]);
   const { value: [ownLink] = [] } = useAsync(

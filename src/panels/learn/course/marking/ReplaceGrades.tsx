@@ -2,7 +2,10 @@ import { isKept } from '../../../../course/homework/platform/fill-sheet.ts';
 import frame from '../Frame.module.css';
 import type { SheetState } from './use-grade-sheet.ts';
 
-/** Lists those who have handed in since their grade, and lets the lecturer replace one grade or all. */
+/**
+ * Lists the students who have handed in again since they were graded. The lecturer can replace individual grades in the
+ * sheet, or all that differ.
+ */
 export const ReplaceGrades = ({ filled, onReplace, replaced, resubmitted = [] }: SheetState) => {
   const chosen = replaced === true ? [] : replaced;
   if (replaced !== true && resubmitted.length === 0 && !isKept(filled)) return null;

@@ -25,7 +25,10 @@ interface MarkingProgress {
 /** The progress before the first file is marked. */
 export const READING: MarkingProgress = { done: 0, total: 1, status: 'Reading the files' };
 
-/** What is known about the latest assignment, so that a late file or a visit to another page does not mark the class again. */
+/**
+ * Caches the results and warnings of the latest assignment, so that adding a late file or visiting another page does
+ * not mark the whole class again.
+ */
 const useKnown = createGlobalStore<{
   readonly address: string;
   readonly results: ResultStore;

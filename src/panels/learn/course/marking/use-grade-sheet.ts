@@ -10,7 +10,10 @@ import {
 import { messageOf, useAsync } from '../../../common/use-async.ts';
 import { useClassFiles } from '../open-files.ts';
 
-/** True to replace every grade that differs from its mark, or the platform IDs of those to replace. */
+/**
+ * Which of the sheet's existing grades to overwrite: true for every grade that differs from the new mark, or else the
+ * platform IDs of the students.
+ */
 type Replaced = true | readonly string[];
 
 const NONE: Replaced = [];
@@ -23,7 +26,7 @@ export interface SheetState {
   readonly onColumn: (title: string) => void;
   readonly replaced: Replaced;
   readonly onReplace: (replaced: Replaced) => void;
-  /** The students who have handed in since their grade, and would now get another. */
+  /** The students who have handed in again since they were graded, and whose new mark differs from that grade. */
   readonly resubmitted?: readonly { readonly id: string; readonly text: string }[];
   readonly filled?: FilledSheet;
   readonly error: string | undefined;
@@ -63,7 +66,7 @@ const fill = (
 export const useGradeSheet = (title: string, marks: ClassMarks): SheetState => {
   const file = useClassFiles((state) => state.sheet);
   const [column, onColumn] = useState('');
-  // The request is for one sheet, so that it cannot replace the grades of a later one.
+  // The choice of grades to replace is stored with its file, so that it does not apply to a sheet that is added later.
   const [request, setRequest] = useState<{ file: File | null; replaced: Replaced }>();
   const replaced = request?.file === file ? request.replaced : NONE;
   const onReplace = (next: Replaced): void => setRequest({ file, replaced: next });

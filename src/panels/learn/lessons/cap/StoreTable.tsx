@@ -43,8 +43,8 @@ const StoreTable = ({ isPartitioned }: { readonly isPartitioned: boolean }) => {
   );
 };
 
-/** The choice that each store makes between linearizability and availability. */
+/** A table of how each store behaves in a partition, where it must choose between linearizability and availability. */
 export const StoresInPartition = () => <StoreTable isPartitioned />;
 
-/** The choice that each store makes between linearizability and latency. */
+/** A table of how each store behaves on a healthy network, where it must choose between linearizability and latency. */
 export const StoresWithoutPartition = () => <StoreTable isPartitioned={false} />;

@@ -25,7 +25,10 @@ const line = (fromTick: number, fromLane: number, toTick: number, toLane: number
   y2: yOf(toLane),
 });
 
-/** Within a lane, an arrow runs above or below the bars, which may touch. */
+/**
+ * Returns the line of an arrow between two operations. Within one lane it runs above or below the bars, because they
+ * may touch and leave no room between them.
+ */
 const arrowBetween = (from: Bar, to: Bar, isReadsFrom: boolean) => {
   const level = isReadsFrom ? BOTTOM + 0.1 : TOP - 0.1;
   const sides = from.lane < to.lane ? ([BOTTOM, TOP] as const) : ([TOP, BOTTOM] as const);

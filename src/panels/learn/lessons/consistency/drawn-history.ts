@@ -21,7 +21,10 @@ const drawnSchema = v.object({
   ),
 });
 
-/** Parsing puts the members in the order of stored bars. */
+/**
+ * Returns whether the bars equal the stored ones. They are parsed first, which puts their keys in the stored order, so
+ * that the JSON texts can be compared.
+ */
 const isSame = (bars: readonly Bar[], stored: readonly Bar[] | undefined): boolean =>
   JSON.stringify(v.parse(drawnSchema.entries.bars, bars)) === JSON.stringify(stored);
 

@@ -7,7 +7,7 @@ import { createGlobalStore } from '../../../../runtime/stores.ts';
 export interface EditorState {
   readonly example: Example;
   readonly bars: readonly Bar[];
-  /** The model whose evidence is drawn. */
+  /** The consistency model whose valid order or conflict is drawn on the timeline. */
   readonly model: ModelId;
   readonly selectedId: string | undefined;
   /** The state that Undo restores. */
@@ -21,7 +21,7 @@ const opening = (example: Example) => ({
   selectedId: example.bars.at(-1)?.id,
 });
 
-/** Kept outside the widget, so that edits survive a visit to a story. */
+/** The editor's state. It is stored outside the widget, so that edits survive opening a story in the simulator. */
 export const useEditor = createGlobalStore<EditorState>(() => ({
   ...opening(examples[0]),
   previous: null,

@@ -8,7 +8,7 @@ import { StoryQuiz } from '../StoryQuiz.tsx';
 
 const useFault = createGlobalStore<FaultStory>(() => faultStories[0]);
 
-/** A prediction and a run for each kind of fault. */
+/** A widget in which the reader chooses a kind of fault, predicts its effect, and can then watch the run. */
 export const FaultQuiz = () => {
   const fault = useFault();
   return (

@@ -28,7 +28,7 @@ const Inbox = ({ server, game }: { readonly server: ServerView; readonly game: G
   const inbox = useRef<HTMLFieldSetElement>(null);
   const deliveries = game.position?.deliveries.filter(({ to }) => to === server.id) ?? [];
   const deliver = (id: string): void => {
-    // The button is about to disappear.
+    // Moves the focus to the inbox, because the clicked message's button is about to be removed.
     inbox.current?.focus({ preventScroll: true });
     game.deliver(id);
   };
@@ -105,7 +105,10 @@ const Controls = ({ game, position }: { readonly game: Game; readonly position: 
   );
 };
 
-/** The student schedules a deterministic consensus protocol, and the model checker marks each move. */
+/**
+ * The FLP game. The student chooses the order in which a deterministic consensus protocol's messages are delivered, and
+ * the model checker labels each move as bivalent, 0-valent, 1-valent or unknown.
+ */
 export const FlpGame = () => {
   const game = useGame();
   const { position, error } = game;

@@ -20,7 +20,7 @@ import styles from './ClockDiagram.module.css';
 const areConcurrent = (a: DiagramEvent, b: DiagramEvent): boolean =>
   a !== b && !happenedBefore(a, b) && !happenedBefore(b, a);
 
-/** Toggles an event. A third pick starts a new pair. */
+/** Selects or deselects an event. Selecting a third event clears the first two and starts a new pair. */
 const togglePick = (names: readonly string[], name: string): readonly string[] => {
   if (names.includes(name)) return names.filter((each) => each !== name);
   return names.length === 2 ? [name] : [...names, name];
@@ -132,5 +132,5 @@ const ClockDiagram = ({ clock }: { readonly clock: ClockKind }) => {
 /** A small run in which the student compares Lamport timestamps. */
 export const LamportClocks = () => <ClockDiagram clock="lamport" />;
 
-/** The same run with vector timestamps. */
+/** A small run in which the student compares vector timestamps. */
 export const VectorClocks = () => <ClockDiagram clock="vector" />;

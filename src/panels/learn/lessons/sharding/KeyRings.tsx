@@ -34,7 +34,7 @@ const KeyRing = ({ ring, keys, movedCount, leaver }: KeyMovement & { readonly le
   </svg>
 );
 
-/** The keys that change server under each rule when one server leaves. */
+/** A widget that shows which keys move to another server when one server leaves, under each rule for placing keys. */
 export const KeyRings = () => {
   const [servers, setServers] = useState(5);
   const [tokens, setTokens] = useState(1);

@@ -13,7 +13,7 @@ import layout from '../Layout.module.css';
 import { WatchStory } from '../WatchStory.tsx';
 import styles from './Sharding.module.css';
 
-/** All workloads share one axis, so that their bars can be compared. */
+/** The throughput at which a bar is full. It is the same for all workloads, so that their bars can be compared. */
 const AXIS_REQUESTS_PER_SECOND = 700;
 
 const useWorkload = createGlobalStore<Workload>(() => workloads[0]);
