@@ -21,19 +21,6 @@ declare class TextDecoder {
   /** Returns the text in UTF-8 bytes. */
   decode(bytes?: ArrayBufferView | ArrayBuffer): string;
 }
-/** Encodes Latin-1 text as Base64. */
-declare function btoa(text: string): string;
-/** Decodes Base64. */
-declare function atob(encoded: string): string;
-/** Converts text to UTF-8. */
-declare class TextEncoder {
-  encode(text?: string): Uint8Array<ArrayBuffer>;
-}
-/** Converts UTF-8 to text. */
-declare class TextDecoder {
-  constructor(encoding?: string);
-  decode(bytes?: ArrayBuffer | ArrayBufferView): string;
-}
 declare const performance: {
   /** Returns the server's clock in milliseconds. */
   now(): number;
