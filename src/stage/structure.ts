@@ -4,7 +4,10 @@ import type { Structure } from '../sim/protocol/quorums.ts';
 import type { Run } from '../sim/run/run.ts';
 import type { StageView } from './stage-view.ts';
 
-/** Returns a protocol's structure while free play is untouched. It describes the algorithm as published, so a changed rule hides it. */
+/**
+ * Returns a protocol's structure (its roles, server groups and example quorums), which free play shows until the user
+ * acts. It describes the algorithm as published, so it is hidden if a rule is off or changed.
+ */
 export const structureOf = (
   { operations, protocol, scenario }: Run,
   { cuts, members, nodes, summary }: StageView,

@@ -9,28 +9,28 @@ import { listMarks, type MessageMark } from './list-marks.ts';
 import { placeMessages } from './place-messages.ts';
 import { placeStopwatch } from './place-stopwatch.ts';
 
-/** A mark of messages with its place. */
+/** A mark (the button for one or more messages) with its position. */
 export interface DrawnMark extends MessageMark {
   readonly place: MarkPlace;
 }
 
-/** A node's stopwatch, and the moves that fire its timers. */
+/** A node's stopwatch button, and the actions that fire its timers. */
 export interface DrawnStopwatch {
   readonly node: NodeId;
   readonly box: Box;
   readonly timers: ReturnType<typeof listTimers>;
 }
 
-/** The buttons that a run by hand adds to the stage. */
+/** The buttons that By hand mode adds to the stage. */
 export interface ByHandPicture {
   readonly marks: readonly DrawnMark[];
   readonly stopwatches: readonly DrawnStopwatch[];
 }
 
 /**
- * Places the messages and stopwatches of a run by hand clear of each other.
+ * Places the messages and stopwatches of By hand mode clear of each other.
  * @param reserved the boxes that no button may cover, such as a server's chips, its role and the quorum's count
- * @param before where each message was in the previous picture
+ * @param before where each message was in the previous layout
  */
 export const composePicture = (
   run: Run,
@@ -41,7 +41,7 @@ export const composePicture = (
 ): ByHandPicture => {
   const { clients, metrics, points, size } = layout;
   const centres = [...points].flatMap(([id, point]) => (clients.has(id) ? [] : point));
-  // A disc's own box has room for its ring, on which the stopwatch sits.
+  // Leave out the discs' own boxes. They include the room for the ring, on which a stopwatch sits.
   const words = reserved.filter((box) => centres.every((centre) => distanceToBox(centre, box) > 0));
   const timers = listTimers(run);
   const stopwatches = [...points.keys()]
@@ -61,7 +61,7 @@ export const composePicture = (
     },
     before,
   );
-  // A delivered message sets off from where it waited.
+  // A delivered message keeps its previous position, from which it flies to its receiver.
   const marks = requests.flatMap((each): DrawnMark | [] => {
     const place = places.get(each.id) ?? before.get(each.id);
     return place ? { ...each, place } : [];

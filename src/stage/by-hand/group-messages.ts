@@ -1,7 +1,7 @@
 import { groupBy } from 'es-toolkit/array';
 import type { MessageShown } from '../../narration/by-hand.ts';
 
-/** A broadcast with fewer receivers than this is no crowd. */
+/** A broadcast needs at least this many receivers to be shown as a single button. */
 const MIN_CROWD = 3;
 
 /** Identifies the broadcast of a message. The messages that one step sends with one label have the same key. */
@@ -11,8 +11,8 @@ export const broadcastOf = ({ label, message: { cause, from } }: MessageShown): 
 const isWaiting = ({ state }: MessageShown): boolean => state === 'waiting' || state === 'stale';
 
 /**
- * Divides messages among the marks that show them, oldest first. A broadcast that no receiver answers is one mark,
- * and so are the other messages that wait on one link. A lost or delivered message has a mark of its own.
+ * Groups messages by the mark (button) that shows them, oldest first. A broadcast that no receiver answers is one mark.
+ * Other waiting messages share one mark for each link. A lost or delivered message has a mark of its own.
  */
 export const groupMessages = (
   messages: readonly MessageShown[],

@@ -11,19 +11,22 @@ import { broadcastOf, groupMessages } from './group-messages.ts';
 import type { MarkRequest } from './place-messages.ts';
 import { listShortLabels } from './short-labels.ts';
 
-/** Further marks appear as the messages of these are delivered. */
+/**
+ * Only this many of the oldest marks are shown, plus the one that is delivered next. Further marks appear as these are
+ * delivered.
+ */
 const MAX_MARKS = 40;
 
-/** One message on the stage, or a crowd of waiting ones that opens into a list. */
+/** A mark in By hand mode: the button for one message, or for several waiting ones, which opens a list of them. */
 export interface MessageMark extends MarkRequest {
-  /** Oldest first. */
+  /** The mark's messages, oldest first. */
   readonly members: readonly MessageShown[];
   /** The member whose label, colour and state the mark shows. */
   readonly principal: MessageShown;
   readonly colour: string;
 }
 
-/** Lists the marks of the messages that a run by hand shows. */
+/** Lists the marks for the messages that By hand mode shows. */
 export const listMarks = (
   run: Run,
   { palette }: StageView,
@@ -51,7 +54,7 @@ export const listMarks = (
     (members, index) => index < MAX_MARKS || members.some(isNext),
   );
   return groups.flatMap((members): MessageMark | [] => {
-    // On a link, the newest message says most about what is going on.
+    // Show the newest message that is not minor, since it says most about what is going on.
     const principal = members.findLast((each) => !isMinor(each)) ?? members.at(-1);
     if (principal === undefined || members[0] === undefined) return [];
     const { from, lossReason } = principal.message;

@@ -15,7 +15,7 @@ export const actionOn = (kind: 'drop' | 'duplicate', { message }: MessageShown):
 export const nameMessage = ({ label, message: { from, to } }: MessageShown): string =>
   `${label} from ${from} to ${to}`;
 
-/** Names the button of a crowd: `4 messages from n2: ACCEPTED (1, A) to n1, n3, n4, n5`. */
+/** Names a button that represents several messages: `4 messages from n2: ACCEPTED (1, A) to n1, n3, n4, n5`. */
 export const nameCrowd = (members: readonly MessageShown[]): string => {
   const list = (pick: (each: MessageShown) => string): string =>
     [...new Set(members.map(pick))].join(', ');
@@ -35,7 +35,7 @@ export const messageMenu = (session: Session, shown: MessageShown): MenuGroups =
   ],
 ];
 
-/** Lists an action for each message of a crowd. Messages that read the same are numbered, oldest first. */
+/** Lists a menu item for each of a button's messages. Messages with the same name are numbered, oldest first. */
 const listItems = (
   session: Session,
   members: readonly MessageShown[],
@@ -53,7 +53,7 @@ const listItems = (
   });
 };
 
-/** Returns the list into which a crowd opens. */
+/** Returns the menu that a click opens on a button for several messages, with Deliver and Drop for each. */
 export const crowdMenu = (session: Session, members: readonly MessageShown[]): MenuGroups => [
   listItems(session, members, 'Deliver', ({ message }) => deliveryOf(message)),
   [
@@ -65,7 +65,7 @@ export const crowdMenu = (session: Session, members: readonly MessageShown[]): M
   ],
 ];
 
-/** Returns the menu that a right click on a crowd opens. */
+/** Returns the menu that a right click opens on a button for several messages, with Duplicate for each. */
 export const duplicateMenu = (session: Session, members: readonly MessageShown[]): MenuGroups => [
   listItems(session, members, 'Duplicate', (shown) => actionOn('duplicate', shown)),
 ];

@@ -9,13 +9,22 @@ const ANGLES_DEGREES = [45, 135, -45, -135, 0, 180, 90, -90].flatMap((degrees) =
   degrees + 15,
   degrees - 15,
 ]);
-/** How far beyond its disc's edge a stopwatch may go, where chips and a role surround the disc. */
+/**
+ * The distances from its disc's edge to try for a stopwatch. The larger ones help if chips and a role surround the
+ * disc.
+ */
 const GAPS = [0, 8, 16];
-/** Covering a server's chips or role is worse than any nearness or gap. */
+/** The cost per unit of area of covering a server's chips or role, which outweighs the other two costs. */
 const COVERING = 1_000;
-/** Weighs a gap, so that a stopwatch leaves its disc only to cover nothing. */
+/**
+ * The cost per unit of distance from the stopwatch's own disc. It is high, so that a stopwatch leaves its disc only to
+ * avoid covering something.
+ */
 const DETACHING = 100;
-/** Weighs nearness to another server, where links and messages are, against a gap. */
+/**
+ * The cost of being near another server, where the links and messages are. It is divided by the distance to that
+ * server.
+ */
 const CROWDING = 20_000;
 
 /** Places a node's stopwatch on the edge of its disc or card, where it covers least and faces away from the links. */

@@ -12,7 +12,10 @@ const ASSIGNMENT = /^[^=]+=.+$/;
 type Words = readonly string[];
 type Labelled = Pick<MessageDescription, 'label' | 'value'>;
 
-/** `AppendEntries x=1` becomes `Append x=1`. `RequestVote 2` stays, since `Request` would mean something else. */
+/**
+ * Drops words such as `term` before a number, and shortens the name if content follows it: `AppendEntries x=1` becomes
+ * `Append x=1`. `RequestVote 2` stays, since `Request` would mean something else.
+ */
 const withoutUnits = ([name = '', ...others]: Words): Words => {
   const details = others.filter(
     (word, index) => !(UNIT.test(word) && NUMBER.test(others[index + 1] ?? '')),
@@ -27,7 +30,10 @@ const withoutLast = (words: Words, pattern: RegExp): Words =>
     ? withoutLast(words.slice(0, -1), pattern)
     : words;
 
-/** Returns the one word that says most, if there is one: `denied` of `vote denied`, or `x=1` of `Append x=1`. */
+/**
+ * Returns only the most informative word, if there is one: `denied` for `vote denied`, or `x=1` for `Append x=1`.
+ * Otherwise returns all the words.
+ */
 const keyWordOf = (words: Words): Words => {
   const [name = '', last = '', ...others] = words;
   const isAnswer = /^[a-z]+$/.test(name) && /^[a-z]+ed$/.test(last);
@@ -43,7 +49,8 @@ const withValueOnly = (words: Words, value: string | undefined): Words => {
 const listAllForms = ({ label, value }: Labelled): readonly string[] => {
   const plain = withoutUnits(label.match(WORD) ?? []);
   const withoutTuples = withoutLast(plain, TUPLE);
-  // After any other word, a number completes a phrase, as in `COMMIT at 218`.
+  // Drop a number only if it directly follows the name. After any other word it completes a phrase, as in `COMMIT at
+  // 218`.
   const withoutNumbers =
     withoutTuples.length === 2 ? withoutLast(withoutTuples, NUMBER) : withoutTuples;
   const forms = [

@@ -6,7 +6,10 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { RowChip } from './cells.ts';
 import type { Row } from './rows.ts';
 
-/** A bar above a part of a row. `x` is its centre, from the centre of the row. */
+/**
+ * A bar above the part of a server's row that conflicts with another replica. `x` is its centre, relative to the centre
+ * of the row.
+ */
 export interface ConflictMark {
   readonly x: number;
   readonly width: number;
@@ -19,7 +22,8 @@ const isAt = ({ copy, place }: RowChip, position: Position, labels: readonly str
   if (position.kind === 'versions' && place.kind === 'key') return place.key === position.name;
   if (position.kind === 'decisions' && place.kind === 'slot')
     if ([position.name, placeName(DECISION)].includes(place.name)) return copy?.state === 'applied';
-  // Some protocols compare one structure and draw another, such as a log and the store that it builds.
+  // Otherwise match by label, because some protocols compare one structure and draw another, such as a log and the
+  // store that it builds.
   return labels.some((label) => label === copy?.label || label === copy?.value);
 };
 
@@ -28,7 +32,10 @@ const describeConflict = ({ position, sides }: Conflict): string =>
     .map(({ labels, nodes }) => `${formatList(labels) || 'nothing'} at ${formatList(nodes)}`)
     .join('; ')}`;
 
-/** Marks the chips of a server that another replica contradicts. If they are not shown, it marks the stub, or else the whole row. */
+/**
+ * Returns the bars over a server's chips that another replica contradicts. If those chips are not shown, the bar goes
+ * over the "more" chip, or else over the whole row.
+ */
 export const conflictMarks = (
   id: NodeId,
   row: Row,

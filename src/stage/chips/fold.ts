@@ -3,16 +3,16 @@ import { type Column, type Holder, logOf, placeName } from '../../session/view/c
 import { sum } from '../../sim/data/arithmetic.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
 
-/** The data that a server holds beyond the slots of its row. */
+/** A count of the values and log entries that a server holds but its row does not show. */
 export interface Folded {
   readonly count: number;
   /** False if the server lists only its latest messages, and so may have more. */
   readonly isExact: boolean;
-  /** The colour of the latest of them. */
+  /** The colour of the latest hidden value. */
   readonly colour: Copy['colour'];
 }
 
-/** Counts a server's own copies outside the columns shown. Its variables are not counted. */
+/** Counts a server's values and log entries outside the columns shown. Its variables are not counted. */
 export const foldCopies = ({ id, holdings }: Holder, shown: readonly Column[]): Folded => {
   const isInLog = ({ place }: Copy): boolean =>
     place.kind === 'index' && place.index <= (logOf(holdings, place.log)?.length ?? 0);

@@ -6,13 +6,16 @@ import type { StageView } from '../stage-view.ts';
 import { type RowChip, siblingsIn } from './cells.ts';
 import { layoutRows, type Row } from './rows.ts';
 
-/** Returns the chips that show how a conflict ended: discarded writes, and siblings. */
+/** Returns the chips of a row that show how a conflict ended: discarded writes, and siblings (concurrent versions). */
 export const outcomeChips = (row: Row | null | undefined): readonly RowChip[] => [
   ...(row?.chips.filter(({ copy, isDiscarded }) => isDiscarded && !copy?.isNoOp) ?? []),
   ...siblingsIn(row?.chips ?? []),
 ];
 
-/** Returns a server's present row, with the slots of some earlier chips kept in view and their discards still struck out. */
+/**
+ * Returns a server's current row, except that the slots of the `kept` chips stay in view, with their discarded values
+ * still struck out.
+ */
 export const rowKeeping = (
   view: StageView,
   layout: StageLayout,

@@ -7,7 +7,10 @@ import { cssColour } from '../../ui/epoch.ts';
 import { useStageView } from '../use-stage.ts';
 import type { ChipForm } from './Chip.tsx';
 
-/** Returns the properties of a copy's chip. Pointing at it, or focusing it, lights up every copy of its write. */
+/**
+ * Returns the props for the chip of a `Copy` (one server's copy of a write). Pointing at the chip, or focusing it,
+ * highlights every copy of that write.
+ */
 export const useCopy = (copy: Copy | null) => {
   const session = useOwnSession();
   const isLit = useSession((state) => copy !== null && isCopyHovered(state, copy));

@@ -9,7 +9,10 @@ import { type Row, rowsOf } from './rows.ts';
 
 const LINGER_MILLIS = 2_500;
 
-/** Returns a server's row. During Play, new discards and siblings stay in it for a while, and are `emphasised`. */
+/**
+ * Returns a server's row of chips. During Play, newly discarded values and new siblings (concurrent versions) stay in
+ * the row for a while, and are listed in `emphasised`.
+ */
 export const useRow = (
   id: NodeId,
   layout: StageLayout,
@@ -24,7 +27,7 @@ export const useRow = (
     setSeen(signature);
     if (outcome.length > 0 && store.getState().mode === 'playing') setKept(outcome);
   }
-  // A paused picture depends on the moment alone.
+  // Drop the lingering chips once Play stops, so that a paused stage depends only on the moment shown.
   if (useSession(({ mode }) => kept !== null && mode !== 'playing')) setKept(null);
   useEffect(() => {
     if (kept === null) return undefined;

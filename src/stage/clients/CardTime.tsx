@@ -16,7 +16,7 @@ export interface CardTimeProps {
   readonly children: ReactNode;
 }
 
-/** A card's status with its time, which opens what the client waited for. */
+/** Draws a card's status with the request's duration. Clicking it opens the view of what the client waited for. */
 export const CardTime = ({ children, icon, line, screen: { card, last } }: CardTimeProps) => {
   const session = useOwnSession();
   const time = useWaitTime(last);

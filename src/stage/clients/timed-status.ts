@@ -12,7 +12,10 @@ export interface TimedStatus {
 const MAX_CONDENSING = 1.15;
 const MAX_TIME_CONDENSING = 1.45;
 
-/** Returns the words to put before the time, longest first. Those that report siblings or a changed value are never left out. */
+/**
+ * Returns the alternative words to put before the time, longest first. Words that report siblings or a changed value
+ * are never dropped entirely.
+ */
 const wordingsOf = (
   { isDated, state, status }: ClientCard,
   choices: readonly string[],

@@ -2,7 +2,7 @@ import { generalTerms } from '../../protocols/general-terms.ts';
 import type { GlossaryTerm } from '../../sim/protocol/glossary.ts';
 import { COMMON_WORDS, OWN_WORDS } from './stage-words.ts';
 
-/** Meanings that can follow a colon, by their term's letters in lower case. */
+/** Definitions, worded to follow a colon. The key is the term in lower case, without spaces or punctuation. */
 export type Definitions = ReadonlyMap<string, string>;
 
 const splitWords = (text: string): readonly string[] =>
@@ -40,7 +40,10 @@ export const define = (definitions: Definitions, label: string): string | undefi
     .map((phrase) => definitions.get(phrase))
     .find((meaning) => meaning !== undefined);
 
-/** Returns the meaning of a message's name. A term such as “commit” is left out, since it defines an event and not the message. */
+/**
+ * Returns the definition of a message's name, if it describes a message. A term such as “commit” is ignored, since it
+ * defines an event and not the message.
+ */
 export const defineMessage = (definitions: Definitions, label: string): string | undefined => {
   const meaning = definitions.get(splitWords(label.split(/[ (]/, 1).join('')).join(''));
   return meaning && /^(?:\S+ ){1,4}(?:message|request|reply|RPC)\b/.test(meaning)

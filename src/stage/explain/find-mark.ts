@@ -3,7 +3,10 @@ import type { Point } from '../layout/geometry.ts';
 import type { StageView } from '../stage-view.ts';
 import type { Mark } from './explain-mark.ts';
 
-/** These let clicks through to the links and discs below, so no event ever names them. */
+/**
+ * Selects the elements that let clicks through to the links and discs below. They are never an event's target, so they
+ * are found by position.
+ */
 const CLICK_THROUGH =
   '[data-loss], [data-label], [data-tagged], [data-heading], [data-in-both], [data-mark="key"]';
 const REACH_PIXELS = 3;
@@ -18,13 +21,16 @@ const isInShape = (shape: SVGPathElement, { x, y }: Point): boolean => {
   return shape.isPointInFill(point) || shape.isPointInStroke(point);
 };
 
-/** Returns the element of the mark at a point of the window, given the target of the pointer's event. */
+/**
+ * Returns the element that a tooltip at a point of the window should explain, given the target of the pointer event.
+ */
 export const findMarkElement = (scene: Element, target: Element, point: Point): Element | null => {
-  // A message in flight has its own card.
+  // A message in flight gets no tooltip, because it has its own card.
   if (target.closest('[data-message], [data-crowd]')) return null;
   const node = target.closest('[data-node]');
   const passive = node ? '[data-tagged], [data-in-both]' : CLICK_THROUGH;
-  // A quorum of one lies under its server's invisible halo, and under the paths to its role and row.
+  // Look for quorum shapes unless the pointer is on the disc itself. A quorum of one lies under its server's invisible
+  // halo, and under the paths to its role and row.
   const isOnDisc = node !== null && !target.matches('[role="button"], path');
   const shapes = isOnDisc ? [] : scene.querySelectorAll<SVGPathElement>('path[data-members]');
   return (
@@ -41,7 +47,10 @@ const quorumStateOf = (shape: Element): Extract<Mark, { kind: 'quorum' }>['state
   return shape.matches('[data-complete="true"]') ? 'complete' : 'gathering';
 };
 
-/** The kinds of mark about one node: the selector of each, and the attribute, on it or around it, that names the node. */
+/**
+ * The kinds of mark that concern one node. Each has its selector, and the attribute, on the element or an ancestor,
+ * that names the node.
+ */
 const NODE_MARKS = [
   ['epoch', '[data-mark="epoch"]', 'data-node'],
   ['role', '[data-mark="role"]', 'data-node'],
@@ -55,7 +64,10 @@ const NODE_MARKS = [
   ['node', '[data-node], [data-mark="card"]', 'data-node'],
 ] as const;
 
-/** Reads a mark from its element's attributes. `delivered` are the past messages that the stage still labels. */
+/**
+ * Identifies what an element on the stage shows, from its attributes. `delivered` lists the past messages that the
+ * stage still labels.
+ */
 export const readMark = (
   element: Element,
   { losses, messages }: StageView,

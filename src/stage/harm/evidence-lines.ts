@@ -3,11 +3,14 @@ import { type Box, boxesAlong } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { lineBetween, pointOn } from '../links/lanes.ts';
 
-/** The points that approximate a bent line. */
+/** The fractions at which a curved line is sampled. */
 const SHARES = [0, 0.2, 0.4, 0.6, 0.8, 1];
 const CLEARANCE = 4;
 
-/** Returns boxes along the lines from the marked reads to the servers that answered them, which no label should cover. */
+/**
+ * Returns boxes along the lines from clients with violating reads to the servers that answered them. No label should
+ * cover these.
+ */
 export const evidenceLineBoxes = (reads: ShownHarm['reads'], layout: StageLayout): readonly Box[] =>
   (reads ?? [])
     .filter(({ client, server }) => layout.points.has(client) && layout.points.has(server))

@@ -4,10 +4,10 @@ import { circleExit, rectangleExit } from '../links/lanes.ts';
 import { centreOf } from '../quorums/place-label.ts';
 import type { Frame } from './frames.ts';
 
-/** A tail starts this far inside its label. */
+/** How far inside a violation's label its tail (the pointer to the evidence) starts. */
 const INSET = { x: 12, y: 8 } as const;
 const HALF_WIDTH = 4.5;
-/** Two tails more than about 140° apart lie in one line. */
+/** Two tails count as one straight line if the cosine of their angle is below this, which is about 140°. */
 const IN_LINE_COSINE = -0.75;
 
 /** Returns the tail from a label to the edge of a frame. */

@@ -9,7 +9,10 @@ import { useHarmCode } from './use-harm-code.ts';
 const TAIL_CLEARANCE = 4;
 const NONE: readonly Box[] = [];
 
-/** Lays out the mark of a violation. While the run moves, its label avoids all `reserved` room, and so stays still. */
+/**
+ * Places a violation's label and frames. While the run moves, the label avoids all the `reserved` room, so that it
+ * stays still as the text around it changes.
+ */
 export const usePlacedHarm = (
   { boundaries, layout, texts }: QuorumSurroundings,
   counts: readonly Box[],

@@ -8,18 +8,18 @@ import type { StageView } from '../stage-view.ts';
 export interface ClockReading {
   readonly kind: 'clock';
   readonly handDegrees: number;
-  /** Half the angle of the wedge. */
+  /** Half the angle of the wedge that shows the clock's uncertainty. */
   readonly wedgeDegrees: number;
   readonly label: string;
 }
 
-/** A lock is `contested` while several servers believe that they hold it. */
+/** A server's lock as it is drawn. It is `contested` while several servers believe that they hold it. */
 export interface LockReading {
   readonly kind: 'lock';
   readonly state: 'waiting' | 'held' | 'contested';
 }
 
-/** What a server's instrument shows, and the same in a sentence. */
+/** What a server's clock or lock shows. `text` says the same in a sentence. */
 export type Reading = (ClockReading | LockReading) & { readonly id: NodeId; readonly text: string };
 
 /** A hand stops short of six o'clock, so that fast is always to the right and slow to the left. */

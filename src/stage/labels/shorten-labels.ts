@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 
-/** A message's label, and that of the chip as which it is drawn, if any. */
+/** A message's label. `chip` is the text of the value that is drawn travelling in its place, if any. */
 interface Labelled {
   readonly from: NodeId;
   readonly text: string;

@@ -18,10 +18,13 @@ interface StoredNodes {
   readonly positions: NonNullable<Scenario['positions']>;
 }
 
-/** A card shrinks rather than stand further than this from its stored position. */
+/** A client's card shrinks rather than move further than this from its stored position. */
 const MAX_CARD_SHIFT = 60;
 
-/** Returns the servers' boxes at their stored positions, and a function that finds clients their targets among them. */
+/**
+ * Returns the servers' boxes at their stored positions as `obstacles`, and `targetsOf`, which gives the positions that
+ * clients' cards should aim for among them.
+ */
 export const surroundingsOf = (
   plan: StagePlan,
   { homes, positions }: Pick<StoredNodes, 'homes' | 'positions'>,
@@ -51,7 +54,9 @@ export const surroundingsOf = (
 const VACANCY = 'vacancy';
 const NO_VACANCY_COST = 300;
 
-/** Places the opening clients' cards, if possible so that one more can be added without moving them. */
+/**
+ * Places the cards of the scenario's initial clients, if possible so that one more can be added without moving them.
+ */
 export const openingCards = (
   { obstacles, targetsOf }: ReturnType<typeof surroundingsOf>,
   ids: readonly NodeId[],
@@ -70,7 +75,10 @@ export const openingCards = (
     : { ...largest, cost: largest.cost + NO_VACANCY_COST };
 };
 
-/** The ways to make room for cards, with their costs beside those of the cards. */
+/**
+ * The margins that the servers may leave free for clients' cards. Their costs are on the same scale as those of smaller
+ * cards.
+ */
 const CARD_ROOMS = [
   { left: 0, right: 0, foot: 0, cost: 0, minWidth: 0 },
   { left: 156, right: 156, foot: 0, cost: 90, minWidth: 790 },
@@ -81,7 +89,10 @@ const CARD_ROOMS = [
   { left: 76, right: 0, foot: 0, cost: 160, minWidth: 0 },
 ] as const;
 
-/** Moves servers at stored positions together if the cards would otherwise be too small. */
+/**
+ * Chooses the margins to leave for clients' cards. A margin moves servers with stored positions closer together, and is
+ * used only if the cards would otherwise be too small.
+ */
 export const chooseCardRoom = (
   plan: StagePlan,
   nodes: StoredNodes,
@@ -91,7 +102,8 @@ export const chooseCardRoom = (
   let least = Number.POSITIVE_INFINITY;
   for (const cardRoom of CARD_ROOMS) {
     const { cost, foot, minWidth } = cardRoom;
-    // Below a large grid, a card could not join a side that has only the upper rows.
+    // Never put the cards below a large grid, where a card could not join a side of a partition that has only the upper
+    // rows.
     const isRemote = foot > 0 && plan.servers.size > MAX_ON_CIRCLE;
     if (cost >= least || plan.size.width < minWidth || isRemote) continue;
     const placed = openingCards(

@@ -1,13 +1,13 @@
 import { type Box, moveBox, type Size } from './geometry.ts';
 
-/** The least room for one count. */
+/** The least size of the line for one quorum's count. */
 export const COUNT_LINE: Size = { width: 270, height: 19 };
 
 const INSET = { x: 18, y: 2 };
-/** A stage that is narrower and higher than this has a second line, for a second quorum. */
+/** A stage that is narrower and taller than this gets a second line, for a second quorum. */
 const UPRIGHT: Size = { width: 560, height: 440 };
 
-/** Returns the lines above a whole cluster that hold its quorums' counts, as a side's heading does. */
+/** Returns the boxes of the lines above an unpartitioned cluster that are reserved for its quorums' counts. */
 export const countLinesOf = ({ width, height }: Size, overlay?: Box): readonly Box[] => {
   const isBeside = overlay !== undefined && overlay.left - INSET.x >= COUNT_LINE.width;
   const top = isBeside ? INSET.y : (overlay?.bottom ?? INSET.y);

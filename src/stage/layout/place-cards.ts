@@ -8,7 +8,7 @@ import {
 import { type Box, boxesOverlap, growBox, ORIGIN, type Point } from './geometry.ts';
 import { SPACE_BETWEEN } from './node-metrics.ts';
 
-/** The place where a client's card belongs. */
+/** The position that a client's card aims for, and the constraints on where it may go. */
 export interface CardTarget {
   readonly id: NodeId;
   readonly point: Point;
@@ -21,12 +21,15 @@ export interface CardTarget {
   readonly accepts?: (placement: ClientPlacement) => boolean;
 }
 
-/** The cards of a stage. */
+/** The placed card of each client. */
 export type Cards = ReadonlyMap<NodeId, ClientPlacement>;
 
-/** A card would rather slide along its flank than leave it. */
+/**
+ * Moving a card horizontally costs this many times as much as moving it vertically, so that it slides along the stage's
+ * edge rather than leave it.
+ */
 const SIDEWAYS_WEIGHT = 3;
-/** Boxes that only touch do not overlap, in spite of rounding. */
+/** A tiny gap from obstacles, so that rounding errors do not make touching boxes overlap. */
 const TOLERANCE = 0.001;
 /** With more clients than this, full cards would crowd out the servers. */
 const MAX_FULL_CARDS = 4;
@@ -73,7 +76,10 @@ export const placeCard = (
 const boxesOf = (cards: Cards, gap = SPACE_BETWEEN): readonly Box[] =>
   [...cards.values()].map(({ box }) => growBox(box, gap));
 
-/** Places equal cards in order, in the largest size at which all fit. Returns null if none that costs less than `budget` does. */
+/**
+ * Places the cards in order, all in the largest size at which they all fit. Returns null if they fit in no size that
+ * costs less than `budget`.
+ */
 export const placeCards = (
   targets: readonly CardTarget[],
   obstacles: readonly Box[],
@@ -92,7 +98,10 @@ export const placeCards = (
   return null;
 };
 
-/** Adds cards without moving the others, in the same size if they fit. One that finds no room is left out. */
+/**
+ * Adds cards without moving the others, in the same size if they fit and otherwise smaller. A card that finds no room
+ * is left out.
+ */
 export const addCards = (
   placed: Cards,
   targets: readonly CardTarget[],

@@ -10,14 +10,14 @@ import {
 import { laneX, laneY } from './lanes.ts';
 
 const LABEL_HEIGHT = 20;
-/** The fractions of a link at which its label may stand, best first. */
+/** The fractions of a link at which to try its label, best first. */
 const LABEL_SHARES = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2];
 
 /** Returns the box of a label with this centre. */
 export const labelBoxAt = (centre: Point, text: string): Box =>
   boxAround(centre, textWidth(text) / 2 + 4, LABEL_HEIGHT / 2);
 
-/** Returns a place on a link where a label covers nothing, if there is one. */
+/** Returns a box on a link where a label covers nothing, if there is one. */
 export const placeLinkLabel = (lane: Lane, text: string, taken: readonly Box[]): Box | undefined =>
   LABEL_SHARES.map((share) =>
     labelBoxAt({ x: laneX(lane, share), y: laneY(lane, share) }, text),

@@ -16,7 +16,10 @@ interface WaitLinksProps {
   readonly obstacles: readonly Box[];
 }
 
-/** Emphasises the links of the wait that the side view shows, with the time spent on each. A cut link stays broken. */
+/**
+ * Emphasises the links on which the request in the side view waited, with the time spent on each. Cut links are left as
+ * they are.
+ */
 export const WaitLinks = ({ cuts, layout, obstacles }: WaitLinksProps) => {
   useSession(({ revision, sideView }) => `${revision} ${sideView}`);
   const state = useOwnSession().store.getState();

@@ -4,9 +4,12 @@ import type { StageLayout } from '../layout/layout.ts';
 import type { FaultyLink } from './faulty-links.ts';
 import { laneBetween, lanePath, lineBetween } from './lanes.ts';
 
-/** More lines than this would hide the cluster, and painting their dashes takes longer than the rest of a frame. */
+/**
+ * With more faulty links than this, each is drawn as a short stub. Whole lines would hide the cluster, and painting
+ * their dashes takes longer than the rest of a frame.
+ */
 const MAX_WHOLE_LINES = 80;
-/** How far a shortened line reaches from the centre of its disc. */
+/** How far a stub reaches from the centre of its disc, in radii. */
 const STUB_RADII = 2;
 
 /** Returns the lane of a faulty link. Only a fault in one direction needs that direction's own lane. */
@@ -25,7 +28,10 @@ const stubPath = (
   return `M${at(radius)}L${at(STUB_RADII * radius)}`;
 };
 
-/** Returns each link's SVG path. If there are very many, each is only a stub, at the end that has more of them. */
+/**
+ * Returns each faulty link's SVG path. If there are very many, each is only a stub, at whichever end has more faulty
+ * links.
+ */
 export const faultyPathsOf = (
   layout: StageLayout,
   links: readonly FaultyLink[],

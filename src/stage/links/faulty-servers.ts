@@ -10,7 +10,10 @@ const TURNS_RADIANS = [0, 0.4, -0.4, 0.8, -0.8, 1.2, -1.2, 1.6, -1.6];
 /** The room for the selection's ring. */
 const RING_PIXELS = 8;
 
-/** Returns the servers whose several links to the others all have the same fault, with its amounts. */
+/**
+ * Returns the servers whose links to all other servers (at least two) have the same fault, each with the text of that
+ * fault.
+ */
 export const findFaultyServers = (
   links: readonly FaultyLink[],
   nodeIds: readonly NodeId[],
@@ -29,7 +32,7 @@ export const findFaultyServers = (
   );
 };
 
-/** Returns a free place for a label on the outer side of a server, where no message passes, if there is one. */
+/** Returns a free box for a label on the outer side of a server, where no message passes, if there is one. */
 export const placeServerLabel = (
   { metrics: { radius }, points, size }: StageLayout,
   id: NodeId,
@@ -56,7 +59,7 @@ export const placeServerLabel = (
     (box) =>
       Math.min(box.left, box.top, size.width - box.right, size.height - box.bottom) >= 0 &&
       servers.every((point) => distanceToBox(point, box) > radius + RING_PIXELS) &&
-      // A selected server has its Crash button at the upper right.
+      // Keep clear of the upper right, where a selected server has its Crash button.
       !(box.right > x && box.top < y - radius / 2) &&
       !taken.some((other) => boxesOverlap(box, other)),
   );

@@ -5,12 +5,13 @@ import type { StageLayout } from '../layout/layout.ts';
 const GAP_PIXELS = 4;
 const MIN_WIDTH_PIXELS = 280;
 const MAX_WIDTH_PIXELS = 464;
-/** What it costs to cover a message's receiver or sender, in other servers. */
+/** The costs of covering a message's receiver or sender. Covering any other server costs 1. */
 const COSTS = { receiver: 1_000, sender: 100 } as const;
 
 /**
- * Returns the place of an open message's card, in CSS pixels: the edge of the stage at which it covers least, as wide as
- * the servers allow. Undefined on a stage too narrow to show anything beside it.
+ * Returns the position of a selected message's card, in CSS pixels: at the left or right edge of the stage, whichever
+ * covers least, and as wide as the servers allow. Returns undefined if the stage is too narrow to show anything beside
+ * the card.
  */
 export const dockCard = (
   { from, to }: Pick<MessageInFlight, 'from' | 'to'>,
@@ -37,7 +38,7 @@ export const dockCard = (
     };
   };
   const [left, right] = [dockAt(0), dockAt(size.width)];
-  // The receiver's log lies on its outer side.
+  // On a tie, take the edge away from the receiver, whose log lies on its outer side.
   const prefersLeft = 2 * (points.get(to)?.x ?? 0) > size.width;
   return (left.cost < right.cost || (left.cost === right.cost && prefersLeft) ? left : right).place;
 };

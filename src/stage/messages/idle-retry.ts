@@ -3,7 +3,10 @@ import { isFreePlay } from '../../protocols/free-play.ts';
 import type { SessionState } from '../../session/state.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
 
-/** Whether Play has passed the ending, and a message only tries a cut link again. Its shape and cross say enough. */
+/**
+ * Returns whether a message merely retries a cut link after Play has passed the ending (the last caption about the
+ * user's action). Such a message gets no chip or label, since its symbol and cross say enough.
+ */
 export const isIdleRetry = (
   { playCaption, run }: SessionState,
   message: MessageInFlight,

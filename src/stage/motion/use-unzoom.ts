@@ -1,6 +1,9 @@
 import { type RefObject, useLayoutEffect } from 'react';
 
-/** Whether a device pixel differs from a CSS pixel in layout. An emulated screen only claims so. */
+/**
+ * Returns whether layout really uses device pixels that differ from CSS pixels. An emulated screen reports a pixel
+ * ratio without using it.
+ */
 const isZoomed = (): boolean => {
   const probe = document.createElement('div');
   probe.style.border = '0.01px solid';
@@ -12,8 +15,8 @@ const isZoomed = (): boolean => {
 
 /**
  * Lets the compositor move the elements of a scene, by setting `--unzoom` on it. Chromium composites SVG only at an
- * effective zoom of 1, and counts the screen's density as zoom. Inside an SVG, it changes no size or position for
- * `zoom`; other browsers may.
+ * effective zoom of 1, and counts the screen's density as zoom. This applies only to Chromium, where `zoom` inside an
+ * SVG changes no size or position. In other browsers it may.
  */
 export const useUnzoom = (scene: RefObject<SVGSVGElement | null>): void =>
   useLayoutEffect(() => {

@@ -8,10 +8,10 @@ import { EMPTY_RING_LENGTH, RingPainter } from './ring-painter.ts';
 
 /** With more rings than this, each frame updates one contiguous third of them. */
 const MAX_RINGS_AT_ONCE = 30;
-/** With more rings than this, none is left to the compositor. */
+/** With more servers than this, no ring is animated on the compositor. */
 const MAX_TURNING_RINGS = 12;
 
-/** The windows of the two halves overlap this much, so that no seam shows. */
+/** The clipping windows of the ring's two halves overlap this much, so that no seam shows. */
 const SEAM = 0.5;
 const STROKE_ROOM = 3;
 

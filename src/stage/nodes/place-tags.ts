@@ -21,13 +21,13 @@ import { tagCentre } from './glyph-geometry.ts';
 /** The size of the tag “behind”. */
 export const TAG_SIZE = { width: textWidth('behind') + 6, height: 16 } as const;
 
-/** The gaps between a disc and its tag to try. The last leads past a badge. */
+/** The gaps to try between a disc and its tag. The last is wide enough to clear a badge. */
 const GAPS = [2, 0.25, 10];
-/** A leader's ring, and that of a server which has settled, runs this far outside its disc. */
+/** How far the ring of a leader, or of a server in the deciding quorum, runs outside its disc. */
 const OUTER_RING = 6;
 const BADGE_RADIUS = 11;
 const DIRECTIONS = 24;
-/** Above the disc, below it, and then further and further round from the top. */
+/** The directions to try for a tag: above the disc, below it, and then further and further round from the top. */
 const ANGLES = [0, DIRECTIONS / 2]
   .concat(Array.from({ length: DIRECTIONS / 2 - 1 }, (_, step) => [step + 1, -step - 1]).flat())
   .map((step) => (2 * Math.PI * step) / DIRECTIONS - Math.PI / 2);
@@ -56,8 +56,8 @@ const misses = (segments: readonly Segment[], box: Box): boolean =>
   !segments.some(([from, to]) => segmentMeetsBox(from, to, box));
 
 /**
- * Places each server's tag just outside its ring, nearer to it than to any other server, and off the links where
- * there is room. A server that is hemmed in on every side has its tag on its upper edge.
+ * Places each server's “behind” tag just outside its ring, nearer to that server than to any other, and off the links
+ * where there is room. A server that is hemmed in on every side has its tag on its upper edge.
  */
 export const placeTags = (
   ids: readonly NodeId[],
@@ -72,7 +72,7 @@ export const placeTags = (
     return { id, centre: points.get(id) ?? ORIGIN, radius };
   });
   const words = [
-    // The box of a disc is square, and would keep a tag out of its corners.
+    // Leave out the discs' boxes, which are square and would keep a tag out of their empty corners.
     ...texts.filter((box) => rings.every(({ centre }) => distance(centreOf(box), centre) > 1)),
     ...rings.flatMap(({ id }) => badgeBoxes(view, layout, id)),
     ...sides.flatMap(({ countLines }) => countLines),

@@ -4,15 +4,23 @@ import { remainingFraction } from '../messages/progress.ts';
 import { Mover } from '../motion/mover.ts';
 import { type Track, VANISHED } from '../motion/track.ts';
 
-/** On a ring this many units long, a dash of one unit is invisible. */
+/**
+ * The `pathLength` of a ring with no time left. The arc is a dash of one unit, which is invisible on a path this long.
+ */
 export const EMPTY_RING_LENGTH = 100_000;
 
-/** A slower ring moves a few pixels in a late frame, which nobody sees as a stutter. */
+/**
+ * A ring that takes longer than this to run down is not animated on the compositor. It moves only a few pixels in a
+ * late frame, which nobody sees as a stutter.
+ */
 const SLOWEST_TURN_MILLIS = 10_000;
 
 type Timer = Pick<TimerView, 'setAtMicros' | 'firesAtMicros'>;
 
-/** Returns the turn by which the right half (0) or the left half (1) of a ring leaves its window. */
+/**
+ * Returns the rotation by which the right half (0) or the left half (1) of a ring turns out of its clipping window as
+ * the timer runs down.
+ */
 export const halfTrackOf = (timer: Timer, half: number): Track => {
   const stepMicros = (timer.firesAtMicros - timer.setAtMicros) / 2;
   const endMicros = timer.firesAtMicros - half * stepMicros;
@@ -30,7 +38,7 @@ export const halfTrackOf = (timer: Timer, half: number): Track => {
 
 /**
  * Shows a timer's remaining time on a ring. The compositor cannot shorten an arc, so while a ring runs down quickly,
- * two half rings that turn out of their windows take its place.
+ * the arc is replaced by two half rings that rotate out of their clipping windows.
  */
 export class RingPainter {
   readonly #arc: SVGElement;
@@ -49,10 +57,11 @@ export class RingPainter {
     return this.#turning !== null;
   }
 
-  /** Leaves a quick ring to the compositor. Returns false, and does nothing, for any other. */
+  /** Animates the ring on the compositor if it is running down quickly. Otherwise returns false and does nothing. */
   turn({ firesAtMicros, setAtMicros }: Timer, micros: number, bearing: Bearing): boolean {
     const rate = bearing.trajectory?.rate;
-    // While the clock stands, a turning ring must not go back to its position.
+    // While the clock is briefly stopped, a ring that is already turning stays animated, so that it does not jump back
+    // to the clock's position.
     const isQuick =
       rate === 0
         ? this.isTurning
@@ -79,7 +88,7 @@ export class RingPainter {
     this.#drawShare(timer ? Math.round(remainingFraction(timer, micros) * steps) / steps : 0);
   }
 
-  /** Ends the turn of the halves, and hides them. */
+  /** Stops the animation of the two halves, and hides them. */
   stop(): void {
     if (!this.isTurning) return;
     for (const mover of this.#movers) mover.stop();
@@ -90,7 +99,8 @@ export class RingPainter {
   #drawShare(share: number): void {
     if (share === this.#share) return;
     this.#share = share;
-    // The dash stays one unit long. Changing the dash instead would recompute the ring's style.
+    // Set the arc's length through `pathLength`, so that the dash stays one unit long. Changing the dash instead would
+    // recompute the ring's style.
     this.#arc.setAttribute('pathLength', String(Math.min(1 / share, EMPTY_RING_LENGTH)));
   }
 }

@@ -9,8 +9,8 @@ const WIDTHS = [340, COUNT_LINE.width, 190];
 const MARGIN = 8;
 
 /**
- * Reserves a line for counts in each irregular zone, below room for its status. It depends only on the layout,
- * so a count stays put while rows and statuses change. A crowded zone has none.
+ * Reserves a line for quorum counts in each irregular zone of a partition, below the room for that side's status. The
+ * result depends only on the layout, so a count stays put while rows and statuses change. A crowded zone gets no line.
  */
 export const zoneCountLines = (
   layout: StageLayout,

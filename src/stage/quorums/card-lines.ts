@@ -4,7 +4,7 @@ import { PLAIN_TYPE, textWidth, wrapText } from '../labels/text-fit.ts';
 import type { Size } from '../layout/geometry.ts';
 import { meterTitle, progressText, slotsOf } from './quorum-members.ts';
 
-/** A line of a card: a slot for each reply, if any, and then text. */
+/** A line of a quorum's card: a slot for each reply, if any, and then text. */
 interface CardLine {
   readonly slots: readonly (NodeId | null)[];
   readonly text: string;
@@ -21,7 +21,7 @@ const MAX_WRAPPED_LINES = 4;
 const wrap = (text: string, width: number): readonly CardLine[] =>
   wrapText(text, width, MAX_WRAPPED_LINES).lines.map((line) => ({ slots: [], text: line }));
 
-/** Returns a card's lines. A brief card keeps only what is counted, and the count. */
+/** Returns the lines of a quorum's card. A brief card keeps only the name of what is counted, and the count. */
 export const cardLines = (meters: readonly QuorumMeter[], isBrief: boolean): readonly CardLine[] =>
   meters.flatMap((meter) => {
     const { have, label, needed, note, noun = label, quorum = noun, total } = meter;
@@ -38,7 +38,9 @@ export const cardLines = (meters: readonly QuorumMeter[], isBrief: boolean): rea
     ];
   });
 
-/** Returns a card's size. All digits count as wide, so that the card keeps its place as it fills. */
+/**
+ * Returns a card's size. Every digit is measured as 0, so that the card keeps its size and position as its count grows.
+ */
 export const cardSize = (lines: readonly CardLine[]): Size => ({
   width:
     2 * CARD.padding +

@@ -10,7 +10,7 @@ import { isComplete, membersOf } from './quorum-text.ts';
 const isUnordered = ({ protocol }: Run, { epoch, request }: Quorum): boolean =>
   isUserProtocol(protocol) && epoch === undefined && request === undefined;
 
-/** Whether a server is still in the state that its complete quorum led to. */
+/** Returns whether a server still holds a complete quorum: it is still in the state that the quorum led to. */
 const isHeld = ({ records, world }: Run, { event, node }: PastQuorum): boolean => {
   const after = records.at(event)?.after;
   return !after || isSameValue(stateValueOf(after), stateValueOf(world.node(node).state));
@@ -25,8 +25,8 @@ const isEmptied = ({ world }: Run, { node, phase }: Quorum): boolean => {
 };
 
 /**
- * Leaves out a quorum that its server has given back. While one is held, it also leaves out the attempts that have
- * no member, which would hide the holder's shape.
+ * Filters the quorums of a user's protocol that work like a lock. It leaves out a quorum that its server has released.
+ * While a quorum is held, it also leaves out attempts that have no member yet, which would hide the holder's shape.
  */
 export const preferHeld = (
   run: Run,

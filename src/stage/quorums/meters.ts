@@ -13,7 +13,10 @@ import { namedNodes, reportsResult } from './shown-quorums.ts';
 
 const NO_METERS: readonly QuorumMeter[] = [];
 
-/** Returns the full meters of the decision that the caption describes, or else those that a node is waiting for. */
+/**
+ * Returns a node's quorum meters (its counts of replies): the full ones of its decision if the caption describes that,
+ * or else those that it is waiting for.
+ */
 export const quorumsAt = (state: SessionState, id: NodeId): readonly QuorumMeter[] => {
   const proof = describedOutcome(state)?.proof;
   const pending = stageViewOf(state)?.nodes.get(id)?.quorums ?? NO_METERS;
@@ -31,7 +34,8 @@ export const countingServer = (
     ({ id, quorums }) => selection?.kind === 'node' && selection.id === id && quorums.length > 0,
   );
   const outcome = describedOutcome(state);
-  // Beside a decision or a good ending, the meter of the next decision would seem to contradict it.
+  // If the caption reports a decision or a success, show only that decision's meter. The next decision's would seem to
+  // contradict the caption.
   const isDecision = outcome !== null && reportsResult(outcome);
   const id =
     isDecision && outcome?.atMicros === state.run?.nowMicros
@@ -41,7 +45,7 @@ export const countingServer = (
   return nodes.find((node) => node.id === id)?.id;
 };
 
-/** Returns the checklist, if any, that a server of each side is waiting for. */
+/** Returns the checklist (a set of servers that must all reply), if any, that a server on each side is waiting for. */
 export const shownChecklists = (state: SessionState): readonly QuorumPicture[] => {
   const view = state.pendingSeek === null ? stageViewOf(state) : null;
   return (view?.outlooks ?? []).flatMap(({ part }) => {

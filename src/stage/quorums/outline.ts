@@ -11,7 +11,7 @@ import {
 /** A closed polygon, clockwise on the stage. */
 export type Outline = readonly Point[];
 
-/** A circle that an outline runs round like a belt. With a negative radius it stays outside. */
+/** A circle that an outline runs round like a belt. With a negative radius, the circle stays outside the outline. */
 interface Pulley extends Point {
   readonly radius: number;
 }
@@ -20,7 +20,7 @@ const FULL_TURN = 2 * Math.PI;
 const POINTS_PER_TURN = 72;
 /** The least gap between an outline and any disc, in stage units. */
 const MIN_GAP = 1;
-/** The gap that a bend leaves beside a server that is no member. */
+/** The gap that an outline leaves when it bends around a server that is not a member. */
 const BEND_GAP = 7;
 
 /** Returns the point at a distance and angle from another. */
@@ -33,7 +33,10 @@ export const pointAt = ({ x, y }: Point, reach: number, angle: number): Point =>
 export const edgesOf = <Item>(items: readonly Item[]): readonly (readonly [Item, Item])[] =>
   items.map((item, index) => [item, items[(index + 1) % items.length] ?? item]);
 
-/** Has one point for each direction, whatever the members, so that CSS can animate its growth. */
+/**
+ * Returns a rounded convex hull, `reach` away from the members. It always has the same number of points, one for each
+ * direction, so that CSS can animate its growth.
+ */
 const roundedHull = (members: readonly Point[], reach: number): Outline =>
   Array.from({ length: POINTS_PER_TURN }, (_, index) => {
     const angle = ((index + 0.5) / POINTS_PER_TURN) * FULL_TURN;
@@ -66,7 +69,9 @@ const beltAround = (pulleys: readonly Pulley[]): Outline =>
     );
   });
 
-/** Pushes the hull's nearest edge inwards round each intruder. */
+/**
+ * Returns the members' hull with its nearest edge pushed inwards round each intruder (a server that is not a member).
+ */
 const bentHull = (
   members: readonly Point[],
   intruders: readonly Point[],
@@ -75,7 +80,7 @@ const bentHull = (
 ): Outline => {
   const edges = edgesOf(convexHull(members));
   const remoteness = (point: Point, [a, b]: Segment): number => {
-    // Two members have two edges in one place, of which the one that faces the point must win.
+    // The hull of two members has two coinciding edges. Prefer the one that faces the point.
     const isBehind = (b.x - a.x) * (point.y - a.y) > (b.y - a.y) * (point.x - a.x);
     return distanceToSegment(point, a, b) + Number(isBehind);
   };
@@ -113,7 +118,8 @@ const singleOutline = (
   );
   const enclosesAll = (outline: Outline): boolean =>
     members.every((point) => signedDistance(point, outline) <= -radius - MIN_GAP);
-  // The hull's fixed directions can miss a member that is nearly in line with two others.
+  // Check that the hull encloses every member, because its fixed directions can miss one that is nearly in line with
+  // two others.
   if (intruders.length === 0 && enclosesAll(hull)) return hull;
   if (members.length === 1) return null;
   const bent = bentHull(members, intruders, radius + padding, radius + BEND_GAP);

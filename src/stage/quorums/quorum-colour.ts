@@ -3,7 +3,7 @@ import { cssColour, epochColour } from '../../ui/epoch.ts';
 import type { StageView } from '../stage-view.ts';
 
 export const ACCENT = cssColour('accent');
-/** The groups of colours whose pale tints merge: the blues, teal and green, and green and olive. */
+/** Groups of colours whose pale tints are hard to tell apart: the blues, teal and green, and green and olive. */
 const LOOK_ALIKES = [
   [ACCENT, epochColour(4), epochColour(7)],
   [epochColour(7), epochColour(1)],
@@ -14,7 +14,10 @@ const SPARE_COLOURS = [ACCENT, ...[5, 1, 2, 3].map(epochColour)];
 const looksAlike = (one: string, other: string): boolean =>
   one === other || LOOK_ALIKES.some((group) => group.includes(one) && group.includes(other));
 
-/** Returns the colour of a quorum's write or epoch, unless it has neither or that is too like one of `taken`. */
+/**
+ * Returns the colour of a quorum's write or epoch, or the accent colour if it has neither. If that is too like one of
+ * `taken`, returns a spare colour.
+ */
 export const colourOf = (
   { copy, epoch }: Quorum,
   { palette, summary }: StageView,

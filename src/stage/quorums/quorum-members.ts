@@ -12,7 +12,7 @@ export const progressText = (meter: QuorumMeter): string =>
     ? `${meter.have.length} is enough ✓`
     : `has ${meter.have.length}, needs ${meter.needed}`;
 
-/** Says what a meter counts, and for which decision: `ACKs for x=7`. */
+/** Says what a quorum meter (a server's count of replies) counts, and for which decision: `ACKs for x=7`. */
 export const meterTitle = ({ label, noun, quorum }: QuorumMeter): string =>
   `${noun === undefined ? '' : `${noun} for `}${label}${quorum === undefined ? '' : ` (${quorum})`}`;
 
@@ -37,8 +37,8 @@ const progressOf = ({ quorums: [meter] }: Waiter): number =>
   meter === undefined ? 0 : meter.have.length / Math.max(1, meter.needed);
 
 /**
- * Chooses the one node whose quorum is shown: the first of `preferred` that is waiting, or else a leader,
- * the latest epoch or the quorum that is closest to complete.
+ * Chooses the one node whose quorum is shown, among those waiting for one: the first of `preferred`, or else a leader,
+ * then the node in the latest epoch, then the one whose quorum is closest to complete.
  */
 export const chooseWaiter = <Node extends Waiter>(
   nodes: Iterable<Node>,

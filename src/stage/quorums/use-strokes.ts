@@ -5,7 +5,10 @@ import { ringGeometry } from '../topology/ring-geometry.ts';
 import { useStageView } from '../use-stage.ts';
 import { edgesOf } from './outline.ts';
 
-/** Returns the lines that are strong enough to spoil a label: those of a hash ring. */
+/**
+ * Returns the segments of the hash ring, if there is one. That line is prominent enough to make a label on top of it
+ * hard to read.
+ */
 export const useStrokes = (layout: StageLayout): readonly Segment[] => {
   const ring = useStageView(({ topology }) => (topology?.kind === 'ring' ? topology : null));
   return useMemo(

@@ -17,7 +17,10 @@ export const withCandidates = (
   if (candidates.length === 0) return chosen;
   const ownOf = ({ quorum }: ChosenQuorum): Candidate | undefined =>
     candidates.find((each) => each.quorum.node === quorum.node);
-  /** Backups and learners count the same messages as the candidate. */
+  /**
+   * Returns whether a quorum only repeats a candidate's count, as when backups and learners count the same messages as
+   * the candidate.
+   */
   const isRecount = (each: ChosenQuorum, { quorum }: Candidate): boolean =>
     ownOf(each) === undefined &&
     decisionOf(each.quorum) === decisionOf(quorum) &&
@@ -25,7 +28,8 @@ export const withCandidates = (
   const main = chosen.map((each): ChosenQuorum => {
     const { node, status } = each.quorum;
     if (status !== 'gathering') return each;
-    // A caption may be about a learner's count, but that of a supporter only repeats its candidate's.
+    // Keep a server's own count if it is selected, or if the caption is about it, as it may be about a learner. A
+    // supporter that the caption names would only repeat its candidate's count.
     const isAttended =
       node === selected || (node === named[0] && supports.every(({ voter }) => voter !== node));
     const own =
@@ -35,14 +39,15 @@ export const withCandidates = (
   const rivals = candidates.filter((candidate) =>
     main.every((each) => each.quorum.node !== candidate.quorum.node && !isRecount(each, candidate)),
   );
-  // Under several growing shapes, an earlier one could not be matched with its partner.
+  // If several candidates are gathering votes on one side, omit the earlier quorum, since it would be unclear which of
+  // their shapes it goes with.
   const isContested = ({ quorum: { node, status } }: ChosenQuorum): boolean =>
     status === 'gathering' && rivals.some(({ quorum }) => areTogether(view, node, quorum.node));
   const all = [
     ...main.map((each) => (isContested(each) ? { ...each, earlier: undefined } : each)),
     ...rivals.map(({ colour, quorum }) => ({ quorum, colour, earlier: undefined, isRival: true })),
   ];
-  // Two counts keep their places on the line, whichever of them is ahead.
+  // Sort two candidates' counts, so that they keep their order on the heading line whichever of them is ahead.
   const rankOf = ({ colour }: ChosenQuorum): number =>
     candidates.findIndex((candidate) => candidate.colour === colour);
   return all.length === 2 && all.every((each) => each.colour && !each.earlier)

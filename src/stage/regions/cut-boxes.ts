@@ -27,12 +27,12 @@ import { type BoxPlan, hullOf, nameBoxOf, type RegionBox } from './plan-boxes.ts
 import { nodesOf } from './region-groups.ts';
 import type { ShownRegion } from './shown-region.ts';
 
-/** The boxes under the present partition and camera. */
+/** The regions' boxes with the current partition and camera applied. */
 export interface ShownBoxes extends BoxPlan {
   readonly regions: readonly ShownRegion[];
-  /** Null unless the servers are partitioned. */
+  /** The zones of the partition's sides. Null unless the servers are partitioned. */
   readonly zones: Zones | null;
-  /** One for each side, or for the whole cluster. */
+  /** The heading of each side, or a single one for the whole cluster. */
   readonly headings: readonly Heading[];
 }
 
@@ -52,7 +52,10 @@ const gapBetweenHulls = (one: readonly Point[], other: readonly Point[]): number
 const distanceOutside = ({ x, y }: Point, [a, b]: Segment): number =>
   ((b.y - a.y) * (x - a.x) - (b.x - a.x) * (y - a.y)) / distance(a, b);
 
-/** Returns a box's rounded outline, without the corner that a quorum of the `passing` hull would cross. */
+/**
+ * Returns a region's rounded outline. If a quorum's shape around the `passing` hull of other servers would cross a
+ * corner, that corner is cut off.
+ */
 const outlineOf = (region: RegionBox, layout: StageLayout, passing: readonly Point[]): Outline => {
   const rounded = convexHull(roundedCorners(region.box));
   const reach = outlineReach(layout.metrics) + 2;
@@ -108,8 +111,9 @@ const zonesOf = (regions: readonly ShownRegion[]): Zones => {
 };
 
 /**
- * Draws a partition on the boxes without moving a node. The side with fewer regions is cut off, and of two regions
- * neither. Returns null if it has more than two sides or splits a region, or if the sides' quorums could overlap.
+ * Shows a partition on the regions' boxes without moving a node. The side with fewer regions is marked as cut off,
+ * unless there are only two regions. Returns null if the partition has more than two sides or splits a region, if a
+ * client reaches both sides, or if the sides' quorum shapes could overlap.
  */
 export const cutBoxes = (
   plan: BoxPlan,

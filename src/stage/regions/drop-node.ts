@@ -6,7 +6,10 @@ import { distanceToBox, type Point } from '../layout/geometry.ts';
 import type { ShownBoxes } from './cut-boxes.ts';
 import { nodesOf } from './region-groups.ts';
 
-/** Acts on a node that is dropped in another box: across a partition it changes sides, and otherwise regions. */
+/**
+ * Handles a node that the user has dragged into another region's box. During a partition the node changes sides, and
+ * otherwise it moves to that region.
+ */
 export const dropNode = (
   session: Session,
   { regions, zones }: ShownBoxes,

@@ -6,7 +6,10 @@ import { RegionBoxes } from './RegionBoxes.tsx';
 import { turnWestLeft } from './region-groups.ts';
 import { markRegions } from './region-marks.ts';
 
-/** The code that only a placed cluster needs. The stage loads it before it draws one, and hands it to the scene. */
+/**
+ * The code that only a cluster with geographic regions needs. The stage loads it before drawing such a cluster, and
+ * passes it to the scene.
+ */
 export const regionCode = {
   RegionBoxes,
   cutBoxes,

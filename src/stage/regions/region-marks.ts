@@ -7,18 +7,21 @@ import { nameBoxOf, type RegionBox } from './plan-boxes.ts';
 import { listRoundTrips, type RoundTrip } from './round-trips.ts';
 import { type Loss, lossOf } from './shown-region.ts';
 
-/** The words on and between the boxes, as plain data. */
+/** The text on and between the regions' boxes, as plain data. */
 export interface RegionMarks {
-  /** In the order of the regions. */
+  /** For each region in order, whether all its servers are destroyed or down, or null. */
   readonly losses: readonly (Loss | null)[];
-  /** The servers of lost regions, for which their box speaks. */
+  /** The servers of lost regions. They show no role, since their region's box reports the loss. */
   readonly lostServers: readonly NodeId[];
   readonly trips: readonly RoundTrip[];
-  /** The room of all these words, which other labels avoid. */
+  /** The boxes of all this text, which other labels avoid. */
   readonly texts: readonly Box[];
 }
 
-/** Returns the words for the moment shown. A wait has its own times on the links, unless a question hides them. */
+/**
+ * Returns the regions' text for the current moment. Round-trip times are omitted while the side view shows a request's
+ * wait, which puts its own times on the links, unless a question hides those.
+ */
 export const markRegions = (
   state: SessionState,
   regions: readonly RegionBox[],

@@ -7,15 +7,18 @@ import type { RegionBox } from './plan-boxes.ts';
 /** A region's box as it is drawn now. */
 export interface ShownRegion extends RegionBox {
   readonly outline: Outline;
-  /** The index of its side of the partition, or -1 if it has only clients, and they reach no server. */
+  /** The index of the region's side of the partition, or -1 if it has only clients, and they reach no server. */
   readonly side: number;
   readonly isCutOff: boolean;
 }
 
-/** The fate of a region that has no running server. */
+/** Why a region has no running server. */
 export type Loss = 'destroyed' | 'down';
 
-/** Says whether a region is lost. The crash of its only server is not the loss of a region. */
+/**
+ * Returns how a region was lost, or null if it was not. The crash of a region's only server does not count as losing
+ * the region.
+ */
 export const lossOf = (
   { servers }: RegionBox,
   { nodes }: StageView,

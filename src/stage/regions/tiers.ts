@@ -14,31 +14,34 @@ import { heightOf } from '../sides/areas.ts';
 import { outlineReach, PADDING } from '../sides/seats.ts';
 import type { RegionGroup } from './region-groups.ts';
 
-/** The sizes of what the boxes hold. */
+/** The sizes of the servers and clients' cards inside the regions' boxes. */
 export interface Contents {
   readonly metrics: NodeMetrics;
   readonly card: CardSize;
-  /** Whether cards stand above or below the rows, which takes height, instead of beside them, which takes width. */
+  /**
+   * True if clients' cards go above or below the servers' rows, which takes height, instead of beside them, which takes
+   * width.
+   */
   readonly isStacked: boolean;
 }
 
-/** The left (-1) or the right (1). A box across the top, and a server at the very top, have 0. */
+/** The left (-1) or right (1) half of the stage. It is 0 for a box across the top, and for a server at the very top. */
 export type Flank = -1 | 0 | 1;
 
-/** A server's place, but for its distance from the middle. */
+/** A server's height and its half of the stage. Its distance from the middle is chosen later. */
 interface Level {
   readonly id: NodeId;
   readonly flank: Flank;
   readonly y: number;
 }
 
-/** A region's share of the stage's height. */
+/** The vertical extent of one region's box, with the heights of its servers and the positions of its clients' cards. */
 export interface Tier {
   readonly group: RegionGroup;
   readonly flank: Flank;
   readonly top: number;
   readonly bottom: number;
-  /** In clockwise order. */
+  /** The region's servers, in clockwise order. */
   readonly levels: readonly Level[];
   readonly cards: readonly (readonly [NodeId, ClientPlacement])[];
 }
@@ -51,10 +54,13 @@ export const NAME_HEIGHT = 27;
 /** How far a row and its role reach below the centre of their disc. */
 const ROW_DEPTH = TRAY_HEIGHT / 2 + ROLE_LINE.height;
 const MAX_PITCH = 136;
-/** The share of a box's spare height that lies above its servers, which keeps the ring round. */
+/**
+ * The fraction of a box's spare height that goes above its servers, by the box's position. These values keep the ring
+ * of servers round.
+ */
 const SPARE_ABOVE = { top: 0.4, middle: 0.5, bottom: 0.7 };
 
-/** Measures a box's contents from top to bottom. The box across the top has two servers or cards at each level. */
+/** Measures the heights of a box's contents. The box across the top has two servers or cards at each level. */
 const measure = (group: RegionGroup, flank: Flank, { card, isStacked, metrics }: Contents) => {
   const perLevel = flank === 0 ? 2 : 1;
   const levels = Math.ceil(group.servers.length / perLevel);
@@ -69,7 +75,7 @@ const measure = (group: RegionGroup, flank: Flank, { card, isStacked, metrics }:
   const pitch = rowHeight + below + PADDING / 2;
   const servers = levels === 0 ? 0 : above + (levels - 1) * pitch + below + stacked;
   const height = Math.max(servers, NAME_HEIGHT + cards);
-  // Links within a region gain most from spare height.
+  // A box with more levels gets more of the spare height (`growth`), since the links within a region gain most from it.
   return {
     above,
     below,
@@ -92,13 +98,14 @@ const fillTier = (
   const { above, below, cardPitch, cards, levels, stacked } = measure(group, flank, contents);
   const [isTop, isBottom] = [top < area.top + 1, bottom > area.bottom - 1];
   const position = isTop === isBottom ? 'middle' : isTop ? 'top' : 'bottom';
-  // Beside the rows, cards stand where the ring is narrowest. Otherwise they leave that end to the servers.
+  // Cards beside the rows go at the end of the box where the ring is narrowest. Stacked cards leave that end to the
+  // servers.
   const hasCardsAtFoot = stacked > 0 ? position === 'top' : position === 'bottom' && levels > 1;
   const room = bottom - top - above - below - stacked;
   const pitch = Math.min(room / Math.max(1, levels - 1), Math.max(MAX_PITCH, room / (levels + 1)));
   const spare = room - pitch * (levels - 1);
   const firstY = top + above + (hasCardsAtFoot ? 0 : stacked) + SPARE_ABOVE[position] * spare;
-  // The button on a small card's corner would touch the name.
+  // Move small cards down a little, or the button on their corner would touch the region's name.
   const drop =
     contents.card.form === 'full'
       ? 0
@@ -143,8 +150,8 @@ const spareOf = (needs: readonly Need[], height: number): number =>
   needs.reduce((sum, { growth }) => sum + growth, 0);
 
 /**
- * Shares the height among the regions: up the left, across the top if their number is odd, and down the right.
- * Returns null if the contents are too high.
+ * Divides the stage's height among the regions' boxes, which run up the left, across the top if their number is odd,
+ * and down the right. Returns null if the contents are too tall.
  */
 export const stackTiers = (
   groups: readonly RegionGroup[],
@@ -163,7 +170,7 @@ export const stackTiers = (
     growth: Math.max(growth, eastNeeds[index]?.growth ?? 0),
     height: Math.max(height, eastNeeds[index]?.height ?? 0),
   }));
-  // Opposite boxes are level if there is room for that.
+  // Give opposite boxes the same height if there is room for that.
   const [left, right] = spareWith(level) >= 0 ? [level, level] : [westNeeds, eastNeeds];
   const spare = Math.min(spareWith(left), spareWith(right));
   if (spare < 0) return null;

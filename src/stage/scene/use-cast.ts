@@ -28,7 +28,7 @@ const NO_CLIENTS: Scenario['clients'] = [];
 /** The positions of a scenario that stores none. */
 export const NO_POSITIONS: NonNullable<Scenario['positions']> = {};
 
-/** Whether the page is Compare. */
+/** Returns whether the Compare page is open. */
 export const isInCompare = (): boolean => pageSession.store.getState().route.kind === 'compare';
 
 const isInHandout = (): boolean => {
@@ -36,7 +36,10 @@ const isInHandout = (): boolean => {
   return route.kind === 'course' && route.hash.startsWith('#/course/read/');
 };
 
-/** Returns the clients to draw. Compare, a handout and a role play leave out those that have sent nothing yet. */
+/**
+ * Returns the clients to draw. The Compare page, a handout and a role play leave out clients that have sent nothing
+ * yet.
+ */
 export const drawnClients = (state: SessionState): readonly NodeId[] =>
   [...(stageViewOf(state)?.clients.values() ?? [])].flatMap(({ id, screen }) =>
     screen === null && (state.viewpoint || isInCompare() || isInHandout() || isIdleOnSlide(id))
@@ -48,7 +51,10 @@ export const drawnClients = (state: SessionState): readonly NodeId[] =>
 export const useGridColumns = (): number | null =>
   useStageView(({ topology }) => (topology?.kind === 'graph' ? topology.columns : null)) ?? null;
 
-/** Returns the scenario's parts that place nodes. The user's own actions move none. */
+/**
+ * Returns the parts of the scenario that decide the nodes' positions. They exclude the user's own actions, so that
+ * those move no node.
+ */
 const usePlacing = (members: Members) => {
   const given = useSession(({ run }) => run?.scenario.positions) ?? NO_POSITIONS;
   const columns = useGridColumns();
@@ -67,7 +73,10 @@ const usePlacing = (members: Members) => {
   return { homes, positions, scenario };
 };
 
-/** Returns the servers clockwise from the top. A ring only turns, or its line would cross itself. */
+/**
+ * Returns the servers clockwise from the top, in the order of `seating`. With `onlyTurns`, as for a hash ring, their
+ * usual order is only rotated, or the ring's line would cross itself.
+ */
 const seatServers = (
   servers: readonly NodeId[],
   seating: readonly NodeId[],
@@ -77,7 +86,7 @@ const seatServers = (
   return [...new Set([...order.filter((id) => servers.includes(id)), ...servers])];
 };
 
-/** Returns the nodes on the stage, in the order of their seats, and how the network divides them. */
+/** Returns the nodes on the stage, in the order of their slots, and how the network divides them. */
 export const useCast = (
   showsClients: boolean,
   seating: readonly NodeId[] = NOBODY.servers,
@@ -93,7 +102,7 @@ export const useCast = (
     (id) => showsClients && session.limits?.usesClient(id) !== false,
   );
   const current = useSession(({ run }) => run?.scenario) ?? scenario;
-  // A client that the user brings into a story takes the room that is left.
+  // Plan the layout for the story's own clients only. A client that the user brings in takes the room that is left.
   const opening = useStable(actingClients(everyClient, { ...current, script }));
   const clients = useStable([...new Set([...opening, ...actingClients(everyClient, current)])]);
   const freedom = useStageView((view) => freedomOf(view, { ...scenario, positions }));
@@ -119,5 +128,5 @@ export const useCast = (
   };
 };
 
-/** Who is on the stage. */
+/** The nodes on the stage, and how the network divides them. */
 export type Cast = ReturnType<typeof useCast>;

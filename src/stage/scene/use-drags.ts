@@ -73,7 +73,8 @@ const partitionAlong = (
   }
   const { camera } = session.store.getState();
   const run = session.playback.theRun();
-  // A story or a challenge may ask for exactly the sides that were drawn.
+  // Share the clients between the sides only in free play. A story or a challenge may ask for exactly the sides that
+  // were drawn.
   const isFree = isFreePlay(run.scenario) && !session.limits;
   if (partitionNodes(isFree ? shareClients(run, side) : side, session))
     session.rememberSlice(drawn.map((point) => shareOf(camera, size, point)));
@@ -106,7 +107,10 @@ export const useDrags = (
   return { gesture, handlers: { ...handlers, ...useCamera(svg, places.frame.size, giveUp) } };
 };
 
-/** Returns the layout as the camera sees it, with any node that is being dragged. On a split stage, that one is `isCarried`. */
+/**
+ * Returns the layout after zooming and panning, including any node that is being dragged. `isCarried` is true if that
+ * node only follows the pointer, without a new layout, as among a partition's rectangles or the regions' boxes.
+ */
 export const useSeenLayout = (
   { members, positions }: Pick<Cast, 'members' | 'positions'>,
   {

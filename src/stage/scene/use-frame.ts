@@ -44,7 +44,7 @@ export const useStageFrame = (
   ]);
 };
 
-/** Returns the boxes of a placed cluster's regions with their marks, unless it is drawn as a ring. */
+/** Returns the regions' boxes and their text, if the cluster has geographic regions and is not drawn as a ring. */
 export const useRegionBoxes = (
   cast: Pick<Cast, 'clients' | 'cuts' | 'parts' | 'planned' | 'positions' | 'regions' | 'seated'>,
   ringFrame: StageFrame,
@@ -72,5 +72,5 @@ export const useRegionBoxes = (
   return { boxes, regionMarks };
 };
 
-/** A placed cluster's boxes, if it has any. */
+/** The regions' boxes, if the cluster has any. */
 export type Boxes = ReturnType<typeof useRegionBoxes>['boxes'];

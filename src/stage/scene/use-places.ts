@@ -7,7 +7,10 @@ import type { Cast } from './use-cast.ts';
 import type { Boxes } from './use-frame.ts';
 import { useZoneFunctions } from './use-zone-functions.ts';
 
-/** Returns the function that lays out a partition, and prepares those that a menu offers. Null if the servers keep their places. */
+/**
+ * Returns the function that lays out a partition as two rectangles, and precomputes the partitions that a menu offers.
+ * Returns null if a partition may not move the servers.
+ */
 const useSplitter = (
   { freedom, homes, planned }: Pick<Cast, 'freedom' | 'homes' | 'planned'>,
   unsplit: StageLayout,
@@ -35,7 +38,7 @@ const useSplitter = (
   return splitter;
 };
 
-/** Returns the sides of the present partition, and the layout that has them. */
+/** Returns the current partition's two rectangles, or null, and the layout to draw. */
 const useSplit = (
   { cuts, members, parts, positions }: Pick<Cast, 'cuts' | 'members' | 'parts' | 'positions'>,
   unsplit: StageLayout,
@@ -44,7 +47,8 @@ const useSplit = (
 ) => {
   const session = useOwnSession();
   const zoneFunctions = useZoneFunctions();
-  // A phone has no room for a boundary between servers that stay on their ring.
+  // An indistinguishable run (“For all n3 knows…”) keeps the first run's positions, except on a phone, which has no
+  // room for a boundary between servers that stay on their ring.
   const firstCuts = useSession(
     (state) => !unsplit.isOnPhone && zoneFunctions?.firstRunCutsOf(state),
   );
@@ -55,7 +59,7 @@ const useSplit = (
       splitter &&
       run &&
       zoneFunctions?.placesWithCuts(splitter, run, members, firstCuts);
-    // If both runs have a partition, it is drawn as usual.
+    // If both runs have a partition, this run's is laid out as usual.
     const isKept = firstCuts && !(kept && parts.length > 1);
     const sides = (!isKept && splitter?.(members, cuts, parts)) || null;
     const placed =
@@ -77,7 +81,7 @@ const useSplit = (
   ]);
 };
 
-/** Returns where the nodes stand, before the camera and any drag. */
+/** Returns the nodes' positions, before zooming, panning and any drag. */
 export const usePlaces = (cast: Cast, ringFrame: StageFrame, boxes: Boxes) => {
   const { clients, homes, planned, positions } = cast;
   const frame = boxes?.frame ?? ringFrame;
@@ -104,5 +108,5 @@ export const usePlaces = (cast: Cast, ringFrame: StageFrame, boxes: Boxes) => {
   return { areas, boxes, frame, plan, split, unsplit, whole };
 };
 
-/** Where the nodes stand. */
+/** The nodes' positions, with and without the current partition. */
 export type Places = ReturnType<typeof usePlaces>;

@@ -38,7 +38,10 @@ const outlooksWith = (state: SessionState, members: Members, cuts: Cuts): readon
   );
 };
 
-/** Returns the line that the user is drawing, what it would cut, and the servers that it or the typed numbers would cut off. */
+/**
+ * Returns the line that the user is drawing, the links that it would cut, and the nodes that the line or the typed node
+ * numbers would cut off.
+ */
 const useDrawnSide = (members: Members, layout: StageLayout, gesture: Gesture | null) => {
   const session = useOwnSession();
   const { size } = layout;
@@ -77,7 +80,7 @@ export const usePreview = (
         : outlooksWith(session.store.getState(), members, cutsAfterPartition(members, cuts, side)),
     [side, members, cuts, session],
   );
-  // A role play is about one step, so it does not mark what an undivided cluster can still serve.
+  // A role play is about one step, so it does not show whether an unpartitioned cluster is available.
   const isUnmarked =
     useSession(({ viewpoint }) => viewpoint !== undefined) && outlooks.length === 1;
   const shown = useMemo(

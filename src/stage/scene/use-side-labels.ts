@@ -12,7 +12,10 @@ import { useZoneFunctions } from './use-zone-functions.ts';
 /** A card's clearance from a boundary, in stage units. */
 const BOUNDARY_CLEARANCE = 7;
 
-/** Returns each side's label and the lines for its counts, clear of what is `drawn`. */
+/**
+ * Returns the status label of each side of a partition and the lines for its quorum counts, clear of the boxes in
+ * `drawn`.
+ */
 export const useSideLabels = (
   layout: StageLayout,
   { boxes, frame, split }: Pick<Places, 'boxes' | 'frame' | 'split'>,
@@ -67,7 +70,10 @@ export const useSideLabels = (
   return { labelledSides, labels };
 };
 
-/** Returns what later marks must avoid: the bare `texts`, or also the room that nodes reserve, and for a card the boundaries too. */
+/**
+ * Returns the boxes that later annotations must avoid. `texts` has only what is drawn, `labelObstacles` adds the room
+ * that nodes reserve, and `cardObstacles` also adds a partition's boundaries.
+ */
 export const useObstacles = (
   layout: StageLayout,
   drawn: readonly Box[],

@@ -38,7 +38,8 @@ export const useOverlays = (
       ),
     [over, whole, size, scale],
   );
-  // Two sides always show their rows, and their corners hold the headings.
+  // Zooming reveals nothing on a stage split into two rectangles. Those always show their rows, and their corners hold
+  // the headings.
   const hidesSomething = split === null && !['full', 'compact'].includes(whole.metrics.detail);
   const buttons = useMemo(
     // One zoom button if zooming would reveal more, and all of them once zoomed in.
@@ -76,7 +77,10 @@ export const useTightBoxes = (
   );
 };
 
-/** Returns the boxes of all that is written before the sides' labels. Among regions' boxes, a hash ring has no label. */
+/**
+ * Returns the boxes of everything that is placed before the sides' labels: the zoom buttons, the nodes' text and a hash
+ * ring's key label. If regions are drawn as boxes, the ring has no label.
+ */
 export const useWritten = (
   layout: StageLayout,
   tightBoxes: readonly Box[],

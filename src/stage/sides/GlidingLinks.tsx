@@ -6,7 +6,10 @@ import type { StageLayout } from '../layout/layout.ts';
 import { laneX, laneY, lineBetween } from '../links/lanes.ts';
 import type { Glide } from './glide.ts';
 
-/** Each line takes a layer of the compositor, and a larger mesh has too many. */
+/**
+ * The largest mesh whose links are animated on the compositor. Each line takes a compositor layer, and a larger mesh
+ * has too many lines.
+ */
 const MAX_COMPOSITED_SERVERS = 7;
 
 const joinGlide = (glide: Glide, group: Element): void => {
@@ -34,12 +37,16 @@ interface GlidingLinksProps {
   readonly children: (layout: StageLayout) => ReactNode;
 }
 
-/** Takes the links along with a glide: a small mesh on the compositor, and any other frame by frame. */
+/**
+ * Moves the links with their nodes during a glide (the animation to a new layout). A small mesh is animated on the
+ * compositor, and anything else is redrawn frame by frame.
+ */
 export const GlidingLinks = ({ children, glide, isMesh, layout }: GlidingLinksProps) => {
   const { dropsFrames } = useOwnSession();
   const group = useRef<SVGGElement>(null);
   const isComposited = isMesh && layout.points.size - layout.clients.size <= MAX_COMPOSITED_SERVERS;
-  // Late frames would leave the lines behind their servers, so they wait for the arrival.
+  // On a device that drops frames, redrawn links would lag behind their servers, so they are hidden until the glide
+  // ends.
   const isHidden = glide !== null && !isComposited && dropsFrames();
   const isRedrawn = glide !== null && !isComposited && !isHidden;
   const [, renderAgain] = useReducer((count: number) => count + 1, 0);

@@ -3,7 +3,7 @@ import { type Box, cornersOf, growBox, type Segment, type Size } from '../layout
 import { pointOnScreen } from '../layout/layout.ts';
 import type { Zones } from '../partitions/boundaries.ts';
 
-/** Something of each side of a two-way partition. */
+/** A pair with one item for each side of a two-way partition. */
 export type Both<Item> = readonly [Item, Item];
 
 /** Applies a function to both sides. */
@@ -12,10 +12,13 @@ export const mapBoth = <Item, Result>(
   convert: (item: Item, side: 0 | 1) => Result,
 ): Both<Result> => [convert(first, 0), convert(second, 1)];
 
-/** The width of the gap between the two rectangles. */
+/** The width of the gap between the rectangles of a partition's two sides. */
 export const GAP = 14;
 
-/** From this width, the sides can stand next to each other, and a heading across the stage takes one line. */
+/**
+ * On a stage at least this wide, a partition's sides can be next to each other, and a heading across the stage takes
+ * one line.
+ */
 export const WIDE_STAGE = 760;
 
 export const widthOf = ({ left, right }: Box): number => right - left;

@@ -4,7 +4,10 @@ import type { SideStatus } from '../stage-view.ts';
 
 const MAX_LISTED = 5;
 
-/** Returns each node's side of a partition in words. What the side can do is hidden where it could answer a question. */
+/**
+ * Describes each node's side of a partition in a sentence. `hidesConclusions` omits what the side can still do, which
+ * could give away the answer to a question.
+ */
 export const describeSides = (
   outlooks: readonly SideStatus[],
   hidesConclusions: boolean,

@@ -2,10 +2,10 @@ import type { Destination } from '../../session/network/change-side.ts';
 import { type Box, distanceToBox, type Point } from '../layout/geometry.ts';
 import { type Both, gapBetween } from './areas.ts';
 
-/** A client that is dropped this near to the gap stands on it. */
+/** A client that is dropped within this distance of the gap between the sides is connected to both. */
 const GAP_REACH = 14;
 
-/** Returns the side on which a node is dropped. */
+/** Returns the side of a partition on which a node is dropped, or `both` for a client on the gap. */
 export const destinationAt = (areas: Both<Box>, point: Point, isClient: boolean): Destination => {
   if (isClient && distanceToBox(point, gapBetween(areas)) <= GAP_REACH) return 'both';
   return distanceToBox(point, areas[0]) <= distanceToBox(point, areas[1]) ? 0 : 1;

@@ -5,17 +5,23 @@ import { type Both, GAP, mapBoth, widthOf } from './areas.ts';
 import { headingHeight, reserveHeading } from './headings.ts';
 import { type Draft, outlineReach, type Seat, type SidePlan } from './seats.ts';
 
-/** The room that a side leaves to cards: on its outer flank, by the gap, and at its foot. */
+/**
+ * The room that a side leaves for clients' cards: at its outer edge, next to the gap between the sides, and at its
+ * foot.
+ */
 interface CardRoom {
   readonly flank: number;
   readonly gap: number;
   readonly foot: number;
 }
 
-/** More servers than this need the rows and links of a larger stage. */
+/** The most servers in this flat layout. More need the rows and links of a larger stage. */
 export const MAX_ON_FLAT_RING = 7;
 
-/** Without a dock, a disc's size also decides the width of its row. */
+/**
+ * The disc sizes to try, with their costs. These servers have no row slots, so a disc's size also decides the width of
+ * its row.
+ */
 const DISCS: readonly (readonly [NodeMetrics, cost: number])[] = [
   [nodeMetrics('compact', 24), 0],
   [nodeMetrics('small', 24), 40],
@@ -33,22 +39,25 @@ const CARD_ROOMS: readonly CardRoom[] = [
   { flank: 0, gap: 30, foot: 0 },
   { flank: 0, gap: 0, foot: 0 },
 ];
-/** A side's width is in proportion to its servers plus a bias, but at least what its brief heading needs, or else its count. */
+/**
+ * The ways to divide the width. A side's share is in proportion to its number of servers plus `bias`, but at least
+ * `least`, which is what its brief heading needs. With less, the heading shows only its count.
+ */
 const WIDTHS = [
   { bias: 4, least: 187, cost: 0 },
   { bias: 1, least: 187, cost: 10 },
   { bias: 1, least: 0, cost: 300 },
 ] as const;
-/** Servers spread no further than this, across and down. */
+/** The greatest horizontal and vertical distance between neighbouring servers. */
 const MAX_PITCH = { x: 110, y: 130 };
-/** In a flatter zigzag, a link would cross the disc between its ends. */
+/** The least height of a zigzag. In a flatter one, a link would cross the disc between its ends. */
 const MIN_DROP = 26;
 
-/** Seats a side's servers in a zigzag that starts at the gap, and returns them clockwise. */
+/** Places a side's servers in a zigzag that starts at the gap, and returns their slots clockwise. */
 const zigzag = (count: number, room: Box, isLeft: boolean, startsLow: boolean): readonly Seat[] => {
   const pitch = count > 1 ? Math.min(MAX_PITCH.x, widthOf(room) / (count - 1)) : 0;
   const drop = count > 1 ? Math.min(MAX_PITCH.y, Math.max(MIN_DROP, room.bottom - room.top)) : 0;
-  // A zigzag that is too high must leave its rectangle, and so be refused, rather than cover the heading.
+  // A zigzag that is too tall overflows at the bottom, so that it is rejected, rather than cover the heading.
   const top = Math.max(room.top, (room.top + room.bottom - drop) / 2);
   const seats = Array.from({ length: count }, (_, index) => {
     const isLow = (index % 2 === 0) === startsLow;

@@ -3,23 +3,23 @@ import { translate } from '../../ui/svg-translate.ts';
 import { distance, interpolate, type Lane, ORIGIN, type Point } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 
-/** The real time that a glide takes. */
+/** The real time that a glide (the animation of the nodes from one layout to another) takes. */
 export const GLIDE_MILLIS = 450;
 
-/** The moments of a glide that the compositor is given. */
+/** The keyframes of a glide, as fractions of its duration. */
 const SHARES = Array.from({ length: 11 }, (_, step) => step / 10);
 
 const ease = (share: number): number => share * share * (3 - 2 * share);
 
-/** Whether any node stands elsewhere in the second layout. */
+/** Returns whether any node has a different position in the second layout. */
 export const movesNodes = (from: StageLayout, { points }: StageLayout): boolean =>
   [...points].some(([id, to]) => distance(from.points.get(id) ?? to, to) > 1);
 
-/** Returns the layout on the way from one to another, in the units of the second. */
+/** Returns the layout at a fraction of the way from one layout to another, in the units of the second. */
 export const layoutBetween = (from: StageLayout, to: StageLayout, share: number): StageLayout => {
   if (share >= 1) return to;
   const { clients, docks, isBoxed, metrics, size } = to;
-  // Boxes and the ring can have different scales.
+  // The two layouts can have different scales, as when one has region boxes and the other a ring.
   const zoom = size.width / from.size.width;
   const points = new Map(
     [...to.points].map(([id, point]) => {
@@ -40,23 +40,28 @@ const angleOf = ({ start, end }: Lane): number => Math.atan2(end.y - start.y, en
 /** Where a glide begins. */
 export interface GlideStart {
   readonly from: StageLayout;
-  /** The layout that gives the nodes their forms. Laying those out anew would delay the first frame, so it waits for the end. */
+  /**
+   * The layout that gives the nodes their sizes and level of detail during the glide. Laying those out anew would delay
+   * the first frame, so they change only at the end.
+   */
   readonly forms: StageLayout;
 }
 
 /**
- * One glide of a scene, which is already drawn at its goal. Each element that joins it is taken there by the
- * compositor, in step with the others, however late it joins.
+ * One animation of a scene to a new layout. The scene is already rendered in that layout, and the compositor moves each
+ * registered element there from its old position. All elements stay in step, however late they are registered.
  */
 export class Glide {
   readonly start: GlideStart;
   readonly to: StageLayout;
   readonly #layouts: readonly StageLayout[];
   readonly #animations = new Map<Element, Animation>();
-  /** Keeps the time, and moves nothing. */
+  /** An empty animation that serves as the glide's clock. */
   #pacer: Animation | null;
 
-  /** A glide whose goal has changed on the way keeps the time of the `earlier` one. */
+  /**
+   * If the target layout changes during a glide, pass that glide as `earlier`, so that the new one continues its clock.
+   */
   constructor(start: GlideStart, to: StageLayout, earlier?: Glide | null) {
     this.start = start;
     this.to = to;
@@ -64,7 +69,7 @@ export class Glide {
     this.#pacer = earlier ? earlier.#pacer : null;
   }
 
-  /** The share of its time that has passed. */
+  /** The fraction of the glide's duration that has passed. */
   get share(): number {
     return Math.min(1, Number(this.#pacer?.currentTime ?? 0) / GLIDE_MILLIS);
   }
@@ -83,7 +88,10 @@ export class Glide {
     if (this.share === 1) onEnd();
   }
 
-  /** Moves an element by the way that its place takes. `eased` runs from 0 to 1, and `own` is the element's transform. */
+  /**
+   * Moves an element along the positions that `placeIn` gives for the intermediate layouts. `eased` runs from 0 to 1,
+   * and `own` is the element's existing transform.
+   */
   shift(element: Element, placeIn: (layout: StageLayout, eased: number) => Point, own = ''): void {
     const last = placeIn(this.to, 1);
     this.#animate(element, (layout, step) => {
@@ -92,7 +100,10 @@ export class Glide {
     });
   }
 
-  /** Lays a drawn line on its place in each layout. Its length changes, but not its width. */
+  /**
+   * Moves, rotates and stretches a drawn line to match `lineIn` for each intermediate layout. Its length changes, but
+   * not its width.
+   */
   stretch(element: Element, lineIn: (layout: StageLayout) => Lane): void {
     const drawn = lineIn(this.to);
     const length = Math.max(1, distance(drawn.start, drawn.end));
@@ -101,13 +112,13 @@ export class Glide {
     this.#animate(element, (layout) => {
       const line = lineIn(layout);
       const { start, end } = line;
-      // The nearest equivalent angle, or the line would spin.
+      // Use the equivalent angle nearest to the previous keyframe's, or the line would spin.
       angle = angleOf(line) + 2 * Math.PI * Math.round((angle - angleOf(line)) / (2 * Math.PI));
       return `${translate(start.x, start.y)} rotate(${angle}rad) scaleX(${distance(start, end) / length}) ${undo}`;
     });
   }
 
-  /** Leaves every element where it is drawn. */
+  /** Cancels all animations, which leaves every element at its rendered position. */
   cancel(): void {
     for (const animation of this.#animations.values()) animation.cancel();
     this.#animations.clear();
@@ -128,7 +139,8 @@ export class Glide {
       { transform: this.#layouts.map(transformIn) },
       { duration: GLIDE_MILLIS, fill: 'both' },
     );
-    // Until the first frame is on the screen, there is no start time, and all wait for the same one.
+    // Synchronise with the glide's clock. It has no start time until the first frame is on the screen, and until then
+    // all animations wait for that same frame.
     const startTime = this.#pacer?.startTime ?? null;
     if (startTime !== null) animation.startTime = startTime;
     this.#animations.set(element, animation);

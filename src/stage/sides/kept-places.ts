@@ -12,8 +12,9 @@ import type { StageLayout } from '../layout/layout.ts';
 import type { Splitter } from './splitter.ts';
 
 /**
- * In the run of “For all n3 knows…”, returns the links that were cut in the first run. The servers keep that run's
- * places, which shows how little has changed, until the user partitions or heals the network.
+ * In an indistinguishable run (“For all n3 knows…”), returns the links that were cut in the original run. The servers
+ * keep their positions from that run, which shows how little has changed. Returns undefined once the user partitions or
+ * heals the network.
  */
 export const firstRunCutsOf = ({ run, tree }: SessionState): TwinOrigin['cuts'] => {
   const twin = run && twinBranchOf(tree)?.twin;
@@ -25,7 +26,10 @@ export const firstRunCutsOf = ({ run, tree }: SessionState): TwinOrigin['cuts'] 
   return isRewired ? undefined : twin.cuts;
 };
 
-/** Returns the places that some cut links give the nodes, without their gap and headings. Null if they move no server. */
+/**
+ * Returns the layout that the nodes would have with these links cut, without the reserved gap and headings. Returns
+ * null if those cuts move no server.
+ */
 export const placesWithCuts = (
   split: Splitter,
   run: Run,

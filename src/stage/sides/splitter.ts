@@ -16,7 +16,7 @@ import { type Split, type SplitRequest, splitStage } from './split-stage.ts';
 /** The wait before each layout is computed. It lets the menu paint first, and keeps the page responsive in between. */
 const PAUSE_MILLIS = 50;
 
-/** Lays out a partition, or returns null if the servers keep their places. */
+/** Lays out a partition as two rectangles, or returns null if the servers keep their usual positions. */
 export type Splitter = (
   members: Members,
   cuts: Cuts,
@@ -34,7 +34,10 @@ export const createSplitter = (request: Omit<SplitRequest, 'parts' | 'bridging'>
   };
 };
 
-/** Lays out the partitions of a menu while the user reads it, so that the click need not. Returns a function that stops this. */
+/**
+ * Precomputes the layouts of the partitions that a menu offers while the user reads it, so that a click is fast.
+ * Returns a function that cancels this.
+ */
 export const prepareSplits = (own: Session, split: Splitter): (() => void) => {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const prepare = ([servers, ...rest]: readonly (readonly NodeId[])[]): void => {

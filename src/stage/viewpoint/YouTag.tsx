@@ -5,7 +5,7 @@ import styles from './YouTag.module.css';
 
 const [HALF_WIDTH, HALF_HEIGHT] = [20, 9];
 
-/** Returns the place of the tag on the upper edge of the user's server, if there is one. */
+/** Returns the box of the "You" tag on the upper edge of the server that the user acts as, if there is one. */
 export const placeYouTag = (
   { metrics, points }: StageLayout,
   server: NodeId = '',

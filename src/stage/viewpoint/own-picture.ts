@@ -8,8 +8,8 @@ import { labelSpans } from '../layout/label-spans.ts';
 import type { StageLayout } from '../layout/layout.ts';
 
 /**
- * Returns a server's disc and row as if it were the only server. On the usual stage they also tell of the others: a
- * leader is called stale, and a row has a slot for an entry that only another server holds.
+ * Returns a server's appearance and row as if it were the only server. On the usual stage they reveal facts about the
+ * others: a leader is called stale, and a row has a slot for an entry that only another server holds.
  */
 export const ownPictureOf = (
   run: Run,

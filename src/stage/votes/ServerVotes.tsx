@@ -3,7 +3,10 @@ import { useSession } from '../../session/store.ts';
 import type { VoteMarksProps } from './VoteMarks.tsx';
 import { voteCodeOf } from './vote-code.ts';
 
-/** A server's marks while an election is open. Otherwise it costs one selector. */
+/**
+ * Draws a server's vote or count while an election is open. At other times it renders nothing, and costs only one
+ * selector.
+ */
 export const ServerVotes = memo((props: VoteMarksProps) => {
   const Marks = useSession((state) => {
     const code = voteCodeOf(state);

@@ -4,7 +4,10 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 
 interface LoadedVotes {
   readonly election: Election | undefined;
-  /** The module that draws votes. It imports this one, so only `vote-code.ts` names its type. */
+  /**
+   * The module that draws votes. That module imports this one, so its type is `unknown` here, and only `vote-code.ts`
+   * names it.
+   */
   readonly code: unknown;
 }
 

@@ -9,16 +9,16 @@ import type { LogRefusal, Votes } from './votes.ts';
 /** A server's part in an election, which the stage writes in place of its role. */
 export interface VoteWords {
   readonly kind: 'count' | 'support' | 'refusal';
-  /** The ways to write it, best first. Each has one or two lines. */
+  /** The alternative texts, best first. Each has one or two lines. */
   readonly wordings: readonly (readonly string[])[];
   readonly colour: string | undefined;
   readonly tip: string;
 }
 
-/** The last entry of a log that a refusal compared. */
+/** A server's last log entry, which a voter compared before refusing a candidate. */
 export interface ComparedEntry {
   readonly index: number;
-  /** The part of it that decided: `last: term 2`. */
+  /** The part of the entry that decided the comparison: `last: term 2`. */
   readonly text: string;
   readonly isOlder: boolean;
   readonly tip: string;
@@ -27,7 +27,10 @@ export interface ComparedEntry {
 const explainLogRefusal = ({ because, candidate, voter }: LogRefusal): string =>
   `${voter} refused ${candidate} because ${because}.`;
 
-/** Returns a server's count, or else whom it supports, or else whom it has refused for an older log. */
+/**
+ * Returns a server's label in an election: its count of votes if it is a candidate, or else whom it supports, or else
+ * whom it has refused for an older log.
+ */
 export const voteWordsOf = (
   { candidates, refusals, supports }: Votes,
   id: NodeId,
@@ -61,7 +64,10 @@ export const voteWordsOf = (
   };
 };
 
-/** Returns a server's last entry, if a refusal has compared it. Epochs decide, and indices only between equal epochs. */
+/**
+ * Returns a server's last log entry, if it was compared in a refusal. The text gives the entry's epoch, or its index if
+ * the two epochs are equal.
+ */
 export const comparedEntryOf = (
   { refusals }: Votes,
   id: NodeId,
