@@ -1,12 +1,12 @@
-import { type SessionState, session } from '../session/store.ts';
+import { pageSession, type SessionState } from '../session/store.ts';
 import { nextFrame } from '../ui/when-idle.ts';
 import { findRoot } from './prepare-page.tsx';
 
 /** Resolves as soon as the session's state satisfies a condition. */
 export const whenSession = (isMet: (state: SessionState) => boolean): Promise<void> =>
   new Promise((resolve) => {
-    if (isMet(session.store.getState())) return resolve();
-    const unsubscribe = session.store.subscribe((state) => {
+    if (isMet(pageSession.store.getState())) return resolve();
+    const unsubscribe = pageSession.store.subscribe((state) => {
       if (!isMet(state)) return;
       unsubscribe();
       resolve();

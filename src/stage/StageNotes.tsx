@@ -2,7 +2,12 @@ import { useEffect, useState } from 'react';
 import { formatList } from '../kit/presentation/words.ts';
 import { awaitsCaptions } from '../narration/index.ts';
 import { parseServerNumbers, withTheirClients } from '../session/network/create-partition.ts';
-import { type Session, type SessionState, useOwnSession, useSession } from '../session/store.ts';
+import {
+  type Session,
+  type SessionState,
+  useContextSession,
+  useSession,
+} from '../session/store.ts';
 import { formatShortcut } from '../text/shortcut.ts';
 import { CANCEL } from '../text/standard-shortcuts.ts';
 import { useIsScreenLoading } from '../ui/screen.tsx';
@@ -13,7 +18,7 @@ import { stageViewOf } from './use-stage.ts';
  * Returns the instructions for drawing a partition, or null if that tool is off. Once the user has typed node numbers,
  * they describe the partition that Enter would create.
  */
-const promptOf = (state: SessionState, own: Session): string | null => {
+const promptOf = (state: SessionState, session: Session): string | null => {
   const { run, slicing, sideTyped: typed } = state;
   const view = stageViewOf(state);
   if (!slicing || run === null || view === null) return null;
@@ -22,7 +27,7 @@ const promptOf = (state: SessionState, own: Session): string | null => {
   if (side.length === 0) {
     return `Drag a line across the stage, or type the node numbers of one side and press Enter. ${formatShortcut(CANCEL)} cancels.`;
   }
-  const all = withTheirClients(new Set(side), own);
+  const all = withTheirClients(new Set(side), session);
   const others = [...servers, ...view.members.clients].filter((id) => !all.has(id));
   return `Press Enter to partition ${formatList([...all])} from ${formatList(others)}. ${formatShortcut(CANCEL)} cancels.`;
 };
@@ -55,8 +60,8 @@ const useLacksMarks = (): boolean => {
 /** Briefly shows the result of the last action, instructions while a partition is being drawn, or "Loading…". */
 export const StageNotes = () => {
   const passing = usePassingNote();
-  const own = useOwnSession();
-  const prompt = useSession((state) => promptOf(state, own));
+  const session = useContextSession();
+  const prompt = useSession((state) => promptOf(state, session));
   const lacksMarks = useLacksMarks();
   if (passing === null && prompt === null)
     return (

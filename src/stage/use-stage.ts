@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { failedCheckOf } from '../session/labs/protocol.ts';
-import { type SessionState, useOwnSession, useSession } from '../session/store.ts';
+import { type SessionState, useContextSession, useSession } from '../session/store.ts';
 import { causalHighlightOf } from '../session/view/causal-highlight.ts';
 import { clusterSummaryOf } from '../session/view/cluster-summary.ts';
 import type { Run } from '../sim/run/run.ts';
@@ -81,7 +81,7 @@ export const useEmphasis = (isLit: (light: StageHighlight) => boolean): Emphasis
 
 /** Calls `draw` with the virtual time on every frame, and after each render with a null frame number. */
 export const useDrawing = (draw: (micros: number, frame: number | null) => void): void => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const latest = useRef(draw);
   useLayoutEffect(() => {
     latest.current = draw;

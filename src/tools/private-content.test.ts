@@ -26,7 +26,7 @@ import { loadProtocol } from '../protocols/index.ts';
 import { readRunnableFile } from '../scenario/files/read-file.ts';
 import { unpackText } from '../scenario/links/payload.ts';
 import { saveLabDraft } from '../session/labs/drafts.ts';
-import { session } from '../session/store.ts';
+import { pageSession } from '../session/store.ts';
 import { MANIFEST_PATH } from '../standalone/format.ts';
 
 const MARKERS = {
@@ -203,7 +203,7 @@ it.each([
 it('shares an author’s challenge without its solution', async () => {
   const page = await openPage('#/abd/free-play');
   await importFiles([new File([CHALLENGE], 'a.story')], new AbortController().signal);
-  await eventually(() => session.store.getState().run.scenario.challenge).toBeDefined();
+  await eventually(() => pageSession.store.getState().run.scenario.challenge).toBeDefined();
   await page.press('Share');
   expect(markersIn((await find('textbox', /^Link/)).value)).toEqual([]);
 });

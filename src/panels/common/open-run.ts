@@ -1,7 +1,7 @@
 import type { Opening } from '../../compare/runs/opening.ts';
 import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { goTo } from '../../session/routing/opening.ts';
-import { session } from '../../session/store.ts';
+import { pageSession } from '../../session/store.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 
 /**
@@ -14,5 +14,5 @@ export const openRun = (protocol: Protocol, { atMicros, scenario }: Opening): vo
     protocol.scenarios,
   );
   if (link.kind === 'link') goTo(link.hash);
-  else session.open(protocol, scenario, atMicros, { isPausePressed: false });
+  else pageSession.open(protocol, scenario, atMicros, { isPausePressed: false });
 };

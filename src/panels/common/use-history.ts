@@ -5,7 +5,7 @@ import type { RunHistory } from '../../session/history/run-history.ts';
 import { type Observer, readerOf } from '../../session/history/run-reader.ts';
 import { type RunSummaries, summariesOf } from '../../session/history/summaries.ts';
 import { readWithinBudget } from '../../session/playback/advance.ts';
-import { useOwnSession } from '../../session/store.ts';
+import { useContextSession } from '../../session/store.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -22,7 +22,7 @@ export const useIncrementalRead = (
   takeIn: (mostEvents: number) => boolean,
   budgetMillis?: number,
 ): boolean => {
-  const { store } = useOwnSession();
+  const { store } = useContextSession();
   const [, renderAgain] = useReducer((count: number) => count + 1, 0);
   const latest = useRef(takeIn);
   latest.current = takeIn;

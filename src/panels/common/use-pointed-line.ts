@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { chooseLine } from '../../session/algorithm/chosen-line.ts';
 import { takeLinkedLine } from '../../session/algorithm/line-link.ts';
 import { showLine, showSideView } from '../../session/page/side-view.ts';
-import { session, useSession } from '../../session/store.ts';
+import { pageSession, useSession } from '../../session/store.ts';
 import { pointedLine } from '../../session/story/pointers.ts';
 
 /** Opens the algorithm at the line that the address names, or that a story's stop highlights. */
@@ -11,18 +11,18 @@ export const usePointedLine = (): void => {
   useEffect(() => {
     const linked = takeLinkedLine();
     if (linked !== null) showLine(linked);
-    return session.store.subscribe(({ opening }, before) => {
+    return pageSession.store.subscribe(({ opening }, before) => {
       if (opening !== before.opening) chooseLine(null);
     });
   }, []);
   useEffect(() => {
     if (line === null) return;
-    const { sideView } = session.store.getState();
+    const { sideView } = pageSession.store.getState();
     chooseLine(line);
     showSideView('algorithm', { isPointing: true });
     return () => {
       chooseLine(null);
-      session.chooseSideView(sideView);
+      pageSession.chooseSideView(sideView);
     };
   }, [line]);
 };

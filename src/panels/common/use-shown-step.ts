@@ -4,7 +4,7 @@ import { createStepChooser, type StepChooser } from '../../session/follow/choose
 import { type HeldStep, HOLD_MILLIS, holdStep } from '../../session/follow/hold-step.ts';
 import { findDistantStep } from '../../session/inspector/distant-step.ts';
 import { EVENTS_LOOKED_BACK } from '../../session/inspector/find-step.ts';
-import { useOwnSession, useSession } from '../../session/store.ts';
+import { useContextSession, useSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -36,7 +36,7 @@ export const useShownStep = (
   reader: VariableReader | null,
   node: NodeId | null,
 ): EventRecord | null => {
-  const { playback } = useOwnSession();
+  const { playback } = useContextSession();
   const mode = useSession((state) => state.mode);
   const hasAside = useSession(({ aside }) => aside !== null);
   const chooser = useMemo(

@@ -1,4 +1,4 @@
-import { session } from '../../session/store.ts';
+import { pageSession } from '../../session/store.ts';
 
 const INPUT_EVENTS = ['pointerdown', 'mousedown', 'click', 'keydown', 'beforeinput'] as const;
 
@@ -34,7 +34,7 @@ const disable = (page: HTMLElement): (() => void) => {
 export const disableWhileOpening = (page: HTMLDivElement): (() => void) => {
   let enable: (() => void) | undefined;
   // A render would come too late: the next page takes the focus as it mounts.
-  const unsubscribe = session.store.subscribe(({ isOpeningLink, route }, before) => {
+  const unsubscribe = pageSession.store.subscribe(({ isOpeningLink, route }, before) => {
     if (isOpeningLink && !before.isOpeningLink) enable ??= disable(page);
     else if (!isOpeningLink || route !== before.route) {
       const restore = enable;

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { session } from '../../session/store.ts';
+import { pageSession } from '../../session/store.ts';
 import { trackPending } from '../../ui/pending.ts';
 import { whenIdle } from '../../ui/when-idle.ts';
 
@@ -39,7 +39,7 @@ const listenToKeys = (): (() => void) => {
   // The key handlers are bundled with the simulator's tools. A page without a run loads them only when idle, so that it
   // does not wait for them.
   void trackPending(
-    session.store.getState().run === null ? whenIdle().then(loadHandlers) : loadHandlers(),
+    pageSession.store.getState().run === null ? whenIdle().then(loadHandlers) : loadHandlers(),
   );
   return () => {
     window.removeEventListener('keydown', onCapture, true);

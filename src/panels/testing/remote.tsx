@@ -10,7 +10,7 @@ import { fillTable } from '../../narration/what-if/fill-table.ts';
 import { planComparison } from '../../session/comparison/plan-comparison.ts';
 import { useCourseContext } from '../../session/course/context.ts';
 import { isSlideRequested, shownSlide } from '../../session/lecture/slides.ts';
-import { session, useSession } from '../../session/store.ts';
+import { pageSession, useSession } from '../../session/store.ts';
 import { useIsAsking } from '../../session/story/use-is-asking.ts';
 import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
 import { shownQuorums } from '../../stage/quorums/shown-quorums.ts';
@@ -74,7 +74,7 @@ const describeScreen = (): string => {
   const { markdown, paragraphs, title }: Record<string, unknown> = { ...shownSlide() };
   if (paragraphs)
     return `# ${[title, paragraphs, markdown].flat().filter(Boolean).join(' / ').replace(/\n+/g, ' / ')}`;
-  const isPair = session.store.getState().companion !== null;
+  const isPair = pageSession.store.getState().companion !== null;
   const parts = Object.entries(PARTS).flatMap(([name, selector]) => {
     const isRepeated = name === 'Cases' ? read(PARTS.Reason) !== '' : name === 'Table' && !isPair;
     const text = isRepeated ? '' : read(selector);
@@ -92,7 +92,7 @@ const describeFigure = async (): Promise<string> => {
 };
 
 const isMoving = (): boolean => {
-  const { mode, pendingSeek } = session.store.getState();
+  const { mode, pendingSeek } = pageSession.store.getState();
   return mode !== 'paused' || pendingSeek !== null;
 };
 
@@ -100,16 +100,16 @@ const isBusy = (): boolean =>
   isMoving() ||
   isSlideRequested() ||
   Number(document.documentElement.dataset['pending']) > 0 ||
-  session.store.getState().isOpeningLink ||
+  pageSession.store.getState().isOpeningLink ||
   document.querySelector('[aria-busy="true"]') !== null ||
   read(PARTS.Reason).endsWith('…');
 
 /** The stage loads this when the browser is idle. A transcript must not depend on when that is. */
 const loadVotes = async (): Promise<void> => {
-  const { run } = session.store.getState();
+  const { run } = pageSession.store.getState();
   if (!run?.protocol.loadElection || voteCodeOf({ run })) return;
   await loadVoteCode(run.protocol);
-  session.redraw();
+  pageSession.redraw();
 };
 
 /** Low-priority renders have no signal, so the screen must stay the same for this many rounds of the event loop. */
@@ -119,11 +119,11 @@ const settle = async (): Promise<string> => {
   let screen = '';
   for (let quiet = 0; quiet < QUIET_ROUNDS; ) {
     // React renders once for all of these frames.
-    session.frame(100);
-    for (let frame = 0; frame < 100 && isMoving(); frame++) session.frame(100);
+    pageSession.frame(100);
+    for (let frame = 0; frame < 100 && isMoving(); frame++) pageSession.frame(100);
     await loadVotes();
     await vi.dynamicImportSettled();
-    const { route } = session.store.getState();
+    const { route } = pageSession.store.getState();
     if (route.kind === 'problem') throw new Error(route.problem.sentence);
     const before = screen;
     screen = describeScreen();
@@ -134,7 +134,7 @@ const settle = async (): Promise<string> => {
 
 /** Presents the lecture at an address until the test ends. */
 export const presentLecture = async (address: string): Promise<void> => {
-  const protocol = () => session.playback.theRun().protocol;
+  const protocol = () => pageSession.playback.theRun().protocol;
   stubWorkers({
     fillTable: (request) => fillTable(protocol(), request, () => {}),
     findDecidingStep: (request) => findDecidingStep(protocol(), request),
@@ -162,11 +162,11 @@ const MAX_PRESSES_PER_ITEM = 80;
 /** Presses a key until the lecture ends. Returns the screen at the start and after each press. */
 export const pageThrough = async (key: RemoteKey): Promise<readonly string[]> => {
   const screens = [await settle()];
-  session.announce('');
+  pageSession.announce('');
   for (let presses = 0; presses < MAX_PRESSES_PER_ITEM; presses++) {
     const { opened } = useCourseContext.getState();
     const screen = await press(key);
-    if (session.store.getState().announcement.endsWith('of the lecture.')) return screens;
+    if (pageSession.store.getState().announcement.endsWith('of the lecture.')) return screens;
     screens.push(screen);
     if (useCourseContext.getState().opened !== opened) presses = 0;
   }

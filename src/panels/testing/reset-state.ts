@@ -8,7 +8,7 @@ import { NO_COURSE, useCourseContext } from '../../session/course/context.ts';
 import { useWorkStorage } from '../../session/course/storage.ts';
 import { DEFAULT_SPEED } from '../../session/playback/player.ts';
 import { useDeviceStorage } from '../../session/storage/device.ts';
-import { session } from '../../session/store.ts';
+import { pageSession } from '../../session/store.ts';
 import { LoadCache } from '../../sim/data/load-cache.ts';
 import { backgroundQueue } from '../../workers/queue.ts';
 
@@ -42,7 +42,7 @@ afterAll(async () => {
   // A command with `--protocol` adds to the registry, which offers users no way to remove an entry.
   Object.assign(protocols, protocolsAtStart, { length: protocolsAtStart.length });
   // The player owns the speed, and would copy it into the store again.
-  session.setSpeed(DEFAULT_SPEED);
+  pageSession.setSpeed(DEFAULT_SPEED);
   vi.unstubAllGlobals();
   // Some stores take their initial state from storage, and some save each change there.
   clearStorage();

@@ -12,14 +12,20 @@ it('refuses actions beyond the 2,000th at once, and accepts one after Undo', asy
     atMicros: index + 1,
     intervention: HEAL,
   }));
-  const own = createSession();
-  own.open(protocol, { ...freePlayOf(protocol).scenario, script }, 3_000, { isPausePressed: true });
-  const length = () => own.playback.theRun().scenario.script.length;
-  expect([own.interveneAll([HEAL, HEAL]), length()]).toEqual([false, 1_999]);
-  expect([own.intervene(HEAL), own.intervene(HEAL), length()]).toEqual([true, false, 2_000]);
-  expect(own.store.getState().actionError.text).toContain('at most 2,000 actions');
-  own.undo();
-  expect(own.intervene(HEAL)).toBe(true);
+  const session = createSession();
+  session.open(protocol, { ...freePlayOf(protocol).scenario, script }, 3_000, {
+    isPausePressed: true,
+  });
+  const length = () => session.playback.theRun().scenario.script.length;
+  expect([session.interveneAll([HEAL, HEAL]), length()]).toEqual([false, 1_999]);
+  expect([session.intervene(HEAL), session.intervene(HEAL), length()]).toEqual([
+    true,
+    false,
+    2_000,
+  ]);
+  expect(session.store.getState().actionError.text).toContain('at most 2,000 actions');
+  session.undo();
+  expect(session.intervene(HEAL)).toBe(true);
 });
 
 it.each([2_001, 2_005, 5_000])('refuses a story of %i actions with one error', async (count) => {

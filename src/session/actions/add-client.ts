@@ -27,13 +27,13 @@ export const withClientBeside = (scenario: Scenario, prefers: NodeId): Scenario 
 };
 
 /** Replays the run to the current time with an extra idle client. Returns null if the run is too long. */
-export const withOneMoreClient = (run: Run, prefers: NodeId, own: Session): Run | null => {
+export const withOneMoreClient = (run: Run, prefers: NodeId, session: Session): Run | null => {
   const { scenario, protocol } = run;
-  const place = own.currentPlace();
+  const place = session.currentPlace();
   if (place === null || run.eventCount > MAX_REPLAYED_EVENTS) return null;
   const joined = Run.start(protocol, withClientBeside(scenario, prefers), {
     ...runOptions,
-    authored: currentBranch(own.treeNow()).authored,
+    authored: currentBranch(session.treeNow()).authored,
   });
   const { atMicros } = place;
   // The new client's start adds one event.

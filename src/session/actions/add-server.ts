@@ -26,7 +26,7 @@ export const canAddServer = ({ protocol, scenario }: Run): boolean => {
  */
 const withSpareServer = (
   { eventCount, nowMicros, protocol, scenario }: Run,
-  own: Session,
+  session: Session,
 ): Run | null => {
   if (eventCount > MAX_REPLAYED_EVENTS) return null;
   const { nodes } = scenario;
@@ -36,7 +36,7 @@ const withSpareServer = (
   try {
     const grown = Run.start(protocol, changeSetup(protocol, scenario, changes), {
       ...runOptions,
-      authored: currentBranch(own.treeNow()).authored,
+      authored: currentBranch(session.treeNow()).authored,
     });
     grown.advanceTo(nowMicros);
     return grown;
@@ -51,11 +51,11 @@ export const addServer = (
   run: Run,
   voters: readonly NodeId[],
   neighbour: NodeId,
-  own: Session,
+  session: Session,
 ): void => {
-  const grown = withSpareServer(run, own);
+  const grown = withSpareServer(run, session);
   if (grown === null) {
-    own.showError(
+    session.showError(
       'This run cannot be replayed with another server. Start again, and add it first.',
     );
     return;
@@ -68,6 +68,6 @@ export const addServer = (
     { kind: 'administer', action: { kind: 'changeMembers', members } },
     { client: null, server: null },
     'stage',
-    own,
+    session,
   );
 };

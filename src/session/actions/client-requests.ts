@@ -67,10 +67,10 @@ const serverFor = (
  * Sends a request from a client, with any data typed for it, to a server on its side of any partition. A selected
  * server is preferred.
  */
-export const sendFrom = (own: Session, client: NodeId, named: NamedOperation): void => {
-  const { run } = own.store.getState();
+export const sendFrom = (session: Session, client: NodeId, named: NamedOperation): void => {
+  const { run } = session.store.getState();
   if (run === null) return;
-  const wanted = selected(run, own).server;
+  const wanted = selected(run, session).server;
   const server = named.isStep ? null : serverFor(run, client, named.kind, wanted);
-  sendNamed(run, named, { client, server, isSuggested: server !== wanted }, own);
+  sendNamed(run, named, { client, server, isSuggested: server !== wanted }, session);
 };

@@ -18,7 +18,7 @@ import type { ClientSpecification, Scenario } from '../../sim/scenario/scenario.
 import { currentBranch } from '../branches/branches.ts';
 import { historyOf } from '../history/run-history.ts';
 import { readerOf } from '../history/run-reader.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { withOneMoreClient } from './add-client.ts';
 import { lastCrashed, restartLastCrashed, toggleCrash } from './commands.ts';
 import { readNow, writeNow } from './instant-requests.ts';
@@ -33,7 +33,7 @@ const scenario: Scenario = {
   untilMicros: 10_000_000,
 };
 
-const state = () => session.store.getState();
+const state = () => pageSession.store.getState();
 const run = (): Run => {
   const { run: open } = state();
   if (open === null) throw new Error('Nothing is open.');
@@ -42,9 +42,9 @@ const run = (): Run => {
 
 /** Opens a cluster whose leader, here n3, has been elected. */
 const open = (clients: readonly ClientSpecification[] = scenario.clients): void =>
-  session.open(raft, { ...scenario, clients }, 1_500_000, { isPausePressed: true });
+  pageSession.open(raft, { ...scenario, clients }, 1_500_000, { isPausePressed: true });
 
-const later = (micros: number): void => session.seekTo(run().nowMicros + micros);
+const later = (micros: number): void => pageSession.seekTo(run().nowMicros + micros);
 
 /** Partitions the leader and n4 from the other servers and the clients. */
 const leaderCutOff = (clients: readonly string[] = ['c1', 'c2']): Intervention => ({
@@ -81,21 +81,21 @@ it('a write goes to the leader, or to the first running server if there is none'
   expect(defaultServerText(run())).toBe('the leader');
   const [playground] = gossip.scenarios;
   if (playground === undefined) throw new Error('Gossip has a playground.');
-  session.open(gossip, playground.scenario, playground.opensAtMicros, { isPausePressed: true });
+  pageSession.open(gossip, playground.scenario, playground.opensAtMicros, { isPausePressed: true });
   expect(defaultServerText(run())).toBe('the first running server');
 });
 
 it('does not reuse the key of a custom operation for the usual write', () => {
   const story = calm.scenarios.find(({ id }) => id === 'first-visit');
   if (story === undefined) throw new Error('CALM has a first visit.');
-  session.open(calm, story.scenario, 50_000, { isPausePressed: true });
+  pageSession.open(calm, story.scenario, 50_000, { isPausePressed: true });
   expect(nextWrite(run())).toMatchObject({ kind: 'insert', key: 'cart' });
 });
 
 describe('the default write', () => {
   it('writes the next value to the leader through an idle client', () => {
     expect(nextWords()).toBe('put x=1');
-    writeNow(undefined, session);
+    writeNow(undefined, pageSession);
     expect(lastOrder()).toMatchObject({
       client: 'c1',
       to: 'n3',
@@ -103,43 +103,43 @@ describe('the default write', () => {
     });
     // c1 is still waiting, so the next write goes to c2. After that c1 is idle again.
     expect(nextWords()).toBe('put x=2');
-    writeNow(undefined, session);
+    writeNow(undefined, pageSession);
     expect(lastOrder()).toMatchObject({ client: 'c2', operation: { value: '2' } });
     later(200_000);
     expect(run().operations.every(({ outcome }) => outcome === 'ok')).toBe(true);
-    writeNow(undefined, session);
+    writeNow(undefined, pageSession);
     expect(lastOrder()).toMatchObject({ client: 'c1', operation: { value: '3' } });
   });
 
   it('writes to the selected server, and as the selected client', () => {
-    session.select({ kind: 'node', id: 'n1' });
-    writeNow(undefined, session);
+    pageSession.select({ kind: 'node', id: 'n1' });
+    writeNow(undefined, pageSession);
     expect(lastOrder()).toMatchObject({ to: 'n1' });
-    session.select({ kind: 'node', id: 'c2' });
-    writeNow(undefined, session);
+    pageSession.select({ kind: 'node', id: 'c2' });
+    writeNow(undefined, pageSession);
     expect(lastOrder()).toMatchObject({ client: 'c2' });
     expect(lastOrder()).not.toHaveProperty('to');
   });
 
   it('goes to the new leader when the selected server has crashed', () => {
-    session.select({ kind: 'node', id: 'n3' });
-    toggleCrash(session);
+    pageSession.select({ kind: 'node', id: 'n3' });
+    toggleCrash(pageSession);
     later(1_000_000);
-    writeNow(undefined, session);
+    writeNow(undefined, pageSession);
     expect(lastOrder()).toMatchObject({ to: currentLeader(run())?.id });
   });
 
   it('queues quick writes in a healthy cluster instead of adding clients', () => {
-    for (let count = 0; count < 5; count++) writeNow(undefined, session);
+    for (let count = 0; count < 5; count++) writeNow(undefined, pageSession);
     later(1_000_000);
     expect(run().scenario.clients).toHaveLength(2);
     expect(run().operations.map(({ outcome }) => outcome)).toEqual(Array(5).fill('ok'));
   });
 
   it('sends queued writes to the new leader after a crash', () => {
-    for (let count = 0; count < 3; count++) writeNow(undefined, session);
-    toggleCrash(session);
-    for (let count = 0; count < 3; count++) writeNow(undefined, session);
+    for (let count = 0; count < 3; count++) writeNow(undefined, pageSession);
+    toggleCrash(pageSession);
+    for (let count = 0; count < 3; count++) writeNow(undefined, pageSession);
     expect(lastOrder()).not.toHaveProperty('to');
     later(2_000_000);
     expect(run().scenario.clients).toHaveLength(2);
@@ -147,29 +147,29 @@ describe('the default write', () => {
   });
 
   it('queues behind the client that is not blocked', () => {
-    writeNow({ client: null, server: 'n1' }, session);
-    session.intervene({ kind: 'kill', node: 'n1' });
+    writeNow({ client: null, server: 'n1' }, pageSession);
+    pageSession.intervene({ kind: 'kill', node: 'n1' });
     for (let count = 0; count < 3; count++) {
-      writeNow(undefined, session);
+      writeNow(undefined, pageSession);
       expect(lastOrder()).toMatchObject({ client: 'c2' });
     }
   });
 
   it('reuses the key of the last manual write', () => {
-    session.intervene({
+    pageSession.intervene({
       kind: 'operation',
       client: 'c1',
       operation: { kind: 'put', key: 'door', value: '41' },
     });
     expect(nextWords()).toBe('put door=42');
     later(200_000);
-    readNow(undefined, session);
+    readNow(undefined, pageSession);
     expect(lastOrder()?.operation).toEqual({ kind: 'get', key: 'door' });
   });
 
   it('keeps adding to a counter instead of overwriting it', () => {
-    session.open(crdt, { ...scenario, protocol: 'crdt' }, 0, { isPausePressed: true });
-    session.intervene({
+    pageSession.open(crdt, { ...scenario, protocol: 'crdt' }, 0, { isPausePressed: true });
+    pageSession.intervene({
       kind: 'operation',
       client: 'c1',
       operation: { kind: 'add', key: 'likes', amount: 2 },
@@ -178,9 +178,14 @@ describe('the default write', () => {
   });
 
   it('gives the generals an order instead of a number', () => {
-    session.open(byzantineGenerals, { ...scenario, protocol: 'byzantine-generals', nodes: 4 }, 0, {
-      isPausePressed: true,
-    });
+    pageSession.open(
+      byzantineGenerals,
+      { ...scenario, protocol: 'byzantine-generals', nodes: 4 },
+      0,
+      {
+        isPausePressed: true,
+      },
+    );
     expect(nextWrite(run())).toEqual({ kind: 'put', key: 'plan', value: 'attack' });
   });
 
@@ -192,15 +197,15 @@ describe('the default write', () => {
     } as const;
     open([{ workload }, {}]);
     expect(nextWords()).toBe('put y=100');
-    writeNow(undefined, session);
+    writeNow(undefined, pageSession);
     expect(nextWords()).toBe('put y=101');
   });
 
   it('adds a client on the leader’s side if there is none, and keeps it on that side', () => {
-    session.intervene(leaderCutOff());
+    pageSession.intervene(leaderCutOff());
     const before = run().fingerprint();
     const { nowMicros } = run();
-    writeNow(undefined, session);
+    writeNow(undefined, pageSession);
     expect(lastOrder()).toMatchObject({ client: 'c3', to: 'n3' });
     expect(run().nowMicros).toBe(nowMicros);
     for (const id of ['n1', 'n2', 'n5']) {
@@ -212,7 +217,7 @@ describe('the default write', () => {
     later(2_000_000);
     expect(lastOperation()?.client).toBe('c3');
     expect(lastOperation()?.outcome).not.toBe('ok');
-    session.undo();
+    pageSession.undo();
     expect(run().scenario.clients).toHaveLength(2);
     expect(run().fingerprint()).toBe(before);
   });
@@ -228,32 +233,32 @@ describe('the default write', () => {
           return record?.kind === 'intervention' ? [record.entry.intervention.kind] : [];
         });
     };
-    session.intervene(leaderCutOff());
-    writeNow(undefined, session);
+    pageSession.intervene(leaderCutOff());
+    writeNow(undefined, pageSession);
     expect(told()).toEqual(['partition', 'operation']);
     later(1_000);
-    session.intervene({ kind: 'heal' });
-    session.intervene(leaderCutOff(['c1', 'c2', 'c3']));
+    pageSession.intervene({ kind: 'heal' });
+    pageSession.intervene(leaderCutOff(['c1', 'c2', 'c3']));
     expect(told()).toEqual(['partition', 'operation', 'heal', 'partition']);
   });
 
   it('names a branch after a new client’s request', () => {
-    session.intervene(leaderCutOff());
+    pageSession.intervene(leaderCutOff());
     later(1_000_000);
-    session.seekTo(run().nowMicros - 500_000);
-    session.select({ kind: 'node', id: 'n3' });
-    writeNow(undefined, session);
+    pageSession.seekTo(run().nowMicros - 500_000);
+    pageSession.select({ kind: 'node', id: 'n3' });
+    writeNow(undefined, pageSession);
     expect(currentBranch(state().tree).name).toMatch(/^c3: put/);
   });
 
   it('adds another client while the first is waiting, and reuses an idle one', () => {
-    session.intervene(leaderCutOff());
-    writeNow(undefined, session);
-    writeNow(undefined, session);
+    pageSession.intervene(leaderCutOff());
+    writeNow(undefined, pageSession);
+    writeNow(undefined, pageSession);
     expect(lastOrder()).toMatchObject({ client: 'c4' });
-    session.intervene({ kind: 'heal' });
+    pageSession.intervene({ kind: 'heal' });
     later(3_000_000);
-    writeNow(undefined, session);
+    writeNow(undefined, pageSession);
     expect(lastOrder()).toMatchObject({ client: 'c1' });
   });
 
@@ -270,35 +275,37 @@ describe('the default write', () => {
       outcome,
     }));
     expect(before.length).toBeGreaterThan(5);
-    session.intervene(leaderCutOff(['c1']));
-    writeNow(undefined, session);
+    pageSession.intervene(leaderCutOff(['c1']));
+    writeNow(undefined, pageSession);
     expect(run().scenario.clients).toHaveLength(2);
     expect(run().operations.slice(0, before.length)).toMatchObject(before);
   });
 
   it('forks a branch when a client is added in the past', () => {
-    session.intervene(leaderCutOff());
+    pageSession.intervene(leaderCutOff());
     later(1_000_000);
-    session.seekTo(run().nowMicros - 500_000);
-    session.select({ kind: 'node', id: 'n3' });
-    writeNow(undefined, session);
+    pageSession.seekTo(run().nowMicros - 500_000);
+    pageSession.select({ kind: 'node', id: 'n3' });
+    writeNow(undefined, pageSession);
     expect(state().tree.branches).toHaveLength(2);
     expect(run().scenario.clients).toHaveLength(3);
-    session.switchTo(0);
+    pageSession.switchTo(0);
     expect(run().scenario.clients).toHaveLength(2);
   });
 
   it('explains and does nothing if no client can send the request', () => {
-    session.intervene({ kind: 'kill', node: 'n3' });
+    pageSession.intervene({ kind: 'kill', node: 'n3' });
     const script = run().scenario.script.length;
-    writeNow({ client: null, server: 'n3' }, session);
+    writeNow({ client: null, server: 'n3' }, pageSession);
     expect(state().actionError?.text).toMatch(/n3 is down/);
-    session.interveneAll(['n1', 'n2', 'n4', 'n5'].map((node) => ({ kind: 'kill', node }) as const));
-    session.select(null);
-    writeNow(undefined, session);
+    pageSession.interveneAll(
+      ['n1', 'n2', 'n4', 'n5'].map((node) => ({ kind: 'kill', node }) as const),
+    );
+    pageSession.select(null);
+    writeNow(undefined, pageSession);
     expect(state().actionError?.text).toMatch(/No server is running/);
-    session.select({ kind: 'node', id: 'c1' });
-    writeNow(undefined, session);
+    pageSession.select({ kind: 'node', id: 'c1' });
+    writeNow(undefined, pageSession);
     expect(state().actionError?.text).toMatch(/No server is running/);
     expect(run().scenario.script).toHaveLength(script + 4);
   });
@@ -306,54 +313,54 @@ describe('the default write', () => {
 
 describe('crashing and restarting', () => {
   it('crashes the leader if nothing is selected, and restarts the last crashed server', () => {
-    toggleCrash(session);
+    toggleCrash(pageSession);
     expect(run().world.node('n3').status).toBe('down');
-    session.intervene({ kind: 'kill', node: 'n1' });
+    pageSession.intervene({ kind: 'kill', node: 'n1' });
     expect(lastCrashed(run())).toBe('n1');
-    restartLastCrashed(session);
+    restartLastCrashed(pageSession);
     expect(run().world.node('n1').status).toBe('up');
     expect(lastCrashed(run())).toBe('n3');
-    restartLastCrashed(session);
-    restartLastCrashed(session);
+    restartLastCrashed(pageSession);
+    restartLastCrashed(pageSession);
     expect(state().announcement).toBe('No node has crashed.');
   });
 
   it('finds the crashed server when the script names a role', () => {
-    session.intervene({ kind: 'kill', node: 'orderer' });
+    pageSession.intervene({ kind: 'kill', node: 'orderer' });
     expect(lastCrashed(run())).toBe('n3');
   });
 
   it('crashes and restarts the selected server', () => {
-    session.select({ kind: 'node', id: 'n1' });
-    toggleCrash(session);
+    pageSession.select({ kind: 'node', id: 'n1' });
+    toggleCrash(pageSession);
     expect(run().world.node('n1').status).toBe('down');
-    toggleCrash(session);
+    toggleCrash(pageSession);
     expect(run().world.node('n1').status).toBe('up');
   });
 });
 
 it('shows on the stage why no client can send, even during a story', () => {
-  session.intervene({ kind: 'kill', node: 'n3' });
-  writeNow({ client: null, server: 'n3' }, session);
+  pageSession.intervene({ kind: 'kill', node: 'n3' });
+  writeNow({ client: null, server: 'n3' }, pageSession);
   expect(state().note).toMatchObject({ isShown: true, text: state().actionError?.text });
 });
 
 it('writes at the head of a chain and reads at its tail', () => {
-  session.open(chainReplication, { ...scenario, protocol: chainReplication.id }, 500_000, {
+  pageSession.open(chainReplication, { ...scenario, protocol: chainReplication.id }, 500_000, {
     isPausePressed: true,
   });
   const roles = [writeNow, readNow].map((send) => {
-    send(undefined, session);
+    send(undefined, pageSession);
     return chainReplication.describeNode(run().world.node(lastOrder().to).state).role;
   });
   expect(roles).toEqual(['Head', 'Tail']);
 });
 
 it('involves every participant in a transaction of free play', () => {
-  session.open(twoPhaseCommit, freePlayOf(twoPhaseCommit).scenario, 1_000, {
+  pageSession.open(twoPhaseCommit, freePlayOf(twoPhaseCommit).scenario, 1_000, {
     isPausePressed: true,
   });
-  writeNow(undefined, session);
+  writeNow(undefined, pageSession);
   later(200_000);
   const sent = [...run().records.between(0, run().eventCount)].flatMap((record) => record.sent);
   expect(sent.filter(({ message }) => message.type === 'prepare').map(({ to }) => to)).toEqual([
@@ -367,7 +374,7 @@ it('adds a client however slow the computer is, up to a number of events', () =>
   open();
   later(1_000_000);
   tickClock(5_000);
-  expect(withOneMoreClient(run(), 'n1', session)?.nowMicros).toBe(run().nowMicros);
+  expect(withOneMoreClient(run(), 'n1', pageSession)?.nowMicros).toBe(run().nowMicros);
   vi.spyOn(run(), 'eventCount', 'get').mockReturnValue(100_001);
-  expect(withOneMoreClient(run(), 'n1', session)).toBeNull();
+  expect(withOneMoreClient(run(), 'n1', pageSession)).toBeNull();
 });

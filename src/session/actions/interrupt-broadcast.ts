@@ -17,11 +17,11 @@ interface InterruptForm {
 
 /** Returns the form that interrupts a server's broadcast at the moment shown, or null if it is not sending. */
 export const interruptForm = (
-  own: Session,
+  session: Session,
   node: NodeId,
   onDone: () => void,
 ): InterruptForm | null => {
-  const { protocol, world } = own.playback.theRun();
+  const { protocol, world } = session.playback.theRun();
   const messages = outgoingMessages(world, node);
   if (messages.length === 0 || world.node(node).status === 'down') return null;
   return {
@@ -29,7 +29,7 @@ export const interruptForm = (
     options: receiversOf(messages),
     submitLabel: `Crash ${node}`,
     onSubmit(reached) {
-      own.interveneAll([...dropOutgoing(world, node, reached), { kind: 'kill', node }]);
+      session.interveneAll([...dropOutgoing(world, node, reached), { kind: 'kill', node }]);
       onDone();
     },
   };

@@ -48,8 +48,8 @@ const obstacleOf = ({ world }: Run, client: NodeId, to: NodeId | null): string |
  * Sends a request from both clients at the same instant, as one undo step. The second request uses the same key as the
  * first.
  */
-export const sendRace = (own: Session, requests: readonly NamedOperation[]): void => {
-  const run = own.playback.theRun();
+export const sendRace = (session: Session, requests: readonly NamedOperation[]): void => {
+  const run = session.playback.theRun();
   const { eventCount, nowMicros, operations, protocol, scenario } = run;
   const entries: ScriptEntry[] = [];
   let avoided: NodeId | null = null;
@@ -59,14 +59,14 @@ export const sendRace = (own: Session, requests: readonly NamedOperation[]): voi
     const to: NodeId | null = serverFor(run, client, named.kind, avoided) ?? null;
     const obstacle = obstacleOf(run, client, to);
     if (obstacle !== null) {
-      own.showError(obstacle);
+      session.showError(obstacle);
       return;
     }
     const planned = { ...scenario, script: [...scenario.script, ...entries] };
     const next = { eventCount, nowMicros, operations, protocol, scenario: planned };
     const operation =
       index === 0
-        ? resolveRequest(own, run, named, to)
+        ? resolveRequest(session, run, named, to)
         : withLetter(next, operationFor(next, named, to));
     if (operation === null) return;
     // If the nodes are placed in regions, name no server, so that the client uses its nearest.
@@ -74,5 +74,6 @@ export const sendRace = (own: Session, requests: readonly NamedOperation[]): voi
     entries.push({ atMicros: nowMicros, intervention: { kind: 'operation', ...request } });
     if (racesApart(run)) avoided = to;
   }
-  if (own.interveneAll(entries.map(({ intervention }) => intervention))) clearTypedRequest(own);
+  if (session.interveneAll(entries.map(({ intervention }) => intervention)))
+    clearTypedRequest(session);
 };

@@ -7,26 +7,26 @@ import { MAX_REPLAYED_EVENTS, withClientBeside } from './add-client.ts';
 import { routeNewClient } from './request-routing.ts';
 
 /** Takes the last action's queued request from its client, and has a new client send it now, as an undoable edit. */
-export const sendFromNewClient = (own: Session): void => {
-  const shown = own.playback.theRun();
+export const sendFromNewClient = (session: Session): void => {
+  const shown = session.playback.theRun();
   const { nowMicros, protocol, scenario, world } = shown;
   const request = scenario.script.at(-1)?.intervention;
   if (request?.kind !== 'operation') return;
   if (shown.eventCount > MAX_REPLAYED_EVENTS) {
-    own.showError('This run is too long to add a client. Rewind to an earlier time.');
+    session.showError('This run is too long to add a client. Rewind to an earlier time.');
     return;
   }
   const to = request.to ?? describeClient(world.node(request.client).state).believes;
   const { before, client } = routeNewClient(shown, to);
-  const { authored, off } = currentBranch(own.treeNow());
+  const { authored, off } = currentBranch(session.treeNow());
   try {
     const joined = withClientBeside({ ...scenario, script: scenario.script.slice(0, -1) }, to);
     const run = Run.start(protocol, joined, { ...runOptions, authored });
     run.advanceTo(nowMicros);
     for (const action of [...before, { ...request, client }]) run.intervene(action);
-    own.replaceRun(run, { atMicros: nowMicros, eventCount: null }, { authored, off });
-    own.store.setState({ greeting: 'none' });
+    session.replaceRun(run, { atMicros: nowMicros, eventCount: null }, { authored, off });
+    session.store.setState({ greeting: 'none' });
   } catch (error) {
-    own.playback.showError(error, 'stage');
+    session.playback.showError(error, 'stage');
   }
 };

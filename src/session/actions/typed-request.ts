@@ -7,19 +7,22 @@ import { defaultRequest } from './default-request.ts';
 import { parseRequest } from './parse-request.ts';
 
 /** Stores the text typed in an operation's field, until a button, a key or a server's menu sends it. */
-export const typeRequest = (own: Session, named: NamedOperation, text: string): void =>
-  own.store.setState(({ opening }) => ({ typedRequest: { opening, named, text, error: null } }));
+export const typeRequest = (session: Session, named: NamedOperation, text: string): void =>
+  session.store.setState(({ opening }) => ({
+    typedRequest: { opening, named, text, error: null },
+  }));
 
 /** Clears the typed text, so that the field shows its default value again. */
-export const clearTypedRequest = (own: Session): void => {
-  if (own.store.getState().typedRequest !== null) own.store.setState({ typedRequest: null });
+export const clearTypedRequest = (session: Session): void => {
+  if (session.store.getState().typedRequest !== null)
+    session.store.setState({ typedRequest: null });
 };
 
 /** Clears text that was typed for another run, or in another field than the one now shown. */
-export const clearStaleRequest = (own: Session, field: NamedOperation | undefined): void => {
-  const { opening, typedRequest } = own.store.getState();
+export const clearStaleRequest = (session: Session, field: NamedOperation | undefined): void => {
+  const { opening, typedRequest } = session.store.getState();
   if (typedRequest?.opening !== opening || typedRequest.named.label !== field?.label)
-    clearTypedRequest(own);
+    clearTypedRequest(session);
 };
 
 /** Returns what was typed for an operation. Adding to a set and removing from it share a field. */
@@ -37,16 +40,16 @@ export const typedFor = (
  * the field and returns null.
  */
 export const resolveRequest = (
-  own: Session,
+  session: Session,
   run: Run,
   named: NamedOperation,
   server: NodeId | null,
 ): Operation | null => {
   const offered = defaultRequest(run, named, server);
-  const typedRequest = typedFor(own.store.getState(), named);
+  const typedRequest = typedFor(session.store.getState(), named);
   if (typedRequest === null) return offered;
   const parsed = parseRequest(offered, typedRequest.text);
   if (!('wrong' in parsed)) return parsed;
-  own.store.setState({ typedRequest: { ...typedRequest, error: parsed.wrong } });
+  session.store.setState({ typedRequest: { ...typedRequest, error: parsed.wrong } });
   return null;
 };

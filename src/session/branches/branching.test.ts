@@ -8,7 +8,7 @@ import { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { restartWith } from '../setup/apply-setup.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { type Branch, currentBranch, inTreeOrder } from './branches.ts';
 import { switchEntry } from './script.ts';
 import { addEntry, deleteEntry, moveEntry, replaceEntry } from './script-edits.ts';
@@ -23,16 +23,18 @@ const scenario: Scenario = {
 };
 const kill: Intervention = { kind: 'kill', node: 'n1' };
 
-const state = () => session.store.getState();
+const state = () => pageSession.store.getState();
 const run = (): Run => {
   const { run: open } = state();
   if (open === null) throw new Error('Nothing is open.');
   return open;
 };
 const names = () =>
-  inTreeOrder(session.treeNow()).map(({ branch, depth }) => `${'  '.repeat(depth)}${branch.name}`);
+  inTreeOrder(pageSession.treeNow()).map(
+    ({ branch, depth }) => `${'  '.repeat(depth)}${branch.name}`,
+  );
 const branchNamed = (name: string): Branch => {
-  const found = session.treeNow().branches.find((branch) => branch.name === name);
+  const found = pageSession.treeNow().branches.find((branch) => branch.name === name);
   if (found === undefined) throw new Error(`There is no branch ${name} among ${names()}.`);
   return found;
 };
@@ -45,79 +47,79 @@ const playedAfresh = (of: Scenario, micros: number): string => {
 };
 
 beforeEach(() => {
-  session.open(raft, scenario, 0, { isPausePressed: true });
+  pageSession.open(raft, scenario, 0, { isPausePressed: true });
 });
 
 describe('intervening', () => {
   it('at the latest time seen stays in the branch', () => {
-    session.seekTo(300_000);
-    session.intervene(kill);
-    session.intervene({ kind: 'restart', node: 'n1' });
+    pageSession.seekTo(300_000);
+    pageSession.intervene(kill);
+    pageSession.intervene({ kind: 'restart', node: 'n1' });
     expect(names()).toEqual(['main']);
-    expect(currentBranch(session.treeNow()).scenario).toBe(run().scenario);
+    expect(currentBranch(pageSession.treeNow()).scenario).toBe(run().scenario);
   });
 
   it('in the past forks there and keeps the old future as a branch', () => {
-    session.seekTo(900_000);
-    session.intervene(kill);
+    pageSession.seekTo(900_000);
+    pageSession.intervene(kill);
     const old = run().fingerprint();
-    session.seekTo(400_000);
-    session.intervene({ kind: 'kill', node: 'n2' });
+    pageSession.seekTo(400_000);
+    pageSession.intervene({ kind: 'kill', node: 'n2' });
     expect(names()).toEqual(['main', '  crash n2 at 0.400 s']);
     expect(kinds()).toEqual(['kill', 'pause']);
-    session.seekTo(900_000);
-    session.switchTo(branchNamed('main').id);
+    pageSession.seekTo(900_000);
+    pageSession.switchTo(branchNamed('main').id);
     expect(run().nowMicros).toBe(900_000);
     expect(run().fingerprint()).toBe(old);
   });
 
   it('also forks if only already viewed events lie ahead', () => {
-    session.seekTo(900_000);
-    session.seekTo(400_000);
-    session.intervene(kill);
+    pageSession.seekTo(900_000);
+    pageSession.seekTo(400_000);
+    pageSession.intervene(kill);
     expect(names()).toEqual(['main', '  crash n1 at 0.400 s']);
   });
 
   it('before a user action forks, even if the branch’s future has not been viewed since', () => {
-    session.seekTo(900_000);
-    session.intervene(kill);
-    session.seekTo(100_000);
-    session.forkHere();
-    session.switchTo(branchNamed('main').id);
-    session.intervene({ kind: 'kill', node: 'n2' });
+    pageSession.seekTo(900_000);
+    pageSession.intervene(kill);
+    pageSession.seekTo(100_000);
+    pageSession.forkHere();
+    pageSession.switchTo(branchNamed('main').id);
+    pageSession.intervene({ kind: 'kill', node: 'n2' });
     expect(names()).toEqual(['main', '  branch 2', '  crash n2 at 0.100 s']);
   });
 });
 
 describe('a fork', () => {
   it('starts at the current time, without later user actions', () => {
-    session.seekTo(900_000);
-    session.intervene(kill);
-    session.seekTo(400_000);
-    session.forkHere();
+    pageSession.seekTo(900_000);
+    pageSession.intervene(kill);
+    pageSession.seekTo(400_000);
+    pageSession.forkHere();
     expect(names()).toEqual(['main', '  branch 2']);
     expect(kinds()).toEqual(['pause']);
     expect(run().nowMicros).toBe(400_000);
-    session.intervene({ kind: 'kill', node: 'n2' });
+    pageSession.intervene({ kind: 'kill', node: 'n2' });
     expect(names()).toEqual(['main', '  branch 2']);
   });
 
   it('keeps playing if the run was playing', () => {
-    session.play();
-    session.forkHere();
+    pageSession.play();
+    pageSession.forkHere();
     expect(state().mode).toBe('playing');
-    session.switchTo(0);
+    pageSession.switchTo(0);
     expect(state().mode).toBe('playing');
   });
 
   it('that exceeds the limit shows an error where it was requested', () => {
-    while (session.treeNow().branches.length < MAXIMUM_BRANCHES) session.forkHere();
-    session.forkHere();
+    while (pageSession.treeNow().branches.length < MAXIMUM_BRANCHES) pageSession.forkHere();
+    pageSession.forkHere();
     expect(state().actionError?.place).toBe('transport');
-    session.openDialog('branches');
-    session.forkHere();
+    pageSession.openDialog('branches');
+    pageSession.forkHere();
     expect(state().actionError).toMatchObject({ place: 'branches' });
-    expect(session.treeNow().branches).toHaveLength(MAXIMUM_BRANCHES);
+    expect(pageSession.treeNow().branches).toHaveLength(MAXIMUM_BRANCHES);
   });
 
   it('shares its past with its parent, and both match a fresh replay', () => {
@@ -130,18 +132,18 @@ describe('a fork', () => {
     );
     fc.assert(
       fc.property(moment, moment, awaitedAction, (seen, chosen, intervention) => {
-        session.open(raft, scenario, 0, { isPausePressed: true });
-        session.seekTo(Math.max(seen, chosen));
-        session.seekTo(Math.min(seen, chosen));
-        session.intervene(intervention);
+        pageSession.open(raft, scenario, 0, { isPausePressed: true });
+        pageSession.seekTo(Math.max(seen, chosen));
+        pageSession.seekTo(Math.min(seen, chosen));
+        pageSession.intervene(intervention);
         const forkMicros = run().nowMicros;
-        session.seekTo(2_000_000);
-        for (const branch of session.treeNow().branches) {
-          session.switchTo(branch.id);
+        pageSession.seekTo(2_000_000);
+        for (const branch of pageSession.treeNow().branches) {
+          pageSession.switchTo(branch.id);
           expect(run().fingerprint()).toBe(playedAfresh(branch.scenario, 2_000_000));
-          session.seekTo(forkMicros - 1);
+          pageSession.seekTo(forkMicros - 1);
           expect(run().fingerprint()).toBe(playedAfresh(scenario, forkMicros - 1));
-          session.seekTo(2_000_000);
+          pageSession.seekTo(2_000_000);
         }
       }),
       { numRuns: 25 },
@@ -181,15 +183,15 @@ describe('two branches', () => {
     const drawn = new Set<number>();
     fc.assert(
       fc.property(fc.nat(1_000), moment, awaitedAction, (seed, atMicros, intervention) => {
-        session.open(raft, { ...scenario, seed }, 0, { isPausePressed: true });
-        session.seekTo(2_000_000);
-        session.seekTo(atMicros);
-        session.intervene(intervention);
-        const [old, young] = session.treeNow().branches;
+        pageSession.open(raft, { ...scenario, seed }, 0, { isPausePressed: true });
+        pageSession.seekTo(2_000_000);
+        pageSession.seekTo(atMicros);
+        pageSession.intervene(intervention);
+        const [old, young] = pageSession.treeNow().branches;
         if (old === undefined || young === undefined) throw new Error('Nothing was forked.');
         const [before, after] = [old, young].map((branch) => {
-          session.switchTo(branch.id);
-          session.seekTo(2_000_000);
+          pageSession.switchTo(branch.id);
+          pageSession.seekTo(2_000_000);
           return latencies(run());
         });
         const shared = [...(before ?? [])].filter(([id]) => after?.has(id));
@@ -206,28 +208,28 @@ describe('two branches', () => {
 
 describe('editing the script', () => {
   it('replays the run in a branch with the entry moved, keeping the current time', () => {
-    session.seekTo(1_700_000);
-    const [entry] = session.scriptNow().scenario.script;
+    pageSession.seekTo(1_700_000);
+    const [entry] = pageSession.scriptNow().scenario.script;
     if (entry === undefined) throw new Error('The script is empty.');
-    expect(session.edit(moveEntry(session.scriptNow(), entry, 1_800_000))).toBe(true);
+    expect(pageSession.edit(moveEntry(pageSession.scriptNow(), entry, 1_800_000))).toBe(true);
     expect(names()).toEqual(['main', '  pause n3 at 1.800 s']);
     expect(run().nowMicros).toBe(1_700_000);
     expect(run().world.node('n3').status).toBe('up');
   });
 
   it('disables entries that no longer apply, and reports them', () => {
-    session.seekTo(900_000);
-    session.intervene({ kind: 'kill', node: 'n1' });
-    session.seekTo(1_000_000);
-    session.intervene({ kind: 'kill', node: 'n2' });
-    session.intervene({ kind: 'wipeDisk', node: 'n1' });
-    const first = session
+    pageSession.seekTo(900_000);
+    pageSession.intervene({ kind: 'kill', node: 'n1' });
+    pageSession.seekTo(1_000_000);
+    pageSession.intervene({ kind: 'kill', node: 'n2' });
+    pageSession.intervene({ kind: 'wipeDisk', node: 'n1' });
+    const first = pageSession
       .scriptNow()
       .scenario.script.find(({ intervention }) => intervention.kind === 'kill');
     if (first === undefined) throw new Error('Nothing was killed.');
-    expect(session.edit(deleteEntry(session.scriptNow(), first))).toBe(true);
+    expect(pageSession.edit(deleteEntry(pageSession.scriptNow(), first))).toBe(true);
     expect(kinds()).toEqual(['kill', 'pause']);
-    expect(session.scriptNow().off.map(({ intervention }) => intervention.kind)).toEqual([
+    expect(pageSession.scriptNow().off.map(({ intervention }) => intervention.kind)).toEqual([
       'wipeDisk',
     ]);
     expect(state().announcement).toMatch(/Disabled.*wipe n1/);
@@ -236,13 +238,13 @@ describe('editing the script', () => {
   it('disables stale entries on the slowest machine too, and beyond the current time', () => {
     const fire = { kind: 'fireTimer', node: 'n1', timer: 'electionTimeout' } as const;
     const fired = { atMicros: 100_000, intervention: fire };
-    session.open(raft, { ...scenario, script: [fired, ...scenario.script] }, 0, {
+    pageSession.open(raft, { ...scenario, script: [fired, ...scenario.script] }, 0, {
       isPausePressed: true,
     });
     tickClock(1_000);
     const killed = { atMicros: 50_000, intervention: kill };
-    expect(session.edit(addEntry(session.scriptNow(), killed))).toBe(true);
-    expect(session.scriptNow().off).toEqual([fired]);
+    expect(pageSession.edit(addEntry(pageSession.scriptNow(), killed))).toBe(true);
+    expect(pageSession.scriptNow().off).toEqual([fired]);
     expect(state().announcement).toMatch(/Disabled.*n1/);
   });
 
@@ -250,38 +252,40 @@ describe('editing the script', () => {
     const action = { kind: 'split', atKey: 'm' } as const;
     const operation = { kind: 'administer', action } as const;
     const split = { kind: 'operation', client: 'c1', operation } as const;
-    const added = addEntry(session.scriptNow(), { atMicros: 1_000_000, intervention: split });
-    expect(session.edit(added)).toBe(false);
+    const added = addEntry(pageSession.scriptNow(), { atMicros: 1_000_000, intervention: split });
+    expect(pageSession.edit(added)).toBe(false);
     expect(state().actionError?.text).toBe(
       'Raft does not support the administrative command split. Supported commands: changeMembers, transferLeadership.',
     );
-    const [entry] = session.scriptNow().scenario.script;
+    const [entry] = pageSession.scriptNow().scenario.script;
     if (entry === undefined) throw new Error('The script is empty.');
-    session.edit(switchEntry(session.scriptNow(), entry, false));
+    pageSession.edit(switchEntry(pageSession.scriptNow(), entry, false));
     expect(
-      session.edit(replaceEntry(session.scriptNow(), entry, { ...entry, intervention: split })),
+      pageSession.edit(
+        replaceEntry(pageSession.scriptNow(), entry, { ...entry, intervention: split }),
+      ),
     ).toBe(true);
-    expect(session.scriptNow().off).toEqual([{ ...entry, intervention: split }]);
+    expect(pageSession.scriptNow().off).toEqual([{ ...entry, intervention: split }]);
   });
 
   it('stays in its branch at the branch limit', () => {
-    session.seekTo(1_000_000);
-    while (session.treeNow().branches.length < MAXIMUM_BRANCHES - 1) session.forkHere();
-    const [entry] = session.scriptNow().scenario.script;
+    pageSession.seekTo(1_000_000);
+    while (pageSession.treeNow().branches.length < MAXIMUM_BRANCHES - 1) pageSession.forkHere();
+    const [entry] = pageSession.scriptNow().scenario.script;
     if (entry === undefined) throw new Error('The script is empty.');
-    expect(session.edit(switchEntry(session.scriptNow(), entry, false))).toBe(true);
-    expect(session.edit(switchEntry(session.scriptNow(), entry, true))).toBe(true);
-    session.forkHere();
-    expect(session.edit(switchEntry(session.scriptNow(), entry, false))).toBe(false);
+    expect(pageSession.edit(switchEntry(pageSession.scriptNow(), entry, false))).toBe(true);
+    expect(pageSession.edit(switchEntry(pageSession.scriptNow(), entry, true))).toBe(true);
+    pageSession.forkHere();
+    expect(pageSession.edit(switchEntry(pageSession.scriptNow(), entry, false))).toBe(false);
     expect(state().actionError?.text).toMatch(/Delete one first/);
   });
 
   it('that is invalid shows an error and changes nothing', () => {
-    session.seekTo(1_700_000);
-    const [entry] = session.scriptNow().scenario.script;
+    pageSession.seekTo(1_700_000);
+    const [entry] = pageSession.scriptNow().scenario.script;
     if (entry === undefined) throw new Error('The script is empty.');
-    const before = session.treeNow();
-    const edit = moveEntry(session.scriptNow(), entry, 1_600_000);
+    const before = pageSession.treeNow();
+    const edit = moveEntry(pageSession.scriptNow(), entry, 1_600_000);
     const becomes = {
       atMicros: 1_600_000,
       intervention: { kind: 'drop', message: 'n1>n2#900' },
@@ -291,106 +295,106 @@ describe('editing the script', () => {
       becomes,
       scenario: { ...edit.scenario, script: [becomes] },
     };
-    expect(session.edit(impossible, 'script')).toBe(false);
+    expect(pageSession.edit(impossible, 'script')).toBe(false);
     expect(state().actionError).toMatchObject({ place: 'script' });
-    expect(session.treeNow()).toBe(before);
+    expect(pageSession.treeNow()).toBe(before);
   });
 });
 
 describe('undo', () => {
   it('reverts interventions one by one, and redo reapplies them', () => {
-    session.seekTo(300_000);
-    session.intervene(kill);
+    pageSession.seekTo(300_000);
+    pageSession.intervene(kill);
     const once = run().fingerprint();
-    session.seekTo(600_000);
-    session.intervene({ kind: 'kill', node: 'n2' });
+    pageSession.seekTo(600_000);
+    pageSession.intervene({ kind: 'kill', node: 'n2' });
     const twice = run().fingerprint();
-    session.undo();
+    pageSession.undo();
     expect(run().nowMicros).toBe(600_000);
     expect(kinds()).toEqual(['kill', 'pause']);
-    session.undo();
+    pageSession.undo();
     expect(kinds()).toEqual(['pause']);
     expect(state()).toMatchObject({ canUndo: false, canRedo: true });
-    session.redo();
+    pageSession.redo();
     expect(run().world.node('n1').status).toBe('down');
     expect(playedAfresh(run().scenario, 300_000)).toBe(once);
-    session.redo();
-    session.seekTo(600_000);
+    pageSession.redo();
+    pageSession.seekTo(600_000);
     expect(run().fingerprint()).toBe(twice);
     expect(state()).toMatchObject({ canUndo: true, canRedo: false });
   });
 
   it('reverts a seed change and a disabled rule', () => {
-    session.seekTo(500_000);
+    pageSession.seekTo(500_000);
     const before = run().fingerprint();
-    expect(restartWith(session, { seed: 8 })).toBe(true);
-    expect(restartWith(session, { rulesOff: raft.rules.slice(0, 1).map(({ id }) => id) })).toBe(
+    expect(restartWith(pageSession, { seed: 8 })).toBe(true);
+    expect(restartWith(pageSession, { rulesOff: raft.rules.slice(0, 1).map(({ id }) => id) })).toBe(
       true,
     );
-    session.undo();
+    pageSession.undo();
     expect(run().scenario.rulesOff).toBeUndefined();
     expect(run().scenario.seed).toBe(8);
-    session.undo();
+    pageSession.undo();
     expect(run().scenario).toBe(scenario);
     expect(run().fingerprint()).toBe(before);
   });
 
   it('restores a deleted branch with its name', () => {
-    session.forkHere();
-    session.rename(1, 'mine');
-    session.remove(1);
+    pageSession.forkHere();
+    pageSession.rename(1, 'mine');
+    pageSession.remove(1);
     expect(names()).toEqual(['main']);
-    session.undo();
+    pageSession.undo();
     expect(names()).toEqual(['main', '  mine']);
-    expect(currentBranch(session.treeNow()).name).toBe('mine');
+    expect(currentBranch(pageSession.treeNow()).name).toBe('mine');
   });
 
   it('reverts a rename, and keeps it when a later action is undone', () => {
-    session.rename(0, 'as it was');
-    session.intervene(kill);
-    session.undo();
+    pageSession.rename(0, 'as it was');
+    pageSession.intervene(kill);
+    pageSession.undo();
     expect(names()).toEqual(['as it was']);
-    session.undo();
+    pageSession.undo();
     expect(names()).toEqual(['main']);
-    session.redo();
+    pageSession.redo();
     expect(names()).toEqual(['as it was']);
   });
 
   it('records no step for an empty or unchanged name', () => {
-    session.rename(0, '   ');
-    session.rename(0, 'main');
+    pageSession.rename(0, '   ');
+    pageSession.rename(0, 'main');
     expect(state().canUndo).toBe(false);
   });
 
   it('clears the redo stack after a new action', () => {
-    session.intervene(kill);
-    session.undo();
-    session.intervene({ kind: 'kill', node: 'n2' });
+    pageSession.intervene(kill);
+    pageSession.undo();
+    pageSession.intervene({ kind: 'kill', node: 'n2' });
     expect(state().canRedo).toBe(false);
   });
 
   it('does not reach into another scenario', () => {
-    session.intervene(kill);
-    session.open(raft, { ...scenario, seed: 9 }, 0, { isPausePressed: true });
+    pageSession.intervene(kill);
+    pageSession.open(raft, { ...scenario, seed: 9 }, 0, { isPausePressed: true });
     expect(state().canUndo).toBe(false);
-    session.undo();
+    pageSession.undo();
     expect(run().scenario.seed).toBe(9);
   });
 });
 
 describe('a run location', () => {
   it('contains the current state of all branches', () => {
-    session.seekTo(900_000);
-    session.seekTo(400_000);
-    session.intervene(kill);
-    const [entry] = session.scriptNow().scenario.script;
+    pageSession.seekTo(900_000);
+    pageSession.seekTo(400_000);
+    pageSession.intervene(kill);
+    const [entry] = pageSession.scriptNow().scenario.script;
     if (entry === undefined) throw new Error('The script is empty.');
-    session.edit(switchEntry(session.scriptNow(), entry, false));
-    const place = session.currentPlace();
+    pageSession.edit(switchEntry(pageSession.scriptNow(), entry, false));
+    const place = pageSession.currentPlace();
     expect(place?.tree.branches.map(({ scenario: { script } }) => script.length)).toEqual([
       1, 2, 1,
     ]);
-    expect(currentBranch(place?.tree ?? session.treeNow()).scenario).toBe(place?.scenario);
+    expect(currentBranch(place?.tree ?? pageSession.treeNow()).scenario).toBe(place?.scenario);
   });
 });
 
@@ -401,9 +405,9 @@ it('does not fork after a search that looked ahead over several frames', () => {
     yield;
     yield;
   };
-  session.playback.search(lookAhead(), () => ({ atMicros: 500_000, eventCount: null }));
-  while (state().pendingSeek !== null) session.frame(16);
+  pageSession.playback.search(lookAhead(), () => ({ atMicros: 500_000, eventCount: null }));
+  while (state().pendingSeek !== null) pageSession.frame(16);
   expect(run().nowMicros).toBe(500_000);
-  session.intervene(kill);
+  pageSession.intervene(kill);
   expect(names()).toHaveLength(1);
 });

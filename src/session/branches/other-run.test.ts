@@ -108,12 +108,16 @@ it.each(['first', 'second'])(
     await pair.compare('primary-backup');
     first.intervene({ kind: 'partition', groups: [['n3', 'n4']] });
     pair.wait(600);
-    const own = pair[side];
-    own.inspect({ kind: 'node', id: 'n3' });
+    const session = pair[side];
+    session.inspect({ kind: 'node', id: 'n3' });
     const home = [first, second].map(momentOf);
-    const { protocol } = own.playback.theRun();
-    expect(canOfferOtherRun(own.store.getState(), 'n3')).toBe(true);
-    await showOtherRun(own, findTwin(protocol, { ...own.currentPlace(), observer: 'n3' }), first);
+    const { protocol } = session.playback.theRun();
+    expect(canOfferOtherRun(session.store.getState(), 'n3')).toBe(true);
+    await showOtherRun(
+      session,
+      findTwin(protocol, { ...session.currentPlace(), observer: 'n3' }),
+      first,
+    );
     settle();
     const state = first.store.getState();
     expect([state.run.protocol, state.companion, state.selection.id]).toEqual([
@@ -137,6 +141,6 @@ it.each(['first', 'second'])(
     settle();
     expect([first, second].map(momentOf)).toEqual(home);
     expect(partnerOf(first.treeNow()).isInFront).toBe(side === 'second');
-    expect(own.store.getState().selection.id).toBe('n3');
+    expect(session.store.getState().selection.id).toBe('n3');
   },
 );

@@ -11,40 +11,40 @@ import type { Session } from '../store.ts';
 import { whyNotByHand } from './mode.ts';
 
 /** Stops time, so that the user delivers the messages and fires the timers. */
-export const stopTimeIn = (own: Session): void => {
-  const reason = whyNotByHand(own.limits, own.store.getState());
+export const stopTimeIn = (session: Session): void => {
+  const reason = whyNotByHand(session.limits, session.store.getState());
   if (reason !== null) {
-    own.playback.refuse(`By hand is not available here, because ${reason}.`, 'stage');
+    session.playback.refuse(`By hand is not available here, because ${reason}.`, 'stage');
     return;
   }
-  own.pause();
+  session.pause();
   withModule(
-    own,
-    () => loadGuide(own.playback.theRun().protocol),
+    session,
+    () => loadGuide(session.playback.theRun().protocol),
     () => {
       pageLayout.showOnPhone('stage');
-      const run = own.playback.theRun();
-      if (!run.world.isByHand) own.interveneAll(stopTime(run));
+      const run = session.playback.theRun();
+      if (!run.world.isByHand) session.interveneAll(stopTime(run));
     },
   );
 };
 
 /** Lets the timers run and the waiting messages go on. */
-export const letTimeRun = (own: Session): void => {
-  const { isByHand } = own.playback.theRun().world;
-  if (own.intervene({ kind: 'release' }) && isByHand) own.play();
+export const letTimeRun = (session: Session): void => {
+  const { isByHand } = session.playback.theRun().world;
+  if (session.intervene({ kind: 'release' }) && isByHand) session.play();
 };
 
 /** Plays the next recorded move or, if there is none, takes the move that the main button suggests. */
-export const takeNextMove = (own: Session): void => {
-  const run = own.playback.theRun();
+export const takeNextMove = (session: Session): void => {
+  const run = session.playback.theRun();
   if (nextStopMicros(run) !== null) {
-    own.nextMoment();
+    session.nextMoment();
     return;
   }
   const move = nextMoveOf(run);
-  if (move === null) own.playback.tell('No message or timer waits. Send a request.');
-  else own.intervene(move.action);
+  if (move === null) session.playback.tell('No message or timer waits. Send a request.');
+  else session.intervene(move.action);
 };
 
 /** Returns true if clients' messages also wait to be delivered by hand, at the run's current position. */
@@ -52,8 +52,8 @@ export const holdsClients = (run: Run): boolean =>
   'clients' in (findStandstill(run, run.eventCount)?.entry.intervention ?? {});
 
 /** Makes clients' requests and replies wait too, or arrive at once. */
-export const holdClients = (own: Session, isOn: boolean): void =>
-  void own.intervene({ kind: 'hold', byHand: true, ...(isOn && { clients: true }) });
+export const holdClients = (session: Session, isOn: boolean): void =>
+  void session.intervene({ kind: 'hold', byHand: true, ...(isOn && { clients: true }) });
 
 /**
  * If a run's last move is a crash, returns the actions that dropped the crashed server's messages. Otherwise returns
@@ -71,13 +71,13 @@ export const listCrashDrops = (run: Run): readonly InterventionRecord[] => {
  * Removes the drops that accompanied the last crash, as an undoable edit, so that the messages can arrive after the
  * crash.
  */
-export const keepCrashedMessages = (own: Session): void => {
-  const run = own.playback.theRun();
+export const keepCrashedMessages = (session: Session): void => {
+  const run = session.playback.theRun();
   const drops = listCrashDrops(run).map(({ entry }) => entry);
   const script = run.scenario.script.filter((entry) => !drops.includes(entry));
-  own.replaceRun(
+  session.replaceRun(
     Run.start(run.protocol, { ...run.scenario, script }, runOptions),
     { atMicros: run.nowMicros, eventCount: null },
-    currentBranch(own.store.getState().tree),
+    currentBranch(session.store.getState().tree),
   );
 };

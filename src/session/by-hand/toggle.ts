@@ -3,12 +3,12 @@ import type { Session } from '../store.ts';
 
 /** Loads the module of By hand mode's commands, and calls `use` with it. */
 export const withByHand = (
-  own: Session,
+  session: Session,
   use: (commands: typeof import('./commands.ts')) => void,
-): void => withModule(own, () => import('./commands.ts'), use);
+): void => withModule(session, () => import('./commands.ts'), use);
 
 /** Enters By hand mode, or leaves it and releases any held messages. */
-export const toggleByHand = (own: Session): void =>
-  withByHand(own, ({ letTimeRun, stopTimeIn }) =>
-    (own.playback.theRun().world.isHolding ? letTimeRun : stopTimeIn)(own),
+export const toggleByHand = (session: Session): void =>
+  withByHand(session, ({ letTimeRun, stopTimeIn }) =>
+    (session.playback.theRun().world.isHolding ? letTimeRun : stopTimeIn)(session),
   );

@@ -2,7 +2,7 @@ import { CANCEL } from '../../text/standard-shortcuts.ts';
 import { closeDial } from '../network/open-dial.ts';
 import { pageLayout, usePageLayout } from '../page/layout.ts';
 import { isCodeOpen } from '../page/open-code.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { showsInspector } from '../view/use-inspector.ts';
 import type { Commands } from './command.ts';
 import { isRunOrViewShown } from './conditions.ts';
@@ -10,18 +10,18 @@ import { isRunOrViewShown } from './conditions.ts';
 /** Closes or cancels the innermost thing that is open, or else clears the selection. */
 const dismiss = (): void => {
   const { isPresenting, occupant } = usePageLayout.getState();
-  const state = session.store.getState();
+  const state = pageSession.store.getState();
   const { actionError, dial, draft, held, pendingSeek, selection, slicing } = state;
   const showsSelection = showsInspector(state) || (isCodeOpen(state) && selection !== null);
-  if (draft !== null) session.closeDraft();
-  else if (pendingSeek !== null) session.stay();
-  else if (slicing) session.setSlicing(false);
+  if (draft !== null) pageSession.closeDraft();
+  else if (pendingSeek !== null) pageSession.stay();
+  else if (slicing) pageSession.setSlicing(false);
   else if (held !== null) held.putBack();
-  else if (actionError !== null) session.dismissError();
+  else if (actionError !== null) pageSession.dismissError();
   else if (occupant === 'setup' && !showsInspector(state)) pageLayout.closeSetup();
   else if (dial !== null && selection === null) closeDial();
   else if (isPresenting && !showsSelection) pageLayout.present(false);
-  else session.select(null);
+  else pageSession.select(null);
 };
 
 /** The Escape key. */

@@ -1,7 +1,7 @@
 import { controls } from '../page/controls.ts';
 import { usePageLayout } from '../page/layout.ts';
 import { lectureExit } from '../page/stepping.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { ALL_COMMANDS } from './all-commands.ts';
 import type { Command, CommandContext } from './command.ts';
 import { isRunShown } from './conditions.ts';
@@ -11,7 +11,7 @@ export const readCommandContext = (): CommandContext => {
   const { deck, view } = controls.getState();
   const { isEmbedded, isPresenting } = usePageLayout.getState();
   return {
-    hasRun: session.store.getState().run !== null,
+    hasRun: pageSession.store.getState().run !== null,
     view,
     isPresenting,
     isInLecture: lectureExit() !== undefined,
@@ -33,5 +33,5 @@ export const findCommand = (key: string, context: CommandContext): Command | und
 /** Runs an enabled command, or the view's handler for it. */
 export const runCommand = (command: Command, key: string, { view }: CommandContext): void => {
   if (view && command.inView) command.inView(view.handlers, key)?.();
-  else command.run(view?.cluster ?? session, key);
+  else command.run(view?.cluster ?? pageSession, key);
 };

@@ -1,14 +1,14 @@
 import { toggleWholeRun } from '../page/column.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import type { Commands } from './command.ts';
 
 const toggleInspector = (): void => {
-  const { inspectorPlace, isInspecting, selection } = session.store.getState();
+  const { inspectorPlace, isInspecting, selection } = pageSession.store.getState();
   if (selection === null) toggleWholeRun('events');
   else if (inspectorPlace === null)
-    session.announce('You can look inside once the question is answered.');
-  else if (isInspecting) session.closeInspector();
-  else session.inspect(selection);
+    pageSession.announce('You can look inside once the question is answered.');
+  else if (isInspecting) pageSession.closeInspector();
+  else pageSession.inspect(selection);
 };
 
 /** Opening the panels that show a run's details. */
@@ -22,6 +22,6 @@ export const inspectCommands = {
   showProperties: {
     label: 'Show all properties',
     keys: ['V'],
-    run: () => session.openDialog('verdicts'),
+    run: () => pageSession.openDialog('verdicts'),
   },
 } satisfies Commands;

@@ -2,7 +2,7 @@ import type { MessageId } from '../../sim/data/identifiers.ts';
 import { milliseconds } from '../../sim/data/time.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { formatShortcut } from '../../text/shortcut.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import type { Commands } from './command.ts';
 import { selectionCommands } from './selection.ts';
 
@@ -14,10 +14,10 @@ const DELAY_MILLIS = 50;
  */
 const onSelectedMessage =
   (verb: string, choose: (message: MessageId) => Intervention) => (): void => {
-    const { selection } = session.store.getState();
+    const { selection } = pageSession.store.getState();
     const key = formatShortcut(selectionCommands.selectNextMessage);
-    if (selection?.kind === 'message') session.intervene(choose(selection.id));
-    else session.announce(`Select a message first (${key}) to ${verb} it.`);
+    if (selection?.kind === 'message') pageSession.intervene(choose(selection.id));
+    else pageSession.announce(`Select a message first (${key}) to ${verb} it.`);
   };
 
 /** The faults that need a selected message. */

@@ -3,7 +3,7 @@ import type { Run } from '../../sim/run/run.ts';
 import { formatShortcut } from '../../text/shortcut.ts';
 import { pauseOrResume } from '../actions/node-actions.ts';
 import { isIsolated, isolate } from '../network/isolate.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import type { Commands } from './command.ts';
 import { selectionCommands } from './selection.ts';
 
@@ -12,10 +12,10 @@ import { selectionCommands } from './selection.ts';
  * `purpose`".
  */
 const onSelectedNode = (purpose: string, act: (run: Run, node: NodeId) => void) => (): void => {
-  const { selection } = session.store.getState();
+  const { selection } = pageSession.store.getState();
   const keys = formatShortcut(selectionCommands.chooseByNumber).replace('…', 'to');
-  if (selection?.kind === 'node') act(session.playback.theRun(), selection.id);
-  else session.announce(`Select a node first (${keys}) to ${purpose}.`);
+  if (selection?.kind === 'node') act(pageSession.playback.theRun(), selection.id);
+  else pageSession.announce(`Select a node first (${keys}) to ${purpose}.`);
 };
 
 /** The faults that need a selected node. */
@@ -25,16 +25,16 @@ export const nodeCommands = {
     keys: ['Shift+P'],
     run: onSelectedNode('pause or resume it', ({ world }, node) => {
       const intervention = pauseOrResume(world, node);
-      if (intervention === null) session.announce(`${node} cannot do that now.`);
-      else session.intervene(intervention);
+      if (intervention === null) pageSession.announce(`${node} cannot do that now.`);
+      else pageSession.intervene(intervention);
     }),
   },
   isolate: {
     label: 'Isolate the selected node from the other servers',
     keys: ['I'],
     run: onSelectedNode('isolate it', ({ world }, node) => {
-      if (isIsolated(world, node)) session.announce(`${node} is already isolated.`);
-      else isolate(node, session);
+      if (isIsolated(world, node)) pageSession.announce(`${node} is already isolated.`);
+      else isolate(node, pageSession);
     }),
   },
   fireTimer: {
@@ -43,8 +43,8 @@ export const nodeCommands = {
     run: onSelectedNode('fire its timer', ({ protocol: { ringTimer }, world }, node) => {
       const isRunning = world.node(node).timers.some(({ name }) => name === ringTimer);
       if (ringTimer === null || !isRunning)
-        session.announce(`${node} has no such timer running now.`);
-      else session.intervene({ kind: 'fireTimer', node, timer: ringTimer });
+        pageSession.announce(`${node} has no such timer running now.`);
+      else pageSession.intervene({ kind: 'fireTimer', node, timer: ringTimer });
     }),
   },
 } satisfies Commands;

@@ -1,6 +1,6 @@
 import { openSetup } from '../page/column.ts';
 import { browseStories } from '../page/side-view.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import type { Commands } from './command.ts';
 import { always } from './conditions.ts';
 
@@ -17,6 +17,6 @@ export const pageCommands = {
     label: 'Keyboard shortcuts',
     keys: ['?'],
     isEnabled: always,
-    run: () => session.openDialog('keys'),
+    run: () => pageSession.openDialog('keys'),
   },
 } satisfies Commands;

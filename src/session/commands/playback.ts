@@ -1,5 +1,5 @@
 import { step } from '../page/step-key.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { story } from '../story/story.ts';
 import type { Commands } from './command.ts';
 import { isRunOrViewShown } from './conditions.ts';
@@ -9,7 +9,7 @@ export const playbackCommands = {
   toggle: {
     label: 'Play or pause',
     keys: ['Space'],
-    run: () => session.toggle(),
+    run: () => pageSession.toggle(),
     inView: ({ toggle }) => toggle,
   },
   next: {

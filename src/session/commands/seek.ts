@@ -1,4 +1,4 @@
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import type { Commands } from './command.ts';
 import { isRunShownWithoutRemote } from './conditions.ts';
 
@@ -9,25 +9,25 @@ export const seekCommands = {
     keys: ['.'],
     repeats: true,
     isEnabled: isRunShownWithoutRemote,
-    run: () => session.stepForward(),
+    run: () => pageSession.stepForward(),
   },
-  stepBack: { label: 'Step back', keys: [','], repeats: true, run: () => session.stepBack() },
-  nextOutcome: { label: 'Next outcome', keys: ['Shift+.'], run: () => session.nextMoment() },
+  stepBack: { label: 'Step back', keys: [','], repeats: true, run: () => pageSession.stepBack() },
+  nextOutcome: { label: 'Next outcome', keys: ['Shift+.'], run: () => pageSession.nextMoment() },
   previousOutcome: {
     label: 'Previous outcome',
     keys: ['Shift+,'],
-    run: () => session.previousMoment(),
+    run: () => pageSession.previousMoment(),
   },
   toStart: {
     label: 'To the start',
     keys: ['Home'],
-    run: () => session.seekTo(0),
+    run: () => pageSession.seekTo(0),
     inView: ({ start }) => start,
   },
   toResult: {
     label: 'To the result, in free play or a comparison',
     keys: ['End'],
-    run: () => session.skipToEnding(),
+    run: () => pageSession.skipToEnding(),
     inView: ({ end }) => end,
   },
 } satisfies Commands;

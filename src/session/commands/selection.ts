@@ -1,7 +1,7 @@
 import { messageIdOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { openCard } from '../messages/open-card.ts';
-import { type Selection, session } from '../store.ts';
+import { pageSession, type Selection } from '../store.ts';
 import { story } from '../story/story.ts';
 import type { Commands } from './command.ts';
 
@@ -10,15 +10,17 @@ import type { Commands } from './command.ts';
  */
 const chooseByNumber = (number: number): void => {
   if (story.answerShown(number - 1)) return;
-  const { protocol, world } = session.playback.theRun();
+  const { protocol, world } = pageSession.playback.theRun();
   const id = world.nodeIds.filter((node) => world.node(node).kind === 'server')[number - 1];
   if (id === undefined) {
-    session.announce(`There is no node number ${number}.`);
+    pageSession.announce(`There is no node number ${number}.`);
     return;
   }
-  session.select({ kind: 'node', id });
+  pageSession.select({ kind: 'node', id });
   const { state, status } = world.node(id);
-  session.say(`${id} selected: ${status === 'up' ? protocol.describeNode(state).belief : status}.`);
+  pageSession.say(
+    `${id} selected: ${status === 'up' ? protocol.describeNode(state).belief : status}.`,
+  );
 };
 
 /** Returns the message after the selected one, restricted to the selected node if there is one. */
@@ -33,16 +35,16 @@ const findNextMessage = (run: Run, selection: Selection | null): string | null =
 };
 
 const selectNextMessage = (): void => {
-  const run = session.playback.theRun();
-  const id = findNextMessage(run, session.store.getState().selection);
+  const run = pageSession.playback.theRun();
+  const id = findNextMessage(run, pageSession.store.getState().selection);
   const message = id === null ? null : run.world.message(id);
   if (id === null || message === null) {
-    session.announce('No message is in flight.');
+    pageSession.announce('No message is in flight.');
     return;
   }
-  openCard(session, id);
+  openCard(pageSession, id);
   const { label } = run.protocol.describeMessage(message.message);
-  session.say(`Message from ${message.from} to ${message.to} selected: ${label}.`);
+  pageSession.say(`Message from ${message.from} to ${message.to} selected: ${label}.`);
 };
 
 /** Selecting a server or a message. */

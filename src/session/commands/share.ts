@@ -1,9 +1,9 @@
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import type { Commands } from './command.ts';
 
 /** Sharing a link to the run. */
 export const shareCommands = {
-  share: { label: 'Share this run', keys: ['U'], run: () => session.openDialog('share') },
+  share: { label: 'Share this run', keys: ['U'], run: () => pageSession.openDialog('share') },
   copyLink: {
     label: 'Copy the link to this moment',
     keys: ['L'],

@@ -1,11 +1,11 @@
 import { PICTURES, pageLayout, usePageLayout } from '../page/layout.ts';
 import { toggleLogs } from '../page/side-view.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import type { Commands } from './command.ts';
 
 const showNextArrangement = (): void => {
   const { pairPictures, pictures } = usePageLayout.getState();
-  const [shown, show] = session.store.getState().companion
+  const [shown, show] = pageSession.store.getState().companion
     ? [pairPictures, pageLayout.showPairPictures]
     : [pictures, pageLayout.showPictures];
   show(PICTURES[PICTURES.indexOf(shown) + 1] ?? 'both');

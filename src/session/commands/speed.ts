@@ -1,12 +1,12 @@
 import type { Shortcut } from '../../text/shortcut.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import type { Commands } from './command.ts';
 
 /** The factor by which one press changes the speed. Three presses change it tenfold. */
 const SPEED_FACTOR = 10 ** (1 / 3);
 
 const multiplySpeed = (factor: number): void =>
-  session.setSpeed(session.store.getState().speed * factor);
+  pageSession.setSpeed(pageSession.store.getState().speed * factor);
 
 /** The speed of Play. */
 export const speedCommands = {
@@ -25,7 +25,7 @@ export const speedCommands = {
   toggleConstant: {
     label: 'Switch between constant speed and slowing near key events',
     keys: ['J'],
-    run: () => session.setConstantSpeed(!session.store.getState().hasConstantSpeed),
+    run: () => pageSession.setConstantSpeed(!pageSession.store.getState().hasConstantSpeed),
   },
 } satisfies Commands;
 

@@ -1,5 +1,5 @@
 import { nextTheme } from '../page/theme.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import type { Commands } from './command.ts';
 import { always } from './conditions.ts';
 
@@ -10,9 +10,9 @@ export const themeCommands = {
     keys: ['T'],
     isEnabled: always,
     run: () => {
-      const theme = nextTheme(session.store.getState().theme);
-      session.setTheme(theme);
-      session.announce(`Theme: ${theme}.`);
+      const theme = nextTheme(pageSession.store.getState().theme);
+      pageSession.setTheme(theme);
+      pageSession.announce(`Theme: ${theme}.`);
     },
   },
 } satisfies Commands;

@@ -15,7 +15,7 @@ import {
 } from '../inspector/find-step.ts';
 import { goToStep, searchLimitOf } from '../inspector/walk-steps.ts';
 import { useCodeStatus } from '../own/code-status.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { formatTime } from '../text/format.ts';
 import { isStepOf } from './choose-step.ts';
 import type { FollowedStep } from './followed-step.ts';
@@ -32,7 +32,7 @@ export const goToStepBefore = ({ record, run, server }: FollowedStep): void => {
   const isStep = isStepOf(server);
   const matches: StepTest = (each) => isStep(each) && (server !== null || isPosition(run, each));
   goToStep(
-    session,
+    pageSession,
     (each) => findPreviousStep(each, matches, record?.index ?? each.eventCount),
     (found) => (found ? narrate(run, found) : `${server ?? 'The cluster'} has no earlier step.`),
   );
@@ -43,14 +43,14 @@ export const goToStepBefore = ({ record, run, server }: FollowedStep): void => {
  * describe an earlier step.
  */
 export const goToStepAfter = ({ record, run, server }: FollowedStep): void => {
-  const { limit, untilMicros } = searchLimitOf(session);
+  const { limit, untilMicros } = searchLimitOf(pageSession);
   const isStep = isStepOf(server);
   function* find(each: Run): StepSearch {
     const start = record ? record.index + 1 : each.eventCount;
     for (const past of each.records.between(start, each.eventCount)) if (isStep(past)) return past;
     return yield* findNextStep(each, isStep, untilMicros);
   }
-  goToStep(session, find, (found) =>
+  goToStep(pageSession, find, (found) =>
     found
       ? narrate(run, found)
       : `${server ? `${server} takes no` : 'No server takes a'} step ${limit}.`,
@@ -62,7 +62,7 @@ const dismissAtEdit = (caption: string): void => {
   const stop = useCodeStatus.subscribe(({ editedCode }) => {
     if (editedCode === null) return;
     stop();
-    if (session.store.getState().aside === caption) session.store.setState({ aside: null });
+    if (pageSession.store.getState().aside === caption) pageSession.store.setState({ aside: null });
   });
 };
 
@@ -71,7 +71,7 @@ const dismissAtEdit = (caption: string): void => {
  * @param runsLine tests a server's step, which may come from a copy of the run
  */
 export const goToLineRun = (line: number, runsLine: StepTest): void => {
-  const { limit, untilMicros } = searchLimitOf(session);
+  const { limit, untilMicros } = searchLimitOf(pageSession);
   const matches: StepTest = (record) => isServerStep(record) && runsLine(record);
   let isEarlier = false;
   function* find(run: Run): StepSearch {
@@ -83,7 +83,7 @@ export const goToLineRun = (line: number, runsLine: StepTest): void => {
   const { editedCode } = useCodeStatus.getState();
   const isInterrupted = (): boolean =>
     useCodeStatus.getState().editedCode !== editedCode ||
-    session.store.getState().selection !== null;
+    pageSession.store.getState().selection !== null;
   function* findUntilInterrupted(run: Run): StepSearch {
     const search = find(run);
     for (let slice = search.next(); !isInterrupted(); slice = search.next()) {
@@ -99,11 +99,11 @@ export const goToLineRun = (line: number, runsLine: StepTest): void => {
       ? `Line ${line} does not run again ${limit}. ${record.node} ran it last, at ${formatTime(record.atMicros)}.`
       : `${record.node} runs line ${line}.`;
   };
-  session.select(null);
-  goToStep(session, findUntilInterrupted, (record) => {
+  pageSession.select(null);
+  goToStep(pageSession, findUntilInterrupted, (record) => {
     // The run cannot stop between the servers' first starts, so select the server to show which start is meant.
-    if (record?.node && !isPosition(session.playback.theRun(), record))
-      session.select({ kind: 'node', id: record.node });
+    if (record?.node && !isPosition(pageSession.playback.theRun(), record))
+      pageSession.select({ kind: 'node', id: record.node });
     const caption = captionOf(record);
     dismissAtEdit(caption);
     return caption;

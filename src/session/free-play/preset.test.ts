@@ -4,16 +4,16 @@ import { isFreePlay } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { REAL_SYSTEMS } from '../../scenario/real-systems.ts';
 import { startRouter } from '../routing/address.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { fakeBrowser } from '../testing/fake-browser.ts';
 import { experimentAddress, systemAddress } from './preset-address.ts';
 
 const open = async (link: string) => {
-  session.store.setState({ run: null, route: { kind: 'loading' } });
+  pageSession.store.setState({ run: null, route: { kind: 'loading' } });
   fakeBrowser(link);
   onTestFinished(startRouter({ loadProtocol, home: { protocol: 'raft', scenario: 'playground' } }));
-  await vi.waitUntil(() => session.store.getState().route.kind !== 'loading', { interval: 2 });
-  return session.store.getState();
+  await vi.waitUntil(() => pageSession.store.getState().route.kind !== 'loading', { interval: 2 });
+  return pageSession.store.getState();
 };
 
 afterAll(() => vi.unstubAllGlobals());

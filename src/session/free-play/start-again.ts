@@ -4,32 +4,32 @@ import type { Session } from '../store.ts';
 
 /** Loads a module and calls `use` with it, unless the open run has been replaced in the meantime. */
 export const withModule = <Module>(
-  own: Session,
+  session: Session,
   load: () => Promise<Module>,
   use: (module: Module) => void,
 ): void =>
-  void loadForRun(own.store, load, use, () =>
-    own.showError('A part of the page could not be loaded. Reload it.'),
+  void loadForRun(session.store, load, use, () =>
+    session.showError('A part of the page could not be loaded. Reload it.'),
   );
 
 /** Loads the module of free play's actions, and calls `use` with it. */
 export const withActions = (
-  own: Session,
+  session: Session,
   use: (actions: typeof import('./actions.ts')) => void,
-): void => withModule(own, () => import('./actions.ts'), use);
+): void => withModule(session, () => import('./actions.ts'), use);
 
 /** Returns to the start of the run. Free play also drops the user's actions, as an undoable edit. */
-export const startAgain = (own: Session): void =>
-  withActions(own, ({ clearActions }) => clearActions(own));
+export const startAgain = (session: Session): void =>
+  withActions(session, ({ clearActions }) => clearActions(session));
 
 /** Starts or stops background traffic (the "Keep writing" switch), after loading its code. */
-export const keepWriting = (own: Session, isOn: boolean): void =>
-  withActions(own, ({ setTraffic }) => setTraffic(own, isOn));
+export const keepWriting = (session: Session, isOn: boolean): void =>
+  withActions(session, ({ setTraffic }) => setTraffic(session, isOn));
 
 /** Sends a request from both clients at the same instant, once its code has loaded. */
-export const sendTwoAtOnce = (own: Session, requests: readonly NamedOperation[]): void =>
+export const sendTwoAtOnce = (session: Session, requests: readonly NamedOperation[]): void =>
   withModule(
-    own,
+    session,
     () => import('../actions/race.ts'),
-    ({ sendRace }) => sendRace(own, requests),
+    ({ sendRace }) => sendRace(session, requests),
   );

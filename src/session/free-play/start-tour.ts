@@ -8,11 +8,11 @@ import type { Session } from '../store.ts';
  * Starts the introductory tour. It returns to free play's starting moment, so that the tour is the same for everyone,
  * and sends the first write.
  */
-export const startTour = (own: Session): void => {
-  const { protocol, scenario } = own.playback.theRun();
+export const startTour = (session: Session): void => {
+  const { protocol, scenario } = session.playback.theRun();
   const { opensAtMicros = 0 } = freePlayOf(protocol);
   const run = Run.start(protocol, scenario, runOptions);
   run.advanceTo(opensAtMicros);
-  own.open(protocol, scenario, opensAtMicros, { run, greeting: 'none' });
-  writeNow({ client: null, server: null }, own);
+  session.open(protocol, scenario, opensAtMicros, { run, greeting: 'none' });
+  writeNow({ client: null, server: null }, session);
 };

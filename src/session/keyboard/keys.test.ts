@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
 import { findCommand, readCommandContext, runCommand } from '../commands/find-command.ts';
 import { usePageLayout } from '../page/layout.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { keyNameOf, type PressedKey } from './key-name.ts';
 
 const pressed = (key: string, more: Partial<PressedKey> = {}): PressedKey => ({
@@ -24,10 +24,10 @@ const press = (key: string, more: Partial<PressedKey> = {}): void => {
   runCommand(commandOf(event)!, nameOf(event)!, readCommandContext());
 };
 
-const state = () => session.store.getState();
+const state = () => pageSession.store.getState();
 
 beforeEach(() => {
-  session.open(
+  pageSession.open(
     raft,
     { protocol: 'raft', seed: 3, nodes: 3, clients: [{}], script: [], untilMicros: 5_000_000 },
     1_000_000,
@@ -65,7 +65,7 @@ describe('by keyboard alone', () => {
   });
 
   it('with nothing selected, the leader is crashed', () => {
-    session.seekTo(1_000_000);
+    pageSession.seekTo(1_000_000);
     press('k');
     expect(state().run?.scenario.script.map(({ intervention }) => intervention)).toEqual([
       { kind: 'kill', node: 'n3' },
@@ -83,7 +83,7 @@ describe('by keyboard alone', () => {
   });
 
   it('messages in flight are selected in turn and dropped', () => {
-    while (state().run?.world.messages().length === 0) session.stepForward();
+    while (state().run?.world.messages().length === 0) pageSession.stepForward();
     press('m');
     const first = state().selection;
     expect(first?.kind).toBe('message');
@@ -107,7 +107,7 @@ describe('by keyboard alone', () => {
         .run?.world.node(id)
         .timers.some(({ name }) => name === raft.ringTimer),
     );
-    session.select({ kind: 'node', id: follower ?? '' });
+    pageSession.select({ kind: 'node', id: follower ?? '' });
     press('f');
     expect(state().run?.scenario.script[0]?.intervention).toEqual({
       kind: 'fireTimer',
@@ -136,7 +136,7 @@ describe('by keyboard alone', () => {
   });
 
   it('three presses change the speed tenfold in either direction', () => {
-    session.setSpeed(0.1);
+    pageSession.setSpeed(0.1);
     for (let each = 0; each < 3; each++) press('+');
     expect(state().speed).toBeCloseTo(1);
     for (let each = 0; each < 3; each++) press('-');
@@ -158,7 +158,7 @@ describe('by keyboard alone', () => {
     const before = state().run?.scenario;
     press('z');
     expect(state().run?.scenario).toBe(before);
-    if (before !== undefined) session.open(raft, before, 0, { isPausePressed: true });
+    if (before !== undefined) pageSession.open(raft, before, 0, { isPausePressed: true });
     expect(state().camera.scale).toBe(1);
   });
 });

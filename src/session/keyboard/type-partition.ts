@@ -5,18 +5,18 @@ import {
   partitionNodes,
   withTheirClients,
 } from '../network/create-partition.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 
 /** Partitions the typed servers, such as "4 5", from the rest. */
 const partitionTyped = (run: Run, typed: string): void => {
   const { servers } = membersOf(run.world);
   const side = parseServerNumbers(typed, servers);
   if (side.length === 0 || side.length === servers.length) {
-    session.announce('Type the numbers of the servers on one side first, such as 4 5.');
+    pageSession.announce('Type the numbers of the servers on one side first, such as 4 5.');
     return;
   }
-  session.setSlicing(false);
-  partitionNodes(withTheirClients(new Set(side), session), session);
+  pageSession.setSlicing(false);
+  partitionNodes(withTheirClients(new Set(side), pageSession), pageSession);
 };
 
 /**
@@ -24,11 +24,11 @@ const partitionTyped = (run: Run, typed: string): void => {
  * partition. Returns whether the tool took the key.
  */
 export const typePartition = (key: string): boolean => {
-  const { run, slicing, sideTyped: typed } = session.store.getState();
+  const { run, slicing, sideTyped: typed } = pageSession.store.getState();
   if (!slicing || run === null) return false;
-  if (/^[\d,]$/.test(key)) session.typeSide(typed + key);
-  else if (key === 'Space') session.typeSide(`${typed} `);
-  else if (key === 'Backspace') session.typeSide(typed.slice(0, -1));
+  if (/^[\d,]$/.test(key)) pageSession.typeSide(typed + key);
+  else if (key === 'Space') pageSession.typeSide(`${typed} `);
+  else if (key === 'Backspace') pageSession.typeSide(typed.slice(0, -1));
   else if (key === 'Enter') partitionTyped(run, typed);
   else return false;
   return true;

@@ -4,7 +4,7 @@ import { itemBlocksOf } from '../../course/course.ts';
 import { listBuiltInLectures } from '../../course/lecture/library.ts';
 import { loadItem } from '../../course/load-course.ts';
 import { slugOf } from '../../text/slug.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { loadLastPicture } from './last-picture.ts';
 
 const lastPictureOf = async (link: string) =>
@@ -36,11 +36,11 @@ it.each(listBuiltInLectures())(
 );
 
 it('stops at an item’s end with its view, and leaves the page’s own session alone', async () => {
-  const before = session.store.getState();
+  const before = pageSession.store.getState();
   const { view } = await lastPictureOf('#/raft/split-vote?t=0.1&tab=states&end=0.293');
   expect(view.store.getState()).toMatchObject({ mode: 'paused', sideView: 'states' });
   expect(view.playback.theRun().nowMicros).toBe(293_000);
-  expect(session.store.getState()).toBe(before);
+  expect(pageSession.store.getState()).toBe(before);
 });
 
 it('takes a prepared pair’s repair, unless its item ends earlier', async () => {

@@ -18,12 +18,12 @@ export const isIsolated = (world: WorldView, node: NodeId): boolean =>
   isCutOffFrom(world, node, membersOf(world).servers);
 
 /** Cuts a node off from the other servers. A server's clients are cut off with it, as in the toolbar's partitions. */
-export const isolate = (node: NodeId, own: Session): boolean =>
-  isServerId(node) ? partitionServers([node], own) : partitionNodes(new Set([node]), own);
+export const isolate = (node: NodeId, session: Session): boolean =>
+  isServerId(node) ? partitionServers([node], session) : partitionNodes(new Set([node]), session);
 
 /** Heals a node's links, and those of the clients that reach only it. */
-export const rejoin = (node: NodeId, own: Session): boolean => {
-  const { world } = own.playback.theRun();
+export const rejoin = (node: NodeId, session: Session): boolean => {
+  const { world } = session.playback.theRun();
   const members = membersOf(world);
   const others = members.servers.filter((id) => id !== node);
   const clients = members.clients.filter(
@@ -33,5 +33,5 @@ export const rejoin = (node: NodeId, own: Session): boolean => {
     ends.some((id) => id === node || clients.includes(id)),
   );
   const cuts = cutsOf(world, members);
-  return own.interveneAll(planLinkChanges(members, cuts, withoutLinks(cuts, links)));
+  return session.interveneAll(planLinkChanges(members, cuts, withoutLinks(cuts, links)));
 };

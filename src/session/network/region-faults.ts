@@ -22,7 +22,7 @@ const groupByRegion = ({ scenario: { regions } }: Run, ids: readonly NodeId[]) =
 /**
  * Returns a menu item for each region that still has a link to another. It cuts off that region's servers and clients.
  */
-export const regionPartitions = (run: Run, own: Session): readonly RegionFault[] => {
+export const regionPartitions = (run: Run, session: Session): readonly RegionFault[] => {
   const { clients, servers } = membersOf(run.world);
   return groupByRegion(run, [...servers, ...clients])
     .filter(({ nodes }) =>
@@ -31,31 +31,32 @@ export const regionPartitions = (run: Run, own: Session): readonly RegionFault[]
     .map(({ name, nodes }) => ({
       label: `Cut off ${name}`,
       detail: nodes.join(', '),
-      onSelect: () => partitionNodes(new Set(nodes), own),
+      onSelect: () => partitionNodes(new Set(nodes), session),
     }));
 };
 
 /** Returns a menu item for each region, which crashes its running servers as one undo step. */
-export const regionCrashes = (run: Run, own: Session): readonly RegionFault[] =>
+export const regionCrashes = (run: Run, session: Session): readonly RegionFault[] =>
   groupByRegion(
     run,
     membersOf(run.world).servers.filter((id) => !isDown(run.world, id)),
   ).map(({ name, nodes }) => ({
     label: `Crash ${name}`,
     detail: nodes.join(', '),
-    onSelect: () => own.interveneAll(nodes.map((node) => ({ kind: 'kill', node }))),
+    onSelect: () => session.interveneAll(nodes.map((node) => ({ kind: 'kill', node }))),
   }));
 
 /**
  * Returns a menu item for each region, which destroys its servers and their disks as one undo step. The region's
  * clients keep running.
  */
-export const regionDestructions = (run: Run, own: Session): readonly RegionFault[] =>
+export const regionDestructions = (run: Run, session: Session): readonly RegionFault[] =>
   groupByRegion(
     run,
     membersOf(run.world).servers.filter((id) => !run.world.node(id).isDestroyed),
   ).map(({ name, nodes }) => ({
     label: `Destroy ${name}`,
     detail: nodes.join(', '),
-    onSelect: () => own.interveneAll(nodes.map((node) => ({ kind: 'kill', node, destroys: true }))),
+    onSelect: () =>
+      session.interveneAll(nodes.map((node) => ({ kind: 'kill', node, destroys: true }))),
   }));

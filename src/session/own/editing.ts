@@ -9,7 +9,7 @@ import { prefersReducedMotion } from '../page/reduced-motion.ts';
 import { showInColumn } from '../page/side-view.ts';
 import { runWithin } from '../playback/run-within.ts';
 import type { OpenOptions } from '../routing/navigation.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { recordEditedCode } from './code-status.ts';
 import { listCodeDrafts } from './drafts.ts';
 import { createEditor, type ShowCode } from './editor.ts';
@@ -21,7 +21,8 @@ import { markWrittenHere } from './written-here.ts';
 
 const SLICE_MILLIS = 30;
 
-const sourceOnStage = (): string | undefined => session.store.getState().run?.protocol.code?.source;
+const sourceOnStage = (): string | undefined =>
+  pageSession.store.getState().run?.protocol.code?.source;
 
 /**
  * Returns the state of the page's code editor. From the first call on, it follows the code of the run on the stage,
@@ -39,7 +40,7 @@ export const pageEditor = lazy(() => {
     rememberPane({ ran, text, isOpen: usePageLayout.getState().occupant === 'code' });
   };
   follow();
-  session.store.subscribe(follow);
+  pageSession.store.subscribe(follow);
   editor.store.subscribe(remember);
   usePageLayout.subscribe(remember);
   return editor;
@@ -47,15 +48,15 @@ export const pageEditor = lazy(() => {
 
 /** Replays the open run's actions on new code, in time slices. Starts again if the user moves the run meanwhile. */
 const replayShownRun = async (protocol: Protocol, signal: AbortSignal): Promise<CodeReplay> => {
-  session.pause();
-  const shown = session.playback.theRun();
+  pageSession.pause();
+  const shown = pageSession.playback.theRun();
   const { eventCount, scenario } = shown;
   const steps = replayOn(protocol, shown);
   do {
     const step = runWithin(steps, SLICE_MILLIS);
     if (step.done) return step.value;
     await delay(0, { signal });
-  } while (shown.eventCount === eventCount && session.playback.theRun().scenario === scenario);
+  } while (shown.eventCount === eventCount && pageSession.playback.theRun().scenario === scenario);
   return replayShownRun(protocol, signal);
 };
 
@@ -77,7 +78,7 @@ const prepare = async (
     } = await makeRun(markWrittenHere(await loadSource(source)));
     return () => {
       try {
-        session.open(run.protocol, run.scenario, atMicros, {
+        pageSession.open(run.protocol, run.scenario, atMicros, {
           run,
           eventCount,
           play: isFreePlay(run.scenario),
@@ -113,7 +114,7 @@ export const prepareRun = async (signal: AbortSignal): Promise<() => boolean> =>
 /** Loads a file and creates a fresh run for it. The returned function opens both in the editor and on the stage. */
 export const prepareOpen = async (
   source: string,
-  options: OpenOptions = { isUndoable: session.currentPlace() !== null },
+  options: OpenOptions = { isUndoable: pageSession.currentPlace() !== null },
 ): Promise<() => void> => {
   const editor = pageEditor();
   const showCode = await prepare(source, startAfresh, options);
@@ -132,7 +133,7 @@ export const prepareOpen = async (
 };
 
 /** Returns the editor's state from before a reload, or null if the page has already opened a run since loading. */
-const paneBeforeReload = () => (session.store.getState().run === null ? recallPane() : null);
+const paneBeforeReload = () => (pageSession.store.getState().run === null ? recallPane() : null);
 
 /**
  * Opens the editor beside the stage, with the example machine called `name`, or else the newest draft or the starter

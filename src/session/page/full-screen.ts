@@ -1,7 +1,7 @@
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 
 /** Fills the screen with the page, or says that the browser has refused. */
 export const enterFullScreen = (): void =>
   void document.documentElement
     .requestFullscreen?.()
-    .catch(() => session.announce('This browser does not allow full screen here.'));
+    .catch(() => pageSession.announce('This browser does not allow full screen here.'));

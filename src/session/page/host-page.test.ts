@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { story } from '../story/story.ts';
 import {
   connectHostPage,
@@ -41,8 +41,8 @@ let unsubscribe = () => {};
 
 beforeEach(() => {
   told = [];
-  unsubscribe = session.store.subscribe((now, before) => told.push(...reportsOf(now, before)));
-  session.open(raft, scenario, 0, { isPausePressed: true });
+  unsubscribe = pageSession.store.subscribe((now, before) => told.push(...reportsOf(now, before)));
+  pageSession.open(raft, scenario, 0, { isPausePressed: true });
 });
 afterEach(() => {
   unsubscribe();
@@ -62,17 +62,17 @@ it('reports the opened scenario, the current stop and answers', () => {
 
 it('seeks, plays and pauses on request', () => {
   executeRequest({ quorate: 'go', seconds: 1.5 });
-  expect(session.store.getState().run?.nowMicros).toBe(1_500_000);
+  expect(pageSession.store.getState().run?.nowMicros).toBe(1_500_000);
   expect(told.at(-1)).toEqual({ quorate: 'stop', stop: 2, text: 'One leads.', seconds: 1.5 });
   executeRequest({ quorate: 'play' });
-  expect(session.store.getState().mode).toBe('playing');
+  expect(pageSession.store.getState().mode).toBe('playing');
   executeRequest({ quorate: 'pause' });
-  expect(session.store.getState().mode).toBe('paused');
+  expect(pageSession.store.getState().mode).toBe('paused');
 });
 
 it('clamps a time past the end', () => {
   executeRequest({ quorate: 'go', seconds: 1e9 });
-  expect(session.store.getState().run?.nowMicros).toBe(2_000_000);
+  expect(pageSession.store.getState().run?.nowMicros).toBe(2_000_000);
 });
 
 it('reveal.js plays it when its slide is shown, and pauses it when it is left', () => {
@@ -96,13 +96,13 @@ it.each([
 
 it('plays once a run opens if its slide was shown earlier', async () => {
   vi.stubGlobal('window', { addEventListener: vi.fn(), removeEventListener: vi.fn() });
-  session.store.setState({ run: null });
+  pageSession.store.setState({ run: null });
   // Only the host page's `postMessage` is used.
   const outside = { postMessage: vi.fn() } as unknown as Window;
   const stop = connectHostPage(outside, [{ source: outside, data: 'slide:start' }]);
-  session.open(raft, scenario, 0, { isPausePressed: true });
+  pageSession.open(raft, scenario, 0, { isPausePressed: true });
   await Promise.resolve();
-  expect(session.store.getState().mode).toBe('playing');
+  expect(pageSession.store.getState().mode).toBe('playing');
   stop();
   vi.unstubAllGlobals();
 });
@@ -117,7 +117,7 @@ it('lets a deck’s remote set the pace, and turns the slide at either end of a 
   const send = (data: unknown) => listen.mock.calls[0][1]({ source: outside, data });
   send('remote:offer');
   send('slide:start');
-  expect(session.store.getState().mode).toBe('paused');
+  expect(pageSession.store.getState().mode).toBe('paused');
   send('remote:back');
   expect(postMessage).toHaveBeenLastCalledWith('{"method":"prev"}', '*');
   send({ quorate: 'go', seconds: 2 });

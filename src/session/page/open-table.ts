@@ -1,11 +1,11 @@
 import { hasCases, hasFreeActions, isFreePlay } from '../../protocols/free-play.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { isStill, shownSpan } from '../lecture/span.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 
 /** Returns whether the page shows a What if table. */
 export const hasTable = ({ protocol, scenario }: Run): boolean =>
-  session.store.getState().sideView === 'what-if' &&
+  pageSession.store.getState().sideView === 'what-if' &&
   isFreePlay(scenario) &&
   hasCases(protocol, scenario, true);
 

@@ -1,13 +1,13 @@
 // @vitest-environment happy-dom
 import { afterEach, expect, it, vi } from 'vitest';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { pageLayout, usePageLayout, wholePageAddress } from './layout.ts';
 import { startPresentation } from './presentation.ts';
 
 afterEach(() => {
   vi.unstubAllGlobals();
   usePageLayout.setState(usePageLayout.getInitialState());
-  session.chooseSideView('figure');
+  pageSession.chooseSideView('figure');
 });
 
 it('keeps the screen awake, also after a visit to another tab, until it ends', async () => {
@@ -25,7 +25,7 @@ it('keeps the screen awake, also after a visit to another tab, until it ends', a
 it('restores its views from the address, and leaves them out of links and after Exit', () => {
   history.replaceState(null, '', '/?embed&present&view=figure%3ALogs&show=side#/raft');
   startPresentation()();
-  expect([session.store.getState().sideView, usePageLayout.getState().pictures]).toEqual([
+  expect([pageSession.store.getState().sideView, usePageLayout.getState().pictures]).toEqual([
     'figure:Logs',
     'side',
   ]);

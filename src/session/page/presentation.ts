@@ -1,5 +1,5 @@
 import { isTab, RELEASED_QUESTION } from '../routing/shown-view.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { PICTURES, pageLayout, usePageLayout } from './layout.ts';
 import { hasOnlyTable } from './open-table.ts';
 
@@ -9,10 +9,10 @@ const readAddress = (): void => {
   const pictures = PICTURES.find((each) => each === query.get('show'));
   // Addresses from earlier releases name the tab in the `view` query parameter, and not in the hash.
   if (view === 'what-if')
-    session.store.setState(({ run, whatIf }) => ({
+    pageSession.store.setState(({ run, whatIf }) => ({
       whatIf: whatIf ?? run?.scenario.freePlay?.question ?? RELEASED_QUESTION,
     }));
-  if (isTab(view)) session.chooseSideView(view);
+  if (isTab(view)) pageSession.chooseSideView(view);
   if (pictures) pageLayout.showPictures(pictures);
 };
 
@@ -30,14 +30,14 @@ const writeAddress = (): void => {
 const widenTables = (): (() => void) => {
   let wasWide = false;
   const follow = (): void => {
-    const { isOpeningLink, run } = session.store.getState();
+    const { isOpeningLink, run } = pageSession.store.getState();
     const isWide = hasOnlyTable(run);
     if (isWide === wasWide || isOpeningLink) return;
     wasWide = isWide;
     pageLayout.showPictures(isWide ? 'side' : 'both');
   };
   follow();
-  return session.store.subscribe(follow);
+  return pageSession.store.subscribe(follow);
 };
 
 const keepAwake = (signal: AbortSignal): void => {

@@ -1,5 +1,5 @@
 import { isSlideRequested } from '../lecture/slides.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { controls, type Direction } from './controls.ts';
 import { pageLayout, usePageLayout } from './layout.ts';
 import { type Leave, lectureExit, stepRun } from './stepping.ts';
@@ -27,7 +27,7 @@ const scrollPage = (direction: Direction): boolean => {
  */
 export const step = (direction: Direction): void => {
   const { view } = controls.getState();
-  const { compared, isOpeningLink, route, run } = session.store.getState();
+  const { compared, isOpeningLink, route, run } = pageSession.store.getState();
   if (isOpeningLink || isSlideRequested()) return;
   if (usePageLayout.getState().isBlack) pageLayout.setBlack(false);
   // A comparison has no handlers until its code has loaded.

@@ -6,7 +6,7 @@ import {
   useState,
   useSyncExternalStore,
 } from 'react';
-import { PartContext, useOwnSession } from '../store.ts';
+import { PartContext, useContextSession } from '../store.ts';
 import { createPart } from './part.ts';
 
 interface AfterStageProps {
@@ -16,7 +16,7 @@ interface AfterStageProps {
 }
 
 const DeferredPart = ({ children, isEarly = false }: AfterStageProps) => {
-  const { relay } = useOwnSession();
+  const { relay } = useContextSession();
   const [part] = useState(createPart);
   useLayoutEffect(() => relay.defer(part, isEarly), [isEarly, part, relay]);
   // While the part is waiting for its turn, keep its old elements, because new props would make the children render
@@ -38,7 +38,7 @@ const DeferredPart = ({ children, isEarly = false }: AfterStageProps) => {
  * render the new run with props that their parent had computed from the old one.
  */
 export const AfterStage = (props: AfterStageProps) => {
-  const { relay } = useOwnSession();
+  const { relay } = useContextSession();
   const outer = useContext(PartContext);
   return outer === null || outer === relay.stage ? <DeferredPart {...props} /> : props.children;
 };
@@ -48,6 +48,6 @@ export const AfterStage = (props: AfterStageProps) => {
  * Inside `AfterStage`, it does nothing.
  */
 export const BeforePaint = ({ children }: { readonly children: ReactNode }) => {
-  const { relay } = useOwnSession();
+  const { relay } = useContextSession();
   return <PartContext value={useContext(PartContext) ?? relay.stage}>{children}</PartContext>;
 };

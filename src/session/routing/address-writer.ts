@@ -2,7 +2,7 @@ import { lazy } from '../../kit/protocol/lazy.ts';
 import { withView } from '../../scenario/links/view.ts';
 import { seekStoppedHere } from '../playback/stopped-seek.ts';
 import type { RunLocation } from '../state.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import type { AddressBar } from './address-bar.ts';
 import { refreshFinalAddress } from './final-address.ts';
 import { isAsShared } from './link-note.ts';
@@ -36,9 +36,9 @@ const TOO_LARGE =
  * replay of a link with a note it is the link's moment.
  */
 const placeForAddress = (): RunLocation | null => {
-  const place = session.currentPlace();
+  const place = pageSession.currentPlace();
   if (place === null) return null;
-  const state = session.store.getState();
+  const state = pageSession.store.getState();
   const { pendingSeek, sharedRun } = state;
   if (sharedRun?.note?.status === 'replaying' && isAsShared(state))
     return { ...sharedRun, view: { ...place.view, note: sharedRun.note.packed } };
@@ -79,12 +79,12 @@ export const createAddressWriter = (bar: AddressBar) => {
   });
 
   const partsNow = (): readonly unknown[] => {
-    const { run, topLine, tree } = session.store.getState();
+    const { run, topLine, tree } = pageSession.store.getState();
     return [run?.scenario, tree, topLine];
   };
 
   const isPlaying = (): boolean => {
-    const { mode, pendingSeek, route } = session.store.getState();
+    const { mode, pendingSeek, route } = pageSession.store.getState();
     return mode === 'playing' && route.kind === 'run' && pendingSeek === null;
   };
 
@@ -94,16 +94,16 @@ export const createAddressWriter = (bar: AddressBar) => {
     (place && encode?.(place)) ?? null;
 
   const latest = (): string | null => {
-    const { route } = session.store.getState();
+    const { route } = pageSession.store.getState();
     if (!isBehind()) return bar.written();
     return route.kind === 'run' ? addressOf(placeForAddress()) : addressOfPage(route);
   };
 
   const warnOfSize = (): void => {
-    const { notices, opening, route } = session.store.getState();
+    const { notices, opening, route } = pageSession.store.getState();
     if (encode === undefined || route.kind !== 'run' || opening === warnedOpening) return;
     warnedOpening = opening;
-    session.store.setState({ notices: [...notices, TOO_LARGE] });
+    pageSession.store.setState({ notices: [...notices, TOO_LARGE] });
   };
 
   const write = (): void => {
@@ -126,7 +126,7 @@ export const createAddressWriter = (bar: AddressBar) => {
    * animations.
    */
   const writeAfterPaint = async (): Promise<void> => {
-    await Promise.all([loadEncoder(), session.relay.whenIdle()]);
+    await Promise.all([loadEncoder(), pageSession.relay.whenIdle()]);
     write();
   };
 
@@ -136,7 +136,7 @@ export const createAddressWriter = (bar: AddressBar) => {
       const hasOnlyPlayed =
         isPlaying() && partsNow().every((part, index) => part === writtenParts[index]);
       // Also wait while Next is moving to a stop. That motion is short, and encoding a link would drop frames.
-      if ((hasOnlyPlayed && intervals < INTERVALS_IN_PLAY) || session.playback.isDriven())
+      if ((hasOnlyPlayed && intervals < INTERVALS_IN_PLAY) || pageSession.playback.isDriven())
         writeSoon(intervals + 1);
       else if (hasChanged) void writeAfterPaint();
     }, INTERVAL_MILLIS);
@@ -151,10 +151,10 @@ export const createAddressWriter = (bar: AddressBar) => {
   /** Writes the address promptly, unless the user is acting faster than the browser allows. */
   const update = (): void => {
     schedule();
-    if (promptWrites >= MAX_PROMPT_WRITES || session.playback.isDriven()) return;
+    if (promptWrites >= MAX_PROMPT_WRITES || pageSession.playback.isDriven()) return;
     promptWrites += 1;
     window.setTimeout(() => promptWrites--, PROMPT_WINDOW_MILLIS);
-    if (session.store.getState().route.kind === 'run') void writeAfterPaint();
+    if (pageSession.store.getState().route.kind === 'run') void writeAfterPaint();
     else write();
   };
 

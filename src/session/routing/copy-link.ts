@@ -1,5 +1,5 @@
 import { copyText } from '../page/copy-text.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { linkTo } from './address.ts';
 import { describeCopied, isLocal } from './public-site.ts';
 import { sharedViewOf } from './shared-view.ts';
@@ -9,14 +9,14 @@ import { sharedViewOf } from './shared-view.ts';
  * are still being updated, which the dialog waits for. Returns whether it was copied.
  */
 export const copyLink = async (): Promise<boolean> => {
-  const { ownWords, run } = session.store.getState();
+  const { ownWords, run } = pageSession.store.getState();
   if (run === null) return false;
-  const link = await linkTo(sharedViewOf(session));
+  const link = await linkTo(sharedViewOf(pageSession));
   if (link.kind === 'link' && !ownWords?.isOutdated && (await copyText(link.url))) {
-    session.linkCopied();
-    if (isLocal(link.url)) session.announce(describeCopied(link.url));
+    pageSession.linkCopied();
+    if (isLocal(link.url)) pageSession.announce(describeCopied(link.url));
     return true;
   }
-  session.openDialog('share');
+  pageSession.openDialog('share');
   return false;
 };

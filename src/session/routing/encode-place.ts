@@ -11,7 +11,7 @@ import { pendingStopsBefore } from '../../scenario/stories/pending-stops.ts';
 import { hasBranchData, partnerOf, toSharedTree } from '../branches/branches.ts';
 import { submissionOf } from '../labs/protocol.ts';
 import type { RunLocation } from '../state.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { shareUrl } from './public-site.ts';
 import type { Link, LinkContent } from './route.ts';
 
@@ -42,7 +42,7 @@ export const encodePlace = (
     const pair = withPartner(encoded.hash, partner);
     return pair.kind === 'problem' ? pair : complete(pair.hash);
   }
-  const { setupChange: change } = session.store.getState();
+  const { setupChange: change } = pageSession.store.getState();
   return complete(
     change?.after.script === place.scenario.script && hasFreeActions(place.scenario)
       ? withEarlierRun(encoded.hash, place.scenario, change)

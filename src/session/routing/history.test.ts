@@ -3,16 +3,16 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { fakeTimersAndClock } from '../../runtime/testing/test-clock.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { fakeBrowser } from '../testing/fake-browser.ts';
 import { linkHere, startRouter } from './address.ts';
 import { useWayBack } from './opening.ts';
 
 const LINK = '#/abd/free-play?t=1';
-const state = () => session.store.getState();
+const state = () => pageSession.store.getState();
 const script = () => state().run.scenario.script.map(({ intervention }) => intervention);
 const toggle = (node = 'n1') =>
-  session.intervene({
+  pageSession.intervene({
     kind: state().run.world.node(node).status === 'up' ? 'kill' : 'restart',
     node,
   });
@@ -25,7 +25,7 @@ let stop = () => {};
 
 const load = async (loader = loadProtocol) => {
   stop();
-  session.store.setState(session.store.getInitialState());
+  pageSession.store.setState(pageSession.store.getInitialState());
   const home = { protocol: 'abd', scenario: 'free-play' };
   stop = startRouter({ loadProtocol: loader, home, whenIdle: async () => {} });
   await untilOpened();
@@ -50,7 +50,7 @@ it('follows 200 actions and 100 Undos in one entry, within the browser’s limit
   await load();
   for (let count = 0; count < 300; count++) {
     if (count < 200) toggle();
-    else session.undo();
+    else pageSession.undo();
     await vi.advanceTimersByTimeAsync(30);
   }
   expect(script()).toHaveLength(100);
@@ -98,16 +98,16 @@ it('shows every entry as it was left, whatever the order of actions, links, relo
             entry.scripts = [...entry.scripts.slice(0, ++entry.at), script()];
           },
           undo: () => {
-            session.undo();
+            pageSession.undo();
             entry.at = Math.max(0, entry.at - 1);
           },
           redo: () => {
-            session.redo();
+            pageSession.redo();
             entry.at = Math.min(entry.scripts.length - 1, entry.at + 1);
           },
           link: () => addEntry(() => browser.enter(`#/abd/free-play?t=1.${count}1`)),
           open: () =>
-            addEntry(() => session.open(protocol, freePlayOf(protocol).scenario, 1_000_000)),
+            addEntry(() => pageSession.open(protocol, freePlayOf(protocol).scenario, 1_000_000)),
           back: () => browser.index() > 0 && browser.back(),
           forward: () => browser.index() < entries.length - 1 && browser.forward(),
           reload: () => {
@@ -134,8 +134,8 @@ it('shows every entry as it was left, whatever the order of actions, links, relo
 it('returns to the moment of Play after a reload', async () => {
   const browser = fakeBrowser(LINK);
   await load();
-  session.play();
-  for (let frame = 0; frame < 20; frame++) session.frame(16);
+  pageSession.play();
+  for (let frame = 0; frame < 20; frame++) pageSession.frame(16);
   const { nowMicros } = state().run;
   expect(nowMicros).toBeGreaterThan(1_000_000);
   browser.fire('pagehide');
@@ -191,7 +191,7 @@ it('returns to the run from a page whose code has not arrived', async () => {
   useWayBack.getState().goBack();
   expect(script()).toHaveLength(1);
   await expectCaughtUp(browser);
-  session.undo();
+  pageSession.undo();
   expect(script()).toEqual([]);
 });
 
@@ -201,7 +201,7 @@ it('says so, and asks before a reload, if the run does not fit in the address', 
   toggle();
   expect(browser.fire('beforeunload')).toBe(false);
   const captions = Array.from({ length: 501 }, (_, atMicros) => ({ atMicros, text: 'A stop.' }));
-  session.setCaptions({ captions });
+  pageSession.setCaptions({ captions });
   await vi.advanceTimersByTimeAsync(0);
   expect(state().notices).toEqual([expect.stringContaining('too large for the address')]);
   expect(browser.fire('beforeunload')).toBe(true);

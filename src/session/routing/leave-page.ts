@@ -1,5 +1,5 @@
 import { type CourseContext, useCourseContext } from '../course/context.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { saveFinalAddress, takeFinalAddress } from './final-address.ts';
 import { beginOpening } from './opening.ts';
 import { keepUndoSteps, type Router, stopArriving } from './router.ts';
@@ -19,19 +19,19 @@ export interface LeftPage {
  */
 export const leavePage = (router: Router, context: CourseContext): LeftPage => {
   const { bar, writer } = router;
-  const { greeting, route, sharedRun, storyDetails } = session.store.getState();
-  const [entryId, place, steps] = [bar.id(), session.currentPlace(), session.undoSteps()];
+  const { greeting, route, sharedRun, storyDetails } = pageSession.store.getState();
+  const [entryId, place, steps] = [bar.id(), pageSession.currentPlace(), pageSession.undoSteps()];
   const hash = writer.latest() ?? bar.written();
   if (hash !== bar.written()) saveFinalAddress(entryId, hash);
 
   const reopen = (): void => {
     if (route.kind !== 'run') {
-      if (route.kind !== 'loading') session.navigate(route);
+      if (route.kind !== 'loading') pageSession.navigate(route);
     } else if (place !== null) {
       const options = { ...place, greeting, storyDetails, remember: false };
-      session.open(place.protocol, place.scenario, place.atMicros, options);
-      session.store.setState({ sharedRun });
-      session.restoreUndoSteps(steps);
+      pageSession.open(place.protocol, place.scenario, place.atMicros, options);
+      pageSession.store.setState({ sharedRun });
+      pageSession.restoreUndoSteps(steps);
     }
   };
 
@@ -42,7 +42,7 @@ export const leavePage = (router: Router, context: CourseContext): LeftPage => {
     bar.accept();
     takeFinalAddress(bar.id());
     useCourseContext.setState({ ...context, requested: undefined }, true);
-    if (session.store.getState().route !== route) reopen();
+    if (pageSession.store.getState().route !== route) reopen();
     keepUndoSteps(router);
     stopArriving(router);
     if (route.kind === 'run') writer.update();

@@ -1,5 +1,5 @@
 import { canOpen } from '../../standalone/page.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { openHome, type RouterOptions } from './open-home.ts';
 
 /** Opens the page that a hash names. The code that reads the link of a run is loaded on demand. */
@@ -8,11 +8,11 @@ export const openHash = async (
   options: RouterOptions,
   signal: AbortSignal,
 ): Promise<void> => {
-  if (/^#\/slide\/\d+$/.test(hash)) return session.navigate({ kind: 'slide', hash });
+  if (/^#\/slide\/\d+$/.test(hash)) return pageSession.navigate({ kind: 'slide', hash });
   if (hash === '' || hash === '#' || hash === '#/' || !canOpen(hash))
     return openHome(options, signal);
   if (/^#\/((course|chapter|lesson|exercise|challenges?(?!\/[^?]))(?![\w-])|labs$)/.test(hash))
-    return session.navigate({ kind: 'course', hash });
+    return pageSession.navigate({ kind: 'course', hash });
   const library = /^#\/library\/?(?:\?(.*))?$/i.exec(hash);
   if (library !== null) {
     const values = new URLSearchParams(library[1]);
@@ -20,7 +20,7 @@ export const openHash = async (
     // Links from earlier releases name two library pages that are now in the course.
     if (page === 'lessons') return openHash('#/exercise', options, signal);
     if (page === 'challenges') return openHash('#/challenges', options, signal);
-    return session.navigate({
+    return pageSession.navigate({
       kind: 'library',
       page,
       query: values.get('q') ?? '',
@@ -30,7 +30,7 @@ export const openHash = async (
   }
   const help = /^#\/help(?![\w-])(?:\/([\w-]+)(?:\/([\w-]+))?)?/.exec(hash.toLowerCase());
   if (help !== null)
-    return session.navigate({ kind: 'help', page: help[1] ?? 'index', anchor: help[2] ?? '' });
+    return pageSession.navigate({ kind: 'help', page: help[1] ?? 'index', anchor: help[2] ?? '' });
   const { openLink } = await import('./open-link.ts');
   if (!signal.aborted) return openLink(hash, options, signal);
 };

@@ -8,14 +8,14 @@ import { isStory } from '../story/story-state.ts';
  * Stores the run that a link has just opened as `sharedRun`, if its sender acted in it, so that the reader can watch it
  * from the start. A story is not stored, since it has its own steps.
  */
-export const rememberSharedRun = (own: Session, moment: Moment): void => {
-  const place = own.currentPlace();
+export const rememberSharedRun = (session: Session, moment: Moment): void => {
+  const place = session.currentPlace();
   if (place === null || isStory(place.scenario)) return;
   const beginnings = [place, partnerOf(place.tree)].flatMap((each) =>
     each?.scenario.script.length ? (beginningOf(each, moment.atMicros) ?? []) : [],
   );
   if (beginnings.length > 0)
-    own.store.setState({
+    session.store.setState({
       sharedRun: { ...place, ...moment, startMicros: Math.min(...beginnings) },
     });
 };

@@ -1,7 +1,7 @@
 import type { Run } from '../../sim/run/run.ts';
 import { createOwner, type Owner } from '../../workers/owner.ts';
 import type { UndoSteps } from '../branches/branching.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { type AddressBar, createAddressBar } from './address-bar.ts';
 import { type AddressWriter, createAddressWriter } from './address-writer.ts';
 
@@ -46,7 +46,7 @@ export const createRouter = (): Router => {
 /** Stores the session's undo steps under the current history entry's ID. */
 export const keepUndoSteps = ({ bar, undoSteps }: Router): void => {
   undoSteps.delete(bar.id());
-  undoSteps.set(bar.id(), session.undoSteps());
+  undoSteps.set(bar.id(), pageSession.undoSteps());
   for (const id of [...undoSteps.keys()].slice(0, -MAX_KEPT_ENTRIES)) undoSteps.delete(id);
 };
 
@@ -54,5 +54,5 @@ export const keepUndoSteps = ({ bar, undoSteps }: Router): void => {
 export const stopArriving = ({ navigation }: Router): void => {
   navigation.owner.abort();
   navigation.isArriving = false;
-  session.store.setState({ isOpeningLink: false });
+  pageSession.store.setState({ isOpeningLink: false });
 };

@@ -12,10 +12,11 @@ import { watchSharedRun } from './shared-run.ts';
 
 const MAX_FRAMES = 3_000;
 
-const watchToEnd = (own: Session): void => {
-  watchSharedRun(own);
-  for (let frame = 0; frame < MAX_FRAMES && own.playback.isPlaying(); frame++) own.frame(100);
-  expect(own.store.getState()).toMatchObject({ mode: 'paused', actionError: null });
+const watchToEnd = (session: Session): void => {
+  watchSharedRun(session);
+  for (let frame = 0; frame < MAX_FRAMES && session.playback.isPlaying(); frame++)
+    session.frame(100);
+  expect(session.store.getState()).toMatchObject({ mode: 'paused', actionError: null });
 };
 
 /** Takes random actions, and then opens the run as its link would. */

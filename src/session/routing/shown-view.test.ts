@@ -106,9 +106,9 @@ it('either shares each field of the session or declares it private', () => {
 });
 
 const openWith = (hash: string) => {
-  const own = createSession();
-  own.open(protocol, scenario, 0, { view: readView(hash), isPausePressed: true });
-  return own;
+  const session = createSession();
+  session.open(protocol, scenario, 0, { view: readView(hash), isPausePressed: true });
+  return session;
 };
 
 it.each(VIEWS.map((state) => [Object.keys(state).join(', '), state] as const))(

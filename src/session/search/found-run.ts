@@ -13,10 +13,10 @@ export const showsFoundRun = ({ ownCluster, run }: SessionState): boolean =>
   (ownCluster ? ownCluster.scenario.title !== run.scenario.title : hasAccount(run));
 
 /** Returns to the user's cluster, as an undoable edit. */
-export const leaveFoundRun = (own: Session): void =>
+export const leaveFoundRun = (session: Session): void =>
   void loadForRun(
-    own.store,
+    session.store,
     () => import('./own-cluster.ts'),
-    ({ returnToOwnCluster }) => returnToOwnCluster(own),
-    () => own.showError('A part of the page could not be loaded. Reload it.'),
+    ({ returnToOwnCluster }) => returnToOwnCluster(session),
+    () => session.showError('A part of the page could not be loaded. Reload it.'),
   );

@@ -10,14 +10,18 @@ import type { Session } from '../store.ts';
  * Returns from a run that the search has found to the run from which the search began or, after a reload, to free play.
  * The current formulas are kept, since the user may have retyped or reset them meanwhile.
  */
-export const returnToOwnCluster = (own: Session): void => {
-  const { protocol, scenario: found } = own.playback.theRun();
-  const place = own.store.getState().ownCluster;
+export const returnToOwnCluster = (session: Session): void => {
+  const { protocol, scenario: found } = session.playback.theRun();
+  const place = session.store.getState().ownCluster;
   const fresh = freePlayOf(protocol);
   const { scenario } = place ?? fresh;
   const branch = place ? currentBranch(place.tree) : { authored: scenario.script, off: [] };
   const run = Run.start(protocol, scenario, { ...runOptions, authored: branch.authored });
-  own.replaceRun(run, place ?? { atMicros: fresh.opensAtMicros ?? 0, eventCount: null }, branch);
+  session.replaceRun(
+    run,
+    place ?? { atMicros: fresh.opensAtMicros ?? 0, eventCount: null },
+    branch,
+  );
   if (!isSameValue(scenario.changes, found.changes))
-    applySetup(own, { changes: found.changes ?? {} });
+    applySetup(session, { changes: found.changes ?? {} });
 };

@@ -22,9 +22,9 @@ import { shownSetupOf } from './shown-setup.ts';
 
 const open = async (id, settings = {}) => {
   const pair = await openForPair(id, settings);
-  const change = (findChanges, own = pair.first) => {
-    const { protocol, scenario } = own.playback.theRun();
-    expect(applySetup(own, findChanges(protocol, scenario))).toBe(true);
+  const change = (findChanges, session = pair.first) => {
+    const { protocol, scenario } = session.playback.theRun();
+    expect(applySetup(session, findChanges(protocol, scenario))).toBe(true);
     pair.settle();
   };
   const choose = (choicesOf) => (label, own) =>

@@ -4,24 +4,24 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { counterexampleOf } from '../../scenario/stories/counterexample.ts';
 import { withAwaitedActionsUntil } from '../../scenario/stories/pending-stops.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { withAddedStops } from './added-stops.ts';
 import { computeCommentary } from './commentary.ts';
 import { story } from './story.ts';
 import { lastStopUpTo, storyPositionOf } from './story-state.ts';
 
-const { player, theRun } = session.playback;
+const { player, theRun } = pageSession.playback;
 const timesOf = (stops) => stops.map(({ atMicros }) => atMicros);
 
 it('holds Play at every stop that Next shows, and pauses it at the violation', async () => {
   const zab = await loadProtocol('zab');
   const entry = zab.ruleScenarios().find(({ rule }) => rule === 'zab/accept-in-order');
-  session.open(zab, counterexampleOf(zab, entry), 0, { play: true });
-  session.setSpeed(1);
+  pageSession.open(zab, counterexampleOf(zab, entry), 0, { play: true });
+  pageSession.setSpeed(1);
   await story.loadCommentary();
   const held = new Set();
-  while (session.store.getState().mode === 'playing') {
-    session.frame(100);
+  while (pageSession.store.getState().mode === 'playing') {
+    pageSession.frame(100);
     if (player.getSnapshot().value === 'waiting') held.add(theRun().nowMicros);
   }
   const written = stopsOf(theRun().scenario.captions);
@@ -39,7 +39,7 @@ it.each([
 ])('stops a hurried Next at each violated criterion in %s/%s', async (protocolId, storyId) => {
   const protocol = await loadProtocol(protocolId);
   const { scenario } = protocol.scenarios.find(({ id }) => id === storyId);
-  session.open(protocol, withAwaitedActionsUntil(protocol, scenario, scenario.untilMicros), 0, {
+  pageSession.open(protocol, withAwaitedActionsUntil(protocol, scenario, scenario.untilMicros), 0, {
     isPausePressed: true,
   });
   const loading = story.loadCommentary();

@@ -2,7 +2,7 @@ import { type StoryStop, stopsOf } from '../../scenario/stories/story-stops.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { returnToOpenQuestion } from '../course/open-question.ts';
 import { recordsAnswers } from '../lecture/slides.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { loadAnswers, NO_PREDICTION, saveAnswers } from './answers.ts';
 import { storyPositionOf } from './story-state.ts';
 
@@ -38,7 +38,7 @@ export const lockQuestions = (story: Story, stops?: readonly StoryStop[]): void 
 /** Makes the answer to every question that the open story has passed final. */
 export const lockPassedQuestions = (): void => {
   returnToOpenQuestion();
-  const { run } = session.store.getState();
+  const { run } = pageSession.store.getState();
   const position = run && storyPositionOf(run);
   if (run !== null && position !== null && recordsAnswers())
     lockQuestions(run, position.stops.slice(0, position.index + (position.isAtStop ? 0 : 1)));

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { isRegistered, storiesUnderTest } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { readingMillis, stopsOf } from '../../scenario/stories/story-stops.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { cacheCommentary } from './added-stops.ts';
 import { computeCommentary } from './commentary.ts';
 import { story } from './story.ts';
@@ -18,16 +18,20 @@ export const tests: SharedTests = (protocol) => {
       // A copy shares no cached commentary with other tests.
       const scenario = { ...entry.scenario };
       await cacheCommentary(scenario, () => computeCommentary(protocol, scenario));
-      session.open(protocol, scenario, firstStopMicros(entry.scenario) ?? 0, {
+      pageSession.open(protocol, scenario, firstStopMicros(entry.scenario) ?? 0, {
         isPausePressed: true,
       });
-      session.setSpeed(1);
+      pageSession.setSpeed(1);
       const shownMillis = new Map<string, number>();
-      session.play();
-      for (let frames = 0; storyPositionOf(session.playback.theRun())?.isOver === false; frames++) {
+      pageSession.play();
+      for (
+        let frames = 0;
+        storyPositionOf(pageSession.playback.theRun())?.isOver === false;
+        frames++
+      ) {
         if (frames > 1_000_000) throw new Error(`${entry.id} never ends.`);
-        const run = session.playback.theRun();
-        if (awaitsUser(run, session.store.getState().answers)) {
+        const run = pageSession.playback.theRun();
+        if (awaitsUser(run, pageSession.store.getState().answers)) {
           // Answer each question and perform each awaited action immediately.
           story.answer(0);
           const awaiting = storyPositionOf(run)?.awaiting ?? null;
@@ -36,24 +40,24 @@ export const tests: SharedTests = (protocol) => {
             story.next();
           }
         }
-        const place = storyPositionOf(session.playback.theRun());
+        const place = storyPositionOf(pageSession.playback.theRun());
         const text = place?.stops[place.index]?.text ?? '';
-        if (session.store.getState().mode === 'paused') {
+        if (pageSession.store.getState().mode === 'paused') {
           // Playback stays paused at a violation until the user continues.
           shownMillis.set(text, Number.POSITIVE_INFINITY);
-          session.play();
+          pageSession.play();
         }
         shownMillis.set(text, (shownMillis.get(text) ?? 0) + FRAME_MILLIS);
-        session.frame(FRAME_MILLIS);
+        pageSession.frame(FRAME_MILLIS);
       }
       // A story that ends on its last caption must stay on that frame while it is read.
       const { atMicros, text: last } = stopsOf(entry.scenario.captions).at(-1);
       while (
-        session.playback.theRun().nowMicros === atMicros &&
+        pageSession.playback.theRun().nowMicros === atMicros &&
         (shownMillis.get(last) ?? 0) < readingMillis(last)
       ) {
         shownMillis.set(last, (shownMillis.get(last) ?? 0) + FRAME_MILLIS);
-        session.frame(FRAME_MILLIS);
+        pageSession.frame(FRAME_MILLIS);
       }
       // Pressing Play dismisses the first stop.
       for (const { text } of stopsOf(entry.scenario.captions).slice(1)) {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { story } from './story.ts';
 import { storyPositionOf } from './story-state.ts';
 
@@ -9,18 +9,20 @@ const playEnd = async (name, command, edit = (scenario) => scenario) => {
   const [id, storyId] = name.split('/');
   const protocol = await loadProtocol(id);
   const scenario = edit(protocol.scenarios.find((each) => each.id === storyId).scenario);
-  session.open(protocol, scenario, scenario.captions.at(-1).atMicros - 1, { isPausePressed: true });
+  pageSession.open(protocol, scenario, scenario.captions.at(-1).atMicros - 1, {
+    isPausePressed: true,
+  });
   await story.loadCommentary();
   command();
-  for (let frames = 0; frames < 2_000 && session.store.getState().mode !== 'paused'; frames++)
-    session.frame(50);
-  return session.playback.theRun();
+  for (let frames = 0; frames < 2_000 && pageSession.store.getState().mode !== 'paused'; frames++)
+    pageSession.frame(50);
+  return pageSession.playback.theRun();
 };
 
 it.each(['send-to-all/two-writers', 'abd/minority-down', 'raft/first-election'])(
   'ends %s on the frame of its last caption, by Next and by Play',
   async (name) => {
-    for (const command of [story.next, () => session.play()]) {
+    for (const command of [story.next, () => pageSession.play()]) {
       const run = await playEnd(name, command);
       expect(run.nowMicros).toBe(run.scenario.captions.at(-1).atMicros);
       expect(storyPositionOf(run).isOver).toBe(true);

@@ -3,7 +3,7 @@ import type { LibraryScenario } from '../../sim/protocol/parts/teaching.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { pointersAt } from '../story/pointers.ts';
 import { story } from '../story/story.ts';
 import { firstStopMicros, storyPositionOf } from '../story/story-state.ts';
@@ -42,7 +42,7 @@ const pictureOf = ({ protocol, operations, world }: Run): string =>
     operations.map(({ outcome }) => outcome),
     world.messages().length,
     world.cutLinks(),
-    pointersAt(session.store.getState()),
+    pointersAt(pageSession.store.getState()),
   ]);
 
 const viewOf = (run: Run): string => {
@@ -54,18 +54,20 @@ const viewOf = (run: Run): string => {
 /** Plays to the next stop, performing any awaited action. */
 const pressNext = (): void => {
   story.next();
-  for (let frames = 0; session.store.getState().mode === 'playing'; frames++) {
+  for (let frames = 0; pageSession.store.getState().mode === 'playing'; frames++) {
     if (frames > 1_000_000) throw new Error('The player never rests.');
-    session.frame(FRAME_MILLIS);
+    pageSession.frame(FRAME_MILLIS);
   }
 };
 
 /** Walks through a story in the page's session. Throws if Next does not reach the end. */
 export const walkStory = (protocol: Protocol, { id, scenario }: LibraryScenario): StoryWalk => {
-  const { theRun } = session.playback;
+  const { theRun } = pageSession.playback;
   const stopCount = stopsOf(scenario.captions).length;
   // A copy has none of the commentary that an earlier test has cached.
-  session.open(protocol, { ...scenario }, firstStopMicros(scenario) ?? 0, { isPausePressed: true });
+  pageSession.open(protocol, { ...scenario }, firstStopMicros(scenario) ?? 0, {
+    isPausePressed: true,
+  });
   const forward: Visit[] = [];
   const views = [viewOf(theRun())];
   for (let at = storyPositionOf(theRun()); at?.isOver === false; at = storyPositionOf(theRun())) {

@@ -46,12 +46,12 @@ const planTransaction = (run: Run): readonly ScriptEntry[] => {
  * returns true.
  */
 const interruptTransaction = (
-  own: Session,
+  session: Session,
   fault: Intervention,
   isTrigger: (record: EventRecord) => boolean,
 ): void => {
-  const run = own.playback.theRun();
-  const tree = own.treeNow();
+  const run = session.playback.theRun();
+  const tree = session.treeNow();
   const partner = partnerOf(tree);
   if (partner === undefined) return;
   const planned = planTransaction(run);
@@ -80,7 +80,7 @@ const interruptTransaction = (
   };
   const basis = extend(run.scenario, entry);
   const { authored, off } = currentBranch(tree);
-  own.replaceTree(
+  session.replaceTree(
     run.protocol,
     withPartnerIn(rewritten(tree, basis, off, authored), {
       ...partner,
@@ -88,21 +88,21 @@ const interruptTransaction = (
       scenario: extend(partner.scenario, entry),
     }),
   );
-  if (!own.playback.isPlaying()) own.playTo(entry.atMicros);
+  if (!session.playback.isPlaying()) session.playTo(entry.atMicros);
 };
 
 /** Crashes the coordinator of a new transaction once all participants have voted Yes. */
-export const crashAfterVotes = (own: Session): void =>
-  interruptTransaction(own, { kind: 'kill', node: COORDINATOR }, ({ effects }) =>
+export const crashAfterVotes = (session: Session): void =>
+  interruptTransaction(session, { kind: 'kill', node: COORDINATOR }, ({ effects }) =>
     effects.some((effect) => effect.kind === 'note' && effect.id === 'vote-yes'),
   );
 
 /** Partitions the network so that a new transaction's PRE-COMMIT reaches only some participants. */
-export const partitionDuringPreCommit = (own: Session): void => {
-  const { clients, servers } = membersOf(own.playback.theRun().world);
+export const partitionDuringPreCommit = (session: Session): void => {
+  const { clients, servers } = membersOf(session.playback.theRun().world);
   const size = Math.ceil(servers.length / 2);
   interruptTransaction(
-    own,
+    session,
     { kind: 'partition', groups: [[...servers.slice(0, size), ...clients], servers.slice(size)] },
     ({ sent }) => sent.some(({ message }) => message.type === 'preCommit'),
   );

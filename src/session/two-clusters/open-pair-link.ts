@@ -17,7 +17,7 @@ import { rememberSharedRun } from '../routing/remember-shared-run.ts';
 import { showSharedView } from '../routing/show-shared-view.ts';
 import { viewOfLink } from '../routing/shown-view.ts';
 import type { Moment } from '../state.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 import { showConclusion } from './conclusion.ts';
 import { hasConclusion, nextPairMicros } from './steps.ts';
 
@@ -65,7 +65,7 @@ export const openPairLink = async (
     const branches = tree ? fromSharedTree(tree) : singleBranch(scenario);
     const view = viewOfLink(hash);
     const hasMoment = /[?&]t=/.test(hash);
-    session.open(protocol, scenario, atMicros, {
+    pageSession.open(protocol, scenario, atMicros, {
       run,
       eventCount,
       notices,
@@ -79,9 +79,9 @@ export const openPairLink = async (
       greeting: 'none',
       remember: false,
     });
-    if (isReturning && hasConclusion(partner, run)) showConclusion(session, atMicros);
-    if (hasMoment) rememberSharedRun(session, { atMicros, eventCount });
-    showSharedView(session, { atMicros, eventCount }, view);
+    if (isReturning && hasConclusion(partner, run)) showConclusion(pageSession, atMicros);
+    if (hasMoment) rememberSharedRun(pageSession, { atMicros, eventCount });
+    showSharedView(pageSession, { atMicros, eventCount }, view);
     return null;
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;

@@ -63,22 +63,22 @@ const walk = async (
   const joinsAt = choose([0, 3]);
   for (let step = 0; step < 12; step++) {
     if (step === joinsAt) await pair.compare(otherId);
-    const own = step < joinsAt ? pair.first : choose([pair.first, pair.second]);
-    const server = choose(serverIds(own.playback.theRun().scenario));
+    const session = step < joinsAt ? pair.first : choose([pair.first, pair.second]);
+    const server = choose(serverIds(session.playback.theRun().scenario));
     const asked = choose([
       { client: null, server: null },
       { client: null, server },
       { client: 'c1', server: null },
     ]);
     choose<() => unknown>([
-      () => writeNow(asked, own),
-      () => writeNow(asked, own),
-      () => readNow(asked, own),
-      () => partitionNodes(withTheirClients(new Set([server]), own), own),
-      () => choose([toggleCrash, restartLastCrashed, healAll])(own),
+      () => writeNow(asked, session),
+      () => writeNow(asked, session),
+      () => readNow(asked, session),
+      () => partitionNodes(withTheirClients(new Set([server]), session), session),
+      () => choose([toggleCrash, restartLastCrashed, healAll])(session),
       () => {
-        own.undo();
-        if (step >= joinsAt && !partnerOf(pair.first.treeNow())) own.redo();
+        session.undo();
+        if (step >= joinsAt && !partnerOf(pair.first.treeNow())) session.redo();
       },
     ])();
     pair.settle();

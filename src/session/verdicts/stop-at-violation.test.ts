@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { session } from '../store.ts';
+import { pageSession } from '../store.ts';
 
 const rulesOff = ['raft/commit-only-own-term'];
 
@@ -12,7 +12,7 @@ const figure8 = () => {
   return scenario;
 };
 
-const state = () => session.store.getState();
+const state = () => pageSession.store.getState();
 const theRun = (): Run => {
   const { run } = state();
   if (run === null) throw new Error('Nothing is open.');
@@ -20,12 +20,12 @@ const theRun = (): Run => {
 };
 
 const playOut = (): void => {
-  for (let count = 0; count < 200 && state().mode === 'playing'; count++) session.frame(100);
+  for (let count = 0; count < 200 && state().mode === 'playing'; count++) pageSession.frame(100);
 };
 
 it('the player stops at the violating step regardless of frame length', () => {
-  session.open(raft, { ...figure8(), rulesOff }, 0, { play: true });
-  session.setSpeed(10);
+  pageSession.open(raft, { ...figure8(), rulesOff }, 0, { play: true });
+  pageSession.setSpeed(10);
   playOut();
   const [broken] = theRun().broken;
   expect(state().mode).toBe('paused');
@@ -36,11 +36,11 @@ it('the player stops at the violating step regardless of frame length', () => {
 });
 
 it('it stops there once', () => {
-  session.open(raft, { ...figure8(), rulesOff }, 0, { play: true });
-  session.setSpeed(10);
+  pageSession.open(raft, { ...figure8(), rulesOff }, 0, { play: true });
+  pageSession.setSpeed(10);
   playOut();
-  session.seekTo(0);
-  session.play();
+  pageSession.seekTo(0);
+  pageSession.play();
   playOut();
   const [first] = theRun().broken;
   expect(first?.monitor.id).toBe('raft/leader-completeness');
@@ -48,29 +48,29 @@ it('it stops there once', () => {
 });
 
 it('it does not stop for violations skipped by a seek', () => {
-  session.open(raft, { ...figure8(), rulesOff }, 900_000, { isPausePressed: true });
-  session.setSpeed(10);
-  session.play();
+  pageSession.open(raft, { ...figure8(), rulesOff }, 900_000, { isPausePressed: true });
+  pageSession.setSpeed(10);
+  pageSession.play();
   playOut();
   expect(theRun().broken).not.toEqual([]);
   expect(state().ended).toBe(true);
 });
 
 it('with the rule on it plays to the end', () => {
-  session.open(raft, figure8(), 0, { play: true });
-  session.setSpeed(10);
+  pageSession.open(raft, figure8(), 0, { play: true });
+  pageSession.setSpeed(10);
   playOut();
   expect(state().ended).toBe(true);
 });
 
 it('a violation detected later rewinds the player to its step', () => {
-  session.open(raft, figure8(), 0, { play: true });
-  session.setSpeed(1);
-  for (let count = 0; count < 5; count++) session.frame(100);
+  pageSession.open(raft, figure8(), 0, { play: true });
+  pageSession.setSpeed(1);
+  for (let count = 0; count < 5; count++) pageSession.frame(100);
   const run = theRun();
   const later = [{ id: 'linearizable', title: 'Linearizable', atEvent: 30, sentence: 'So.' }];
-  expect(session.playback.pauseAtViolation(run, later)).toBe(true);
+  expect(pageSession.playback.pauseAtViolation(run, later)).toBe(true);
   expect(run.eventCount).toBe(31);
   expect(state().mode).toBe('paused');
-  expect(session.playback.pauseAtViolation(run, later)).toBe(false);
+  expect(pageSession.playback.pauseAtViolation(run, later)).toBe(false);
 });

@@ -1,7 +1,7 @@
 import { useCallback, useLayoutEffect, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { usePageLayout } from '../page/layout.ts';
-import { type Session, type SessionState, session } from '../store.ts';
+import { pageSession, type Session, type SessionState } from '../store.ts';
 import { useIsAsking } from '../story/use-is-asking.ts';
 import { type InspectorPlace, inspectedOf } from './selection.ts';
 
@@ -13,31 +13,31 @@ export const showsInspector = (state: SessionState): boolean =>
  * Registers where a layout shows the selection's panel, and returns whether to show the panel now. The panel could give
  * an answer away, so it is hidden while a question is open, and the stage uses menus instead.
  */
-export const useInspector = (place: InspectorPlace, own: Session = session): boolean => {
+export const useInspector = (place: InspectorPlace, session: Session = pageSession): boolean => {
   const isAsking = useIsAsking();
   useLayoutEffect(() => {
     if (isAsking) return undefined;
-    own.store.setState({ inspectorPlace: place });
+    session.store.setState({ inspectorPlace: place });
     const stop = usePageLayout.subscribe(({ phoneView }, before) => {
       const opensDock = phoneView === 'dock' && before.phoneView !== 'dock';
-      if (opensDock && place === 'sheet') own.closeInspector();
+      if (opensDock && place === 'sheet') session.closeInspector();
     });
     return () => {
       stop();
-      own.store.setState({ inspectorPlace: null });
+      session.store.setState({ inspectorPlace: null });
     };
-  }, [isAsking, own, place]);
+  }, [isAsking, session, place]);
   // Two layouts can be mounted for one session, as when a lab is presented. The one that unmounts clears
   // `inspectorPlace`, so the other must set it again.
-  const isVacant = useStore(own.store, ({ inspectorPlace }) => inspectorPlace === null);
+  const isVacant = useStore(session.store, ({ inspectorPlace }) => inspectorPlace === null);
   useLayoutEffect(() => {
-    if (isVacant && !isAsking) own.store.setState({ inspectorPlace: place });
-  }, [isAsking, isVacant, own, place]);
+    if (isVacant && !isAsking) session.store.setState({ inspectorPlace: place });
+  }, [isAsking, isVacant, session, place]);
   // Notify the layout of a click on the stage only after the stage has painted the selection.
   const subscribe = useCallback(
-    (onChange: () => void) => own.store.subscribe(() => own.relay.whenPainted(onChange)),
-    [own],
+    (onChange: () => void) => session.store.subscribe(() => session.relay.whenPainted(onChange)),
+    [session],
   );
-  const isOpen = (): boolean => inspectedOf(own.store.getState()) !== null;
+  const isOpen = (): boolean => inspectedOf(session.store.getState()) !== null;
   return useSyncExternalStore(subscribe, isOpen, isOpen) && !isAsking;
 };

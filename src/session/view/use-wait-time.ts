@@ -3,7 +3,7 @@ import { formatWait, waitMicrosOf } from '../../narration/results.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { findStandstill } from '../../sim/run/by-hand.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { useFeed, useOwnSession } from '../store.ts';
+import { useContextSession, useFeed } from '../store.ts';
 import { useIsNearQuestion } from '../story/use-is-near-question.ts';
 
 /**
@@ -26,7 +26,7 @@ const isTimedByHand = (run: Run, { completedByEvent, invokedByEvent }: Operation
  * question, which the time could answer.
  */
 export const useWaitTime = (request: OperationRecord): string | null => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const feed = useFeed();
   const isOpen = request.outcome === 'open';
   const subscribe = useCallback(

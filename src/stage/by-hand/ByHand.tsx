@@ -2,7 +2,7 @@ import { Timer } from 'lucide-react';
 import { useState } from 'react';
 import { createPortal } from 'react-dom';
 import { type StoreApi, useStore } from 'zustand';
-import { useOwnSession, useSession } from '../../session/store.ts';
+import { useContextSession, useSession } from '../../session/store.ts';
 import type { MessageId } from '../../sim/data/identifiers.ts';
 import { Menu, type MenuGroups } from '../../ui/Menu.tsx';
 import { UNTRANSLATED } from '../../ui/translation/untranslated.ts';
@@ -70,13 +70,13 @@ interface StopwatchProps extends DrawnStopwatch {
 }
 
 const Stopwatch = ({ box, isQuiet, node, onMenu, timers }: StopwatchProps) => {
-  const own = useOwnSession();
+  const session = useContextSession();
   const isChosen = useSession(({ hover, selection }) =>
     [hover, selection].some((each) => each?.kind === 'node' && each.id === node),
   );
   const items = timers.map(({ action, label }) => ({
     label,
-    onSelect: () => void own.intervene(action),
+    onSelect: () => void session.intervene(action),
   }));
   const only = items.length === 1 ? items[0] : undefined;
   const label = only?.label ?? `Fire one of ${node}’s timers`;

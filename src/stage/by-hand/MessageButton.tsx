@@ -1,7 +1,7 @@
 import { ArrowRight, X } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import { deliveryOf } from '../../narration/by-hand.ts';
-import { useOwnSession } from '../../session/store.ts';
+import { useContextSession } from '../../session/store.ts';
 import { formatAriaShortcut } from '../../text/shortcut.ts';
 import { REMOVE } from '../../text/standard-shortcuts.ts';
 import type { MenuGroups } from '../../ui/Menu.tsx';
@@ -48,7 +48,7 @@ const Icon = ({ lanes: [first, second], principal }: DrawnMark) => {
  * flies to its receiver if delivered. A button for several messages opens a list of them.
  */
 export const MessageButton = ({ drawn, onMenu, onPoint }: MessageButtonProps) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const { isNext, members, place, principal } = drawn;
   const { state } = principal;
   const face = (

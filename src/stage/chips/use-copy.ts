@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { useOwnSession, useSession } from '../../session/store.ts';
+import { useContextSession, useSession } from '../../session/store.ts';
 import { colourOfCopy } from '../../session/view/cluster-summary.ts';
 import { isCopyHovered } from '../../session/view/hovered-copy.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
@@ -12,7 +12,7 @@ import type { ChipForm } from './Chip.tsx';
  * highlights every copy of that write.
  */
 export const useCopy = (copy: Copy | null) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const isLit = useSession((state) => copy !== null && isCopyHovered(state, copy));
   const color = useStageView(
     ({ summary, palette }) => copy && cssColour(colourOfCopy(summary, copy), palette),

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react';
-import { useOwnSession, useSession } from '../../session/store.ts';
+import { useContextSession, useSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { stageViewOf, useStageView } from '../use-stage.ts';
@@ -17,7 +17,7 @@ export const useRow = (
   id: NodeId,
   layout: StageLayout,
 ): { readonly row: Row | null | undefined; readonly emphasised: readonly RowChip[] } => {
-  const { store } = useOwnSession();
+  const { store } = useContextSession();
   const present = useStageView((view) => rowsOf(view, layout).get(id));
   const outcome = outcomeChips(present);
   const signature = outcome.map(({ copy }) => copy?.id).join('\n');

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { canShowWait, showWait } from '../../session/page/side-view.ts';
-import { useOwnSession } from '../../session/store.ts';
+import { useContextSession } from '../../session/store.ts';
 import { useWaitTime } from '../../session/view/use-wait-time.ts';
 import { SMALL_TYPE } from '../labels/text-fit.ts';
 import styles from './CardTime.module.css';
@@ -18,7 +18,7 @@ export interface CardTimeProps {
 
 /** Draws a card's status with the request's duration. Clicking it opens the view of what the client waited for. */
 export const CardTime = ({ children, icon, line, screen: { card, last } }: CardTimeProps) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const time = useWaitTime(last);
   const status = time === null ? null : layoutTimedStatus(card, line, time);
   if (status === null) return children;

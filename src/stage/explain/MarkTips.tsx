@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useMemo, useState } from 'react';
-import { useOwnSession } from '../../session/store.ts';
+import { useContextSession } from '../../session/store.ts';
 import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
 import { loadTerms } from '../../session/view/load-terms.ts';
 import type { GlossaryTerm } from '../../sim/protocol/glossary.ts';
@@ -35,7 +35,7 @@ const useDefinitions = (): Definitions => {
 
 /** Gives everything that is drawn on the stage a tooltip, for the pointer and for touch. */
 export const MarkTips = ({ svg }: { readonly svg: RefObject<SVGSVGElement | null> }) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const definitions = useDefinitions();
   const hidesReasons = useIsNearQuestion();
   useEffect(() => {

@@ -1,6 +1,6 @@
 import { useContext, useEffect, useLayoutEffect } from 'react';
 import { createGlobalStore } from '../../runtime/stores.ts';
-import { session, useOwnSession, useSession } from '../../session/store.ts';
+import { pageSession, useContextSession, useSession } from '../../session/store.ts';
 import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
 import { useVerdicts } from '../../session/verdicts/verdict-store.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -25,7 +25,7 @@ export const isSuspectRun = ({ broken, scenario }: Run): boolean =>
  * counts as soon as it has a request.
  */
 const useIsSuspect = (): boolean => {
-  const hasVerdicts = useOwnSession().store === session.store;
+  const hasVerdicts = useContextSession().store === pageSession.store;
   const isViolated = useVerdicts(({ convergence, judged }) =>
     [convergence, ...(judged?.verdicts ?? [])].some((each) => each?.kind === 'violated'),
   );
@@ -41,7 +41,7 @@ const useIsSuspect = (): boolean => {
  * Returns null until that code has loaded, and near a question.
  */
 export const useHarmCode = (): HarmCode | null => {
-  const { store } = useOwnSession();
+  const { store } = useContextSession();
   const code = useLoadedCode();
   const onLoad = useContext(LoadListener);
   const run = useSession((state) => state.run);

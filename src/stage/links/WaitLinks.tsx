@@ -1,5 +1,5 @@
 import { type Cuts, linkKey } from '../../narration/cluster.ts';
-import { useOwnSession, useSession } from '../../session/store.ts';
+import { useContextSession, useSession } from '../../session/store.ts';
 import { shownWaitOf, waitColourOf } from '../../session/view/shown-wait.ts';
 import { cssColour } from '../../ui/epoch.ts';
 import type { Box } from '../layout/geometry.ts';
@@ -22,7 +22,7 @@ interface WaitLinksProps {
  */
 export const WaitLinks = ({ cuts, layout, obstacles }: WaitLinksProps) => {
   useSession(({ revision, sideView }) => `${revision} ${sideView}`);
-  const state = useOwnSession().store.getState();
+  const state = useContextSession().store.getState();
   const wait = shownWaitOf(state);
   if (wait === null) return null;
   const links = waitLinksOf(wait)

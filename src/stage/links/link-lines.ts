@@ -8,7 +8,7 @@ import {
   type ServerLink,
   withoutLinks,
 } from '../../narration/cluster.ts';
-import { type Selection, useOwnSession } from '../../session/store.ts';
+import { type Selection, useContextSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { distance, distanceToSegment, type Point, type Segment } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
@@ -123,7 +123,7 @@ export const clickedLink = (
 
 /** Returns a function that heals links in both directions as one undoable action. */
 export const useHealLinks = () => {
-  const session = useOwnSession();
+  const session = useContextSession();
   return (members: Members, cuts: Cuts, links: Links): void => {
     session.interveneAll(planLinkChanges(members, cuts, withoutLinks(cuts, [...links])));
   };

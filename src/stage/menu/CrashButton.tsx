@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { type StoreApi, useStore } from 'zustand';
 import { killOrRestart } from '../../session/actions/node-actions.ts';
 import { crashCommands } from '../../session/commands/crash.ts';
-import { useOwnSession, useSession } from '../../session/store.ts';
+import { useContextSession, useSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { Button } from '../../ui/Button.tsx';
 import { type Box, distanceToBox, type Point } from '../layout/geometry.ts';
@@ -41,7 +41,7 @@ export const CrashButton = ({
   texts,
   markStore,
 }: CrashButtonProps) => {
-  const own = useOwnSession();
+  const session = useContextSession();
   const kind = useSession(({ run }) => run && killOrRestart(run.world, id)?.kind);
   const { metrics, points, size } = layout;
   const centre = points.get(id);
@@ -73,8 +73,8 @@ export const CrashButton = ({
   const label = kind === 'kill' ? 'Crash' : 'Restart';
   const perform = (): void => {
     // Open the server's panel, which shows what the crash loses or what the restart brings back.
-    own.selectOnStage({ kind: 'node', id });
-    own.intervene({ kind, node: id });
+    session.selectOnStage({ kind: 'node', id });
+    session.intervene({ kind, node: id });
   };
   return (
     <Button

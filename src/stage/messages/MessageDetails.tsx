@@ -5,7 +5,7 @@ import { formatCount, formatTime } from '../../kit/presentation/words.ts';
 import { type CardField, explainMessage } from '../../session/messages/explain-message.ts';
 import { messageActions } from '../../session/messages/message-actions.ts';
 import { showLine } from '../../session/page/side-view.ts';
-import { session as pageSession, useOwnSession, useSession } from '../../session/store.ts';
+import { pageSession, useContextSession, useSession } from '../../session/store.ts';
 import { useIsAsking } from '../../session/story/use-is-asking.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
@@ -49,7 +49,7 @@ interface MessageDetailsProps {
  * it.
  */
 export const MessageDetails = ({ message, protocol }: MessageDetailsProps) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const run = useSession((state) => state.run);
   const scenario = useSession((state) => state.run?.scenario);
   const isAsking = useIsAsking();

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { shallow } from 'zustand/vanilla/shallow';
-import { type SessionState, useOwnSession, useSession } from '../../session/store.ts';
+import { type SessionState, useContextSession, useSession } from '../../session/store.ts';
 import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Box } from '../layout/geometry.ts';
@@ -56,7 +56,7 @@ export const useTagBoxes = ({
   sides,
   texts,
 }: TagSurroundings): ReadonlyMap<NodeId, Box> => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const isAtViolation = useSession(({ harm }) => harm?.isStop === true);
   // Also hide the tags at a violation, whose label needs the room, and on the smallest nodes, which have no room.
   const isHidden =

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { useOwnSession } from '../../session/store.ts';
+import { useContextSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { stageViewOf, useDrawing } from '../use-stage.ts';
 import { ringPath } from './glyph-geometry.ts';
@@ -32,7 +32,7 @@ const Half = ({ radius, half }: Readonly<Record<'radius' | 'half', number>>) => 
 
 /** The ring around a disc, which shows the remaining timeout. */
 export const Ring = ({ id, radius }: { readonly id: NodeId; readonly radius: number }) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const arc = useRef<SVGPathElement>(null);
   const halves = useRef<SVGGElement>(null);
   const painter = useRef<RingPainter>(null);

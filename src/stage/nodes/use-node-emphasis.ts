@@ -1,5 +1,5 @@
 import type { FocusEvent } from 'react';
-import { type SessionState, useOwnSession, useSession } from '../../session/store.ts';
+import { type SessionState, useContextSession, useSession } from '../../session/store.ts';
 import { pointersAt } from '../../session/story/pointers.ts';
 import { endsOfMessage, type NodeId } from '../../sim/data/identifiers.ts';
 import { stageHighlightOf } from '../use-stage.ts';
@@ -51,7 +51,7 @@ const emphasisFlags = (state: SessionState, id: NodeId, epochText?: string): num
  * counts as hovered while the pointer is on its `epochText`, such as "term 2", in the caption.
  */
 export const useNodeEmphasis = (id: NodeId, epochText?: string) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const unpoint = (): void => session.setHover(null);
   // Use a single subscription that returns bit flags, because every node's selector runs after each event.
   const flags = useSession((state) => emphasisFlags(state, id, epochText));

@@ -65,13 +65,13 @@ export const linksUnderStroke = (
 };
 
 /** Cuts links in both directions, as one undoable action. */
-export const cutLinks = (own: Session, links: readonly ServerLink[]): void => {
+export const cutLinks = (session: Session, links: readonly ServerLink[]): void => {
   if (links.length === 0) {
-    own.announce('That stroke crosses no link. Draw a longer line for a partition.');
+    session.announce('That stroke crosses no link. Draw a longer line for a partition.');
     return;
   }
-  const { world } = own.playback.theRun();
+  const { world } = session.playback.theRun();
   const members = membersOf(world);
   const cuts = cutsOf(world, members);
-  own.interveneAll(planLinkChanges(members, cuts, withLinks(cuts, links)));
+  session.interveneAll(planLinkChanges(members, cuts, withLinks(cuts, links)));
 };

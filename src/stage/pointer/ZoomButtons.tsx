@@ -1,6 +1,6 @@
 import { cameraCommands } from '../../session/commands/camera.ts';
 import { iconButtonOf } from '../../session/commands/to-controls.ts';
-import { useOwnSession, useSession } from '../../session/store.ts';
+import { useContextSession, useSession } from '../../session/store.ts';
 import { MAX_SCALE } from '../../session/view/camera.ts';
 import { FitIcon, MinusIcon, PlusIcon } from '../../ui/control-icons.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
@@ -16,7 +16,7 @@ interface ZoomButtonsProps {
 
 /** The zoom controls, shown when the stage is zoomed or zooming would reveal more. */
 export const ZoomButtons = ({ corner, hidesSomething }: ZoomButtonsProps) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const scale = useSession(({ camera }) => camera.scale);
   if (scale === 1 && !hidesSomething) return null;
   return (

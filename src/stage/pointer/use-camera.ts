@@ -1,5 +1,5 @@
 import { type PointerEvent, type RefObject, useEffect, useRef } from 'react';
-import { useOwnSession } from '../../session/store.ts';
+import { useContextSession } from '../../session/store.ts';
 import { panCamera, zoomCamera } from '../../session/view/camera.ts';
 import { distance, type Point, type Size } from '../layout/geometry.ts';
 import { stagePoint } from './gesture.ts';
@@ -12,7 +12,7 @@ const LOW_WINDOW = '(max-height: 559px) and (max-width: 539px), (max-height: 319
  * cancels the first finger's gesture when a pinch starts.
  */
 export const useCamera = (svg: RefObject<SVGSVGElement | null>, size: Size, giveUp: () => void) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const now = () => session.store.getState().camera;
   const { width, height } = size;
   const drag = useRef<{ pointer: number; at: Point } | null>(null);

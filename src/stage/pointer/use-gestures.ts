@@ -1,5 +1,5 @@
 import { type PointerEvent, type RefObject, useEffect, useRef, useState } from 'react';
-import { useOwnSession } from '../../session/store.ts';
+import { useContextSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Point } from '../layout/geometry.ts';
 import { type Gesture, stagePoint, updateGesture } from './gesture.ts';
@@ -17,7 +17,7 @@ export const useGestures = (
   svg: RefObject<SVGSVGElement | null>,
   { faceAt, onMoved, onSliced }: GestureOutcomes,
 ) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const [gesture, setGesture] = useState<Gesture | null>(null);
   const latest = useRef<{ gesture: Gesture; pointer: number } | null>(null);
   /** The browser fires a click at the end of a drag, which must be ignored. */

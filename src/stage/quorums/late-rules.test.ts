@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { outcomeLogOf } from '../../narration/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { session } from '../../session/store.ts';
+import { pageSession } from '../../session/store.ts';
 import { Run } from '../../sim/run/run.ts';
 import { StageViewBuilder } from '../stage-view.ts';
 import { chooseQuorums } from './choose-quorums.ts';
@@ -89,5 +89,5 @@ it('shows each proposer in its own ballot, and no open count, as a second value 
   expect(nodes.get('n4')).toMatchObject({ role: 'Proposes A', epoch: 4 });
   expect(nodes.get('n2')).toMatchObject({ role: 'Proposes B (stale)', epoch: 2 });
   const selection = { kind: 'node', id: 'n4' } as const;
-  expect(shownQuorums({ ...session.store.getState(), run, selection }, false)).toEqual([]);
+  expect(shownQuorums({ ...pageSession.store.getState(), run, selection }, false)).toEqual([]);
 });

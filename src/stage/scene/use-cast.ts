@@ -4,9 +4,9 @@ import { isIdleOnSlide } from '../../session/lecture/slides.ts';
 import { authoredScript } from '../../session/network/create-partition.ts';
 import { homeServers } from '../../session/network/home-servers.ts';
 import {
-  session as pageSession,
+  pageSession,
   type SessionState,
-  useOwnSession,
+  useContextSession,
   useSession,
 } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
@@ -92,7 +92,7 @@ export const useCast = (
   seating: readonly NodeId[] = NOBODY.servers,
   regionCode?: RegionCode,
 ) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const members = useStageView((view) => view.members) ?? NOBODY;
   const cuts = useStageView((view) => view.cuts) ?? NO_CUTS;
   const outlooks = useStageView((view) => view.outlooks) ?? NO_OUTLOOKS;

@@ -2,7 +2,7 @@ import { type RefObject, useEffect, useMemo } from 'react';
 import { isFreePlay } from '../../protocols/free-play.ts';
 import { partitionNodes, shareClients } from '../../session/network/create-partition.ts';
 import type { Session } from '../../session/store.ts';
-import { useOwnSession, useSession } from '../../session/store.ts';
+import { useContextSession, useSession } from '../../session/store.ts';
 import type { Camera } from '../../session/view/camera.ts';
 import { clampCamera, screenToStage } from '../../session/view/camera.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
@@ -89,7 +89,7 @@ export const useDrags = (
   places: Pick<Places, 'areas' | 'boxes' | 'frame' | 'whole'>,
   regionCode?: RegionCode,
 ) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const zoneFunctions = useZoneFunctions();
   const { gesture, handlers, giveUp } = useGestures(svg, {
     faceAt: (point) => layoutRef.current && nodeAt(layoutRef.current, point),
@@ -152,7 +152,7 @@ export const useSeenLayout = (
 
 /** Pans to a node that is selected while off screen, for example with the arrow keys. */
 export const useFollowSelected = (layout: RefObject<StageLayout | null>): void => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const selected = useSession(({ selection }) =>
     selection?.kind === 'node' ? selection.id : null,
   );

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { usePageLayout } from '../../session/page/layout.ts';
-import { useOwnSession, useSession } from '../../session/store.ts';
+import { useContextSession, useSession } from '../../session/store.ts';
 import { useIsAsking } from '../../session/story/use-is-asking.ts';
 import { frameStage, type StageFrame } from '../layout/arrange-stage.ts';
 import type { Size } from '../layout/geometry.ts';
@@ -18,7 +18,7 @@ export const useStageFrame = (
 ): StageFrame => {
   const isPresenting = usePageLayout((state) => state.isPresenting);
   const isCompared = isInCompare();
-  const session = useOwnSession();
+  const session = useContextSession();
   const opening = useSession((state) => state.opening);
   const columns = useGridColumns();
   return useMemo(() => {

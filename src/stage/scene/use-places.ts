@@ -1,5 +1,5 @@
 import { useEffect, useMemo } from 'react';
-import { useOwnSession, useSession } from '../../session/store.ts';
+import { useContextSession, useSession } from '../../session/store.ts';
 import { arrangeStage, type StageFrame } from '../layout/arrange-stage.ts';
 import { layoutStage, MAX_PHONE_PIXELS, type StageLayout } from '../layout/layout.ts';
 import type { Splitter } from '../sides/splitter.ts';
@@ -16,7 +16,7 @@ const useSplitter = (
   unsplit: StageLayout,
   overlays: StageFrame['overlays'],
 ): Splitter | null => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const zoneFunctions = useZoneFunctions();
   const splitter = useMemo(
     () =>
@@ -45,7 +45,7 @@ const useSplit = (
   splitter: Splitter | null,
   covered: StageFrame['covered'],
 ) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const zoneFunctions = useZoneFunctions();
   // An indistinguishable run (“For all n3 knows…”) keeps the first run's positions, except on a phone, which has no
   // room for a boundary between servers that stay on their ring.

@@ -5,7 +5,7 @@ import {
   parseServerNumbers,
   withTheirClients,
 } from '../../session/network/create-partition.ts';
-import { type SessionState, useOwnSession, useSession } from '../../session/store.ts';
+import { type SessionState, useContextSession, useSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { underRules } from '../../sim/protocol/under-rules.ts';
 import type { NodeState } from '../../sim/run/record.ts';
@@ -43,7 +43,7 @@ const outlooksWith = (state: SessionState, members: Members, cuts: Cuts): readon
  * numbers would cut off.
  */
 const useDrawnSide = (members: Members, layout: StageLayout, gesture: Gesture | null) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const { size } = layout;
   const line = gesture?.kind === 'slice' ? gesture.line : null;
   const zoneFunctions = useZoneFunctions();
@@ -71,7 +71,7 @@ export const usePreview = (
   layout: StageLayout,
   gesture: Gesture | null,
 ) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const { side, slice, stroke } = useDrawnSide(members, layout, gesture);
   const preview = useMemo(
     () =>

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useLayoutEffect, useReducer, useRef } from 'react';
-import { useOwnSession } from '../../session/store.ts';
+import { useContextSession } from '../../session/store.ts';
 import { translate } from '../../ui/svg-translate.ts';
 import type { Lane } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
@@ -42,7 +42,7 @@ interface GlidingLinksProps {
  * compositor, and anything else is redrawn frame by frame.
  */
 export const GlidingLinks = ({ children, glide, isMesh, layout }: GlidingLinksProps) => {
-  const { dropsFrames } = useOwnSession();
+  const { dropsFrames } = useContextSession();
   const group = useRef<SVGGElement>(null);
   const isComposited = isMesh && layout.points.size - layout.clients.size <= MAX_COMPOSITED_SERVERS;
   // On a device that drops frames, redrawn links would lag behind their servers, so they are hidden until the glide

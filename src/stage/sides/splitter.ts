@@ -38,21 +38,25 @@ export const createSplitter = (request: Omit<SplitRequest, 'parts' | 'bridging'>
  * Precomputes the layouts of the partitions that a menu offers while the user reads it, so that a click is fast.
  * Returns a function that cancels this.
  */
-export const prepareSplits = (own: Session, split: Splitter): (() => void) => {
+export const prepareSplits = (session: Session, split: Splitter): (() => void) => {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const prepare = ([servers, ...rest]: readonly (readonly NodeId[])[]): void => {
-    const { run } = own.store.getState();
+    const { run } = session.store.getState();
     if (run === null || servers === undefined) return;
     const members = membersOf(run.world);
-    const cuts = cutsAfterPartition(members, cutsOf(run.world, members), readySideOf(servers, own));
+    const cuts = cutsAfterPartition(
+      members,
+      cutsOf(run.world, members),
+      readySideOf(servers, session),
+    );
     split(members, cuts, connectedComponents(members, cuts, cachedLinks(run, members.servers)));
     timer = setTimeout(prepare, PAUSE_MILLIS, rest);
   };
   const cancel = (): void => clearTimeout(timer);
   const stops = [
     cancel,
-    own.store.subscribe(({ tree }, before) => tree !== before.tree && cancel()),
-    own.offeredPartitions.subscribe((offered) => {
+    session.store.subscribe(({ tree }, before) => tree !== before.tree && cancel()),
+    session.offeredPartitions.subscribe((offered) => {
       cancel();
       timer = setTimeout(prepare, PAUSE_MILLIS, offered);
     }),

@@ -2,16 +2,16 @@
 import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { openLink } from '../../session/routing/open-link.ts';
-import { session } from '../../session/store.ts';
+import { pageSession } from '../../session/store.ts';
 
 const OTHER_RUN =
   '#/two-phase-commit/b/2/jYN27ZdNasMwEIWvogM0UKmidbstdN0LZGGLEQ01sskPIYRADpJcLifJG01wLBznb5VFtgLLmnkz871p2BvTXwAm7u8AkIAEcL_kIy6SiaMARwOtEy1B20ENU0ADsQotXX_GRKqWkSUCW9MobFOFE5RybK0DxtMV5G5ycES3vje_t3XHBQQXPQh2Pec8nVrnw6TFEtn1q9GfBrr1hNHt_24hRDMjyfAQ7Jf1-lqu4p8OFQAjpvKyVOFN_YdqzkhGe8Sk8Fdozs6DntXyiNVirTZZbxjnAIZoIsCYlkeKOWBteENN4WlzDBP8sipgMjHJ-aF83YlRhkEfpt9iKsXteWhJ4xq2gBNMmvyHsXlGmTbvnm9xZT4SYPNWU4VyoQBy7Dr-RbYZ2V8KImwlvLLs1hspRHjK3XrLV8xijUlUeB5qEB7ErPY?t=2&open=details&node=n3';
 
 const open = async (hash) => {
   await openLink(hash, { loadProtocol }, new AbortController().signal);
-  while (session.store.getState().pendingSeek !== null) session.frame(100);
-  expect(session.store.getState().notices).toEqual([]);
-  return session.store.getState;
+  while (pageSession.store.getState().pendingSeek !== null) pageSession.frame(100);
+  expect(pageSession.store.getState().notices).toEqual([]);
+  return pageSession.store.getState;
 };
 
 it('opens a note at its moment', async () => {

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { useOpenedRolePlay } from '../../session/role-play/opened.ts';
 import { openLink } from '../../session/routing/open-link.ts';
-import { session } from '../../session/store.ts';
+import { pageSession } from '../../session/store.ts';
 
 const SLOW =
   '#/two-phase-commit/s/2/MO3mQ4kYYNWpWwCs4VN1IfU-UiS5FaWmKhRAyh9IbJkYwaPLBDW6UOpFkEORBEB1DRHVMNxDiHrYkNzAIi2pE6hPk3DUp8k4xEFFDZJ4LEp-QYlDQwNTIyNTc5zeQBS9SIUs0Dhgc7g8NTUvGKQHmlorgJ5wAVUWcLMhqY2ONkIikFQbaRZVwGSHNaqQxZGjCtwkQo4qjAwEbgRC0l0aMG8EgLIGOHSAjQJgzgBWXEa1AA?t=1.2';
@@ -12,7 +12,7 @@ const VOTE = '#/two-phase-commit/be-a-server?decision=2';
 
 const open = async (hash) => {
   await openLink(hash, { loadProtocol }, new AbortController().signal);
-  expect(session.store.getState().notices).toEqual([]);
+  expect(pageSession.store.getState().notices).toEqual([]);
 };
 
 it.each([
@@ -21,7 +21,7 @@ it.each([
   ['loss-n1-n2', { axis: 'loss', ends: ['n1', 'n2'] }],
 ])('opens dial=%s', async (name, dial) => {
   await open(`${SLOW}&dial=${name}`);
-  expect(session.store.getState().dial.dial).toEqual(dial);
+  expect(pageSession.store.getState().dial.dial).toEqual(dial);
 });
 
 it('opens a role play at a result, with a note', async () => {

@@ -6,19 +6,19 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { readRolePlayLink } from '../../scenario/links/role-play-link.ts';
 import { readView } from '../../scenario/links/view.ts';
 import { openLink } from '../../session/routing/open-link.ts';
-import { session } from '../../session/store.ts';
+import { pageSession } from '../../session/store.ts';
 import files from './released/files-1234feef.json';
 import { slides, views } from './released/results-1234feef.json';
 import { runCommand } from './testing/command.ts';
 import { pinsOfLink } from './testing/run-pin.ts';
 
-const state = session.store.getState;
+const state = pageSession.store.getState;
 const viewNamed = (name) => views.find((each) => each.name === name);
 const linkInEmbed = (name) => /#[^"]+/.exec(files[name])[0].replaceAll('&amp;', '&');
 
 const open = async (hash) => {
   await openLink(hash, { loadProtocol }, new AbortController().signal);
-  while (state().pendingSeek !== null) session.frame(100);
+  while (state().pendingSeek !== null) pageSession.frame(100);
   expect([state().route.kind, state().notices]).toEqual(['run', []]);
 };
 

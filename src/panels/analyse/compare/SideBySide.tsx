@@ -7,7 +7,7 @@ import { sceneOf } from '../../../compare/table/replication.ts';
 import { historyCommands } from '../../../session/commands/history.ts';
 import { shownSlide, useSlideIndex } from '../../../session/lecture/slides.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
-import { SessionProvider, useOwnSession } from '../../../session/store.ts';
+import { SessionProvider, useContextSession } from '../../../session/store.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Stale } from '../../../ui/Stale.tsx';
@@ -178,8 +178,8 @@ const SeatedStage = ({
   clusters: { player, seatings },
   stage,
 }: PartProps & Pick<SideBySideProps, 'stage'>) => {
-  const own = useOwnSession();
-  return stage(seatings[player.sides.findIndex(({ session }) => session === own)]);
+  const targetSession = useContextSession();
+  return stage(seatings[player.sides.findIndex(({ session }) => session === targetSession)]);
 };
 
 const StepHeading = ({ clusters, fallback }: PartProps & { readonly fallback: string }) =>

@@ -15,7 +15,7 @@ import type { ViewHandlers } from '../../../session/page/controls.ts';
 import { lectureExit } from '../../../session/page/stepping.ts';
 import { replaceAddress } from '../../../session/routing/browser-history.ts';
 import { goTo } from '../../../session/routing/opening.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import type { Clusters } from './open-clusters.ts';
 
 /**
@@ -64,7 +64,7 @@ export const useSlides = (
   useEffect(() => {
     if (!isPresenting || clusters === undefined) return;
     const writeAddress = (): void => {
-      const { isOpeningLink, route } = session.store.getState();
+      const { isOpeningLink, route } = pageSession.store.getState();
       if (isOpeningLink || route.kind !== 'compare' || route.comparison !== shown) return;
       const view = { ...clusters.viewNow(), order: shown.order, showsResults };
       replaceAddress(comparisonHash(view));

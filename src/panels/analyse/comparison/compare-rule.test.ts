@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { raft } from '../../../protocols/raft/index.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { comparedUntil, compareRule, withRule } from './compare-rule.ts';
 
@@ -41,10 +41,10 @@ describe('how far two runs are compared', () => {
 
 describe('a comparison', () => {
   it('ends when something else is opened', () => {
-    session.open(raft, figure8(), 0, { isPausePressed: true });
+    pageSession.open(raft, figure8(), 0, { isPausePressed: true });
     compareRule(raft, figure8(), rule);
-    expect(session.store.getState().compared?.sides).toHaveLength(2);
-    session.open(raft, { ...figure8(), seed: 2 }, 0, { isPausePressed: true });
-    expect(session.store.getState().compared).toBeNull();
+    expect(pageSession.store.getState().compared?.sides).toHaveLength(2);
+    pageSession.open(raft, { ...figure8(), seed: 2 }, 0, { isPausePressed: true });
+    expect(pageSession.store.getState().compared).toBeNull();
   });
 });

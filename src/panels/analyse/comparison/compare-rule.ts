@@ -1,5 +1,5 @@
 import type { RunComparison } from '../../../session/state.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import type { RuleId } from '../../../sim/data/identifiers.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
@@ -59,11 +59,11 @@ export const ruleComparisonOf = (
 
 /** Opens a scenario with and without a rule, side by side. */
 export const compareRule = (...setup: Parameters<typeof ruleComparisonOf>): void =>
-  session.compare(ruleComparisonOf(...setup));
+  pageSession.compare(ruleComparisonOf(...setup));
 
 /** Opens the current run beside a run with the same actions, in which its first switched-off rule is on. */
 export const compareWithRuleOn = (): void => {
-  const { nowMicros, protocol, scenario } = session.playback.theRun();
+  const { nowMicros, protocol, scenario } = pageSession.playback.theRun();
   const [rule] = scenario.rulesOff ?? [];
   if (rule !== undefined) compareRule(protocol, scenario, rule, nowMicros);
 };

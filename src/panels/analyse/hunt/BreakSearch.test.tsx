@@ -6,7 +6,7 @@ import { loadDesign } from '../../../hunt/design/testing/designs.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { showsFoundRun } from '../../../session/search/found-run.ts';
 import { returnToOwnCluster } from '../../../session/search/own-cluster.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { mount, stubWorkers } from '../../testing/mount.tsx';
 import { BreakSearch } from './BreakSearch.tsx';
 
@@ -14,26 +14,26 @@ const START = { name: 'Find a run that breaks it' };
 
 const openWith = async (changes: Readonly<Record<string, string>>): Promise<void> => {
   const { protocol, scenario } = await loadDesign({ protocol: 'two-phase-commit', changes });
-  act(() => session.open(protocol, scenario, 0, { isPausePressed: true }));
+  act(() => pageSession.open(protocol, scenario, 0, { isPausePressed: true }));
 };
 
 it('keeps a result while its run plays, and drops it with its change', async () => {
   stubWorkers(createDesignHandlers(loadProtocol));
   await openWith({ 'restart-in-doubt': 'abort' });
-  const own = session.playback.theRun().scenario;
+  const own = pageSession.playback.theRun().scenario;
   const { findByRole, getByRole, queryByText, user } = mount(<BreakSearch />);
   await user.click(getByRole('button', START));
   await user.click(await findByRole('button', { name: /^Step through the run\. Unsafe/ }));
-  expect(session.playback.theRun().scenario.title).toBe('Run found by the search');
+  expect(pageSession.playback.theRun().scenario.title).toBe('Run found by the search');
   expect(queryByText(/^Unsafe/)).not.toBeNull();
-  expect([session.store.getState().mode, session.playback.theRun().nowMicros]).toEqual([
+  expect([pageSession.store.getState().mode, pageSession.playback.theRun().nowMicros]).toEqual([
     'paused',
     0,
   ]);
-  expect(showsFoundRun(session.store.getState())).toBe(true);
-  act(() => returnToOwnCluster(session));
-  expect(session.playback.theRun().scenario).toEqual(own);
-  expect(showsFoundRun(session.store.getState())).toBe(false);
+  expect(showsFoundRun(pageSession.store.getState())).toBe(true);
+  act(() => returnToOwnCluster(pageSession));
+  expect(pageSession.playback.theRun().scenario).toEqual(own);
+  expect(showsFoundRun(pageSession.store.getState())).toBe(false);
   await openWith({ 'restart-in-doubt': 'commit' });
   expect(queryByText(/^Unsafe/)).toBeNull();
 });

@@ -1,5 +1,5 @@
 import { withJudgedProperties } from '../../../check/changed/requirements.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -102,7 +102,7 @@ export const ModelCheckingButtons = ({
         <Button
           large
           look="accent"
-          onClick={() => session.open(protocol, found, 0, { isPausePressed: false })}
+          onClick={() => pageSession.open(protocol, found, 0, { isPausePressed: false })}
         >
           Open this run
         </Button>

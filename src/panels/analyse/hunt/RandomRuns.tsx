@@ -1,6 +1,6 @@
 import { FAULT_KINDS } from '../../../hunt/bounds.ts';
 import { asScenario } from '../../../hunt/found.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -153,7 +153,7 @@ export const RandomRunsButtons = ({
           large
           look="accent"
           onClick={() =>
-            session.open(protocol, asScenario(found, protocol), 0, { isPausePressed: false })
+            pageSession.open(protocol, asScenario(found, protocol), 0, { isPausePressed: false })
           }
         >
           Open this run

@@ -1,7 +1,7 @@
 import { type SweepView, sweepHash } from '../../../compare/sweeps/sweep-address.ts';
 import { replaceAddress } from '../../../session/routing/browser-history.ts';
 import { goTo } from '../../../session/routing/opening.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import type { Drawn, Sweep } from '../../../sim/protocol/sweep.ts';
 
 /** Shows a changed sweep in a new browser history entry, so that Back undoes the change. */
@@ -16,5 +16,5 @@ export const changeChart = ({ sweep, ...rest }: SweepView, changes: Drawn): void
     sweep: { ...sweep, drawn: { ...sweep.drawn, ...changes } },
   };
   replaceAddress(sweepHash(shown));
-  session.navigate({ kind: 'sweep', sweep: shown });
+  pageSession.navigate({ kind: 'sweep', sweep: shown });
 };

@@ -2,7 +2,7 @@ import { type ComponentProps, type ReactNode, useId, useRef, useState } from 're
 import { findProblems } from '../../../scenario/files/find-problems.ts';
 import { limits, parseScenario } from '../../../scenario/schema/schema.ts';
 import { type FormValues, saveDraft, useDraft } from '../../../session/storage/drafts.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { setAuthoring } from '../../../session/story/authoring.ts';
 import { keepSteps, showBorrowedStep } from '../../../session/story/edited-run.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -86,8 +86,8 @@ export const replaceScenario = ({ protocol, scenario: before }: Run, scenario: S
   if (scenario.captions?.some(({ atMicros }) => atMicros > scenario.untilMicros))
     throw new FieldError('end', 'The run would end before its last caption.');
   keepSteps(before, scenario);
-  session.rewrite(scenario);
-  showBorrowedStep(session);
+  pageSession.rewrite(scenario);
+  showBorrowedStep(pageSession);
 };
 
 interface FormDialogProps {

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { describeStopsToCheck, needsCheck } from '../../../session/corrections/stops-to-check.ts';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import type { Caption } from '../../../sim/scenario/scenario.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './WordsToCheck.module.css';
@@ -15,7 +15,9 @@ export const WordsToCheck = ({ children }: { readonly children?: ReactNode }) =>
   return (
     <p className={styles['notice']}>
       <span data-spoken>{text}</span>
-      <Button onClick={() => session.store.getState().ownWords?.accept()}>Mark as checked</Button>
+      <Button onClick={() => pageSession.store.getState().ownWords?.accept()}>
+        Mark as checked
+      </Button>
     </p>
   );
 };

@@ -2,7 +2,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { formatSeconds } from '../../../scenario/links/seconds.ts';
 import { followOwnWords } from '../../../session/corrections/follow.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { setAuthoring } from '../../../session/story/authoring.ts';
 import { playAfterRequest } from '../../../session/testing/main-request.ts';
 import { mount } from '../../testing/mount.tsx';
@@ -10,13 +10,13 @@ import { ActionDialog } from './ActionDialog.tsx';
 import { editCaptions } from './edit-captions.ts';
 import { goToStep } from './step-actions.ts';
 
-const { getState } = session.store;
-const { theRun } = session.playback;
+const { getState } = pageSession.store;
+const { theRun } = pageSession.playback;
 
 const settle = (): Promise<unknown> =>
   vi.waitUntil(
     () => {
-      while (getState().pendingSeek !== null) session.frame(100);
+      while (getState().pendingSeek !== null) pageSession.frame(100);
       return getState().ownWords?.editor && !getState().ownWords.isOutdated;
     },
     { interval: 5 },
@@ -26,12 +26,12 @@ it.each([
   ['earlier', -10_000],
   ['later', 10_000],
 ])('follows an action that is moved %s to its new time', async (_, shiftMicros) => {
-  onTestFinished(followOwnWords(session));
+  onTestFinished(followOwnWords(pageSession));
   onTestFinished(() => setAuthoring(false));
   const play = await playAfterRequest('raft', [
     (each) => each.session.intervene({ kind: 'kill', node: 'n3' }),
   ]);
-  session.open(play.run().protocol, play.run().scenario, 0, { isPausePressed: true });
+  pageSession.open(play.run().protocol, play.run().scenario, 0, { isPausePressed: true });
   await editCaptions();
   await settle();
   const [, crash] = theRun().scenario.script;

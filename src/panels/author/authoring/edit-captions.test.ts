@@ -4,7 +4,7 @@ import { listCaptions } from '../../../narration/stops/to-story.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { readNow } from '../../../session/actions/instant-requests.ts';
 import { followOwnWords } from '../../../session/corrections/follow.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { setAuthoring } from '../../../session/story/authoring.ts';
 import { loadSteps } from '../../../session/story/edited-run.ts';
 import { stopsIn } from '../../../session/story/story-state.ts';
@@ -18,8 +18,8 @@ import { editCaptions } from './edit-captions.ts';
 import { applySteps, goToStep, rewordCaption } from './step-actions.ts';
 import { insertStep, stepsOf, withSteps } from './story-steps.ts';
 
-const { getState } = session.store;
-const { theRun } = session.playback;
+const { getState } = pageSession.store;
+const { theRun } = pageSession.playback;
 const storyNow = () => theRun().scenario;
 const textNow = () =>
   storyNow()
@@ -27,20 +27,20 @@ const textNow = () =>
     .join('\n');
 const actionsNow = () => storyNow().script.map(({ intervention }) => intervention);
 const stopWith = (text: RegExp) => storyNow().captions.find((each) => text.test(each.text));
-const read = ({ session: own }: FreePlay) => readNow(undefined, own);
+const read = ({ session }: FreePlay) => readNow(undefined, session);
 const copyOf = (value) => JSON.parse(JSON.stringify(value));
 
 const settle = (): Promise<unknown> =>
   vi.waitUntil(
     () => {
-      while (getState().pendingSeek !== null) session.frame(100);
+      while (getState().pendingSeek !== null) pageSession.frame(100);
       return getState().ownWords?.editor && !getState().ownWords.isOutdated;
     },
     { interval: 5 },
   );
 
 const edit = async ({ protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>): Promise<void> => {
-  session.open(protocol, scenario, 0, { isPausePressed: true });
+  pageSession.open(protocol, scenario, 0, { isPausePressed: true });
   await editCaptions();
   await settle();
 };
@@ -52,12 +52,12 @@ const editRequests = async (): Promise<void> =>
 const crashLeaderAt = async (atMicros: number): Promise<void> => {
   goToStep(atMicros);
   await settle();
-  session.intervene({ kind: 'kill', node: actionsNow()[0].to });
+  pageSession.intervene({ kind: 'kill', node: actionsNow()[0].to });
   await settle();
 };
 
 beforeEach(() => {
-  onTestFinished(followOwnWords(session));
+  onTestFinished(followOwnWords(pageSession));
   onTestFinished(() => setAuthoring(false));
 });
 
@@ -75,7 +75,7 @@ describe('a correction in the editor', () => {
     expect(textNow()).not.toContain('queues');
     expect(textNow()).toMatch(/The write x=1 .*crashes.*leads term 2.*The write x=2 .*read/s);
     expect(stopWith(/crashes/).atMicros).toBe(theRun().nowMicros);
-    session.undo();
+    pageSession.undo();
     await settle();
     expect(storyNow()).toEqual(before);
   });
@@ -122,7 +122,7 @@ describe('a correction in the editor', () => {
       intervention: { kind: 'kill', node: first.intervention.to },
     };
     setAuthoring(true, { kind: 'text' });
-    session.rewrite({ ...storyNow(), script: [first, crash, ...later] });
+    pageSession.rewrite({ ...storyNow(), script: [first, crash, ...later] });
     await settle();
     expect(storyNow().script.slice(2)).toEqual(later);
   });
@@ -133,7 +133,7 @@ it('keeps the later actions at their times when a reader acts', async () => {
   const { script } = storyNow();
   setAuthoring(false);
   goToStep(stopWith(/The write x=1 /).atMicros);
-  session.intervene({ kind: 'kill', node: actionsNow()[0].to });
+  pageSession.intervene({ kind: 'kill', node: actionsNow()[0].to });
   expect(storyNow().script.toSpliced(1, 1)).toEqual(script);
 });
 

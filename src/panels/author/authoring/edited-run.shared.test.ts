@@ -6,7 +6,7 @@ import { regressionSeedsOf } from '../../../protocols/testing/every-folder/confo
 import { randomSearch } from '../../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
 import { parseScenario } from '../../../scenario/schema/schema.ts';
-import { type Session, session } from '../../../session/store.ts';
+import { pageSession, type Session } from '../../../session/store.ts';
 import { setAuthoring } from '../../../session/story/authoring.ts';
 import { showSteps } from '../../../session/story/edited-run.ts';
 import { story } from '../../../session/story/story.ts';
@@ -24,9 +24,9 @@ import { bandSubjectOf } from '../../run/story/band-subject.ts';
 import { loadPrintout } from '../print/load-printout.ts';
 import { editCaptions } from './edit-captions.ts';
 
-const settle = (own: Session): void => {
-  const state = own.store.getState;
-  while (state().pendingSeek !== null || state().mode === 'playing') own.frame(100);
+const settle = (session: Session): void => {
+  const state = session.store.getState;
+  while (state().pendingSeek !== null || state().mode === 'playing') session.frame(100);
 };
 
 const pictureOf = ({ store }: Session) => {
@@ -60,17 +60,17 @@ const playFreely = async (protocol: Protocol, seed: number) => {
 
 /** Goes through the page's story from its first stop, and returns the picture of each. */
 const stepThrough = () => {
-  const { theRun } = session.playback;
+  const { theRun } = pageSession.playback;
   const { captions } = theRun().scenario;
-  session.seekTo(captions[0].atMicros);
-  settle(session);
+  pageSession.seekTo(captions[0].atMicros);
+  settle(pageSession);
   return captions.map(({ atMicros }) => {
     // A violation can have a stop of its own in between.
     while (theRun().nowMicros < atMicros) {
       story.next();
-      settle(session);
+      settle(pageSession);
     }
-    return pictureOf(session);
+    return pictureOf(pageSession);
   });
 };
 
@@ -81,23 +81,23 @@ export const tests: SharedTests = (protocol) => {
     async (seeds) => {
       vi.stubGlobal('location', new URL('https://example.org/'));
       vi.stubGlobal('matchMedia', () => ({ matches: true }));
-      onTestFinished(session.followSubject(bandSubjectOf));
+      onTestFinished(pageSession.followSubject(bandSubjectOf));
       onTestFinished(() => setAuthoring(false));
       for (const seed of seeds) {
         const { pictures, scenario } = await playFreely(protocol, seed);
-        session.open(protocol, scenario, 0, { isPausePressed: true });
+        pageSession.open(protocol, scenario, 0, { isPausePressed: true });
         await editCaptions();
         expect(stepThrough()).toEqual(pictures);
 
         setAuthoring(false);
-        const edited = session.playback.theRun().scenario;
+        const edited = pageSession.playback.theRun().scenario;
         const captions = edited.captions.map((each, index) => ({ ...each, text: `No. ${index}` }));
         const reopen = () => {
           const file = JSON.parse(JSON.stringify({ ...edited, captions }));
-          session.open(protocol, parseScenario(file).scenario, 0, { isPausePressed: true });
+          pageSession.open(protocol, parseScenario(file).scenario, 0, { isPausePressed: true });
         };
         reopen();
-        await showSteps(session, session.playback.theRun());
+        await showSteps(pageSession, pageSession.playback.theRun());
         expect(stepThrough()).toEqual(pictures);
 
         reopen();

@@ -3,7 +3,7 @@ import { formatScenario, parseScenarioFile } from '../../../scenario/files/file.
 import { withRevision } from '../../../scenario/revisions.ts';
 import { UNTITLED_STORY } from '../../../scenario/stories/untitled.ts';
 import { createDraftSaver, type Draft, readDrafts } from '../../../session/course/drafts.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 
 /** The storage key of the story drafts. Each draft's text is a scenario file. */
@@ -29,7 +29,7 @@ const wordsOf = ({
  * challenge, or is stored already.
  */
 const unsavedDraft = (): Draft | null => {
-  const { run } = session.store.getState();
+  const { run } = pageSession.store.getState();
   if (run === null) return null;
   const { protocol, scenario } = run;
   const isOwn = protocol.scenarios.every((entry) => entry.scenario !== scenario);
@@ -50,9 +50,9 @@ export const saveOpenStory = (): void => {
  * function that unsubscribes.
  */
 export const keepStoryDrafts = (): (() => void) => {
-  let latest = session.store.getState().run?.scenario;
+  let latest = pageSession.store.getState().run?.scenario;
   let save = createDraftSaver(STORAGE_KEY);
-  return session.store.subscribe(({ canUndo, run, visit }, before) => {
+  return pageSession.store.subscribe(({ canUndo, run, visit }, before) => {
     // An edit is recognised by the undo step that it adds. Opening a link or a file clears the undo history instead.
     const isEdit = visit.isNew && canUndo;
     if (run === null || (run.scenario === latest && visit === before.visit)) return;
@@ -81,7 +81,7 @@ export const loadStoryDraft = async ({ text }: Draft): Promise<() => void> => {
   );
   return () => {
     const [problem] = playText(read);
-    if (problem) session.store.setState({ notices: [problem.sentence] });
-    else session.store.getState().ownWords?.accept();
+    if (problem) pageSession.store.setState({ notices: [problem.sentence] });
+    else pageSession.store.getState().ownWords?.accept();
   };
 };

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { raft } from '../../../protocols/raft/index.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { World } from '../../../sim/world/world.ts';
 import { findTextErrors, playText, readText, textOfScenario } from './story-text.ts';
@@ -15,15 +15,15 @@ const scenario: Scenario = {
   untilMicros: 2_000_000,
 };
 const text = textOfScenario(raft, scenario);
-const shown = () => session.store.getState().run?.scenario;
+const shown = () => pageSession.store.getState().run?.scenario;
 
-beforeEach(() => session.open(raft, scenario, 0, { isPausePressed: true }));
+beforeEach(() => pageSession.open(raft, scenario, 0, { isPausePressed: true }));
 
 it('describes the whole scenario and can be played again', async () => {
   expect(await findTextErrors(text)).toEqual([]);
   expect(playText(await readText(text.replace('crash n2', 'crash n3')))).toEqual([]);
   expect(shown()?.script[0]?.intervention).toEqual({ kind: 'kill', node: 'n3' });
-  session.undo();
+  pageSession.undo();
   expect(shown()?.script).toEqual(scenario.script);
 });
 

@@ -7,7 +7,7 @@ import {
   type StoryDetails,
   validateFile,
 } from '../../../scenario/files/read-file.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { ScenarioError } from '../../../sim/scenario/errors.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
@@ -57,9 +57,10 @@ export const playText = (read: ReadText): readonly StoryProblem[] => {
   const flaw = findChallengeFlaw(protocol, scenario);
   if (flaw !== null) return [{ line: lineOf(['challenge', flaw.field]), sentence: flaw.sentence }];
   try {
-    if (protocol.id === session.store.getState().run?.protocol.id) session.rewrite(scenario);
-    else session.open(protocol, scenario, details?.opensAtMicros);
-    session.store.setState({ storyDetails: details, notices: notices.map(noticeText) });
+    if (protocol.id === pageSession.store.getState().run?.protocol.id)
+      pageSession.rewrite(scenario);
+    else pageSession.open(protocol, scenario, details?.opensAtMicros);
+    pageSession.store.setState({ storyDetails: details, notices: notices.map(noticeText) });
     return [];
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;

@@ -1,12 +1,12 @@
 import { keepFormerSize } from '../../../scenario/files/former-size.ts';
 import { withRevision } from '../../../scenario/revisions.ts';
 import { type FormValues, loadDraft, saveDraft } from '../../../session/storage/drafts.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { saveOpenStory } from './story-drafts.ts';
 import { textOfScenario } from './story-text.ts';
 
 const printOpenScenario = (hasDetails: boolean): string => {
-  const { run, storyDetails } = session.store.getState();
+  const { run, storyDetails } = pageSession.store.getState();
   if (run === null) return '';
   const { protocol, scenario } = run;
   // The text without details is compared with the `printed` field of stored drafts, so it must stay exactly as earlier
@@ -18,7 +18,7 @@ const printOpenScenario = (hasDetails: boolean): string => {
 
 /** Returns the name under which the open story's text draft is stored. */
 export const textDraftName = (): string => {
-  const scenario = session.store.getState().run?.scenario;
+  const scenario = pageSession.store.getState().run?.scenario;
   return `text.${scenario?.protocol}.${scenario?.title ?? ''}`;
 };
 

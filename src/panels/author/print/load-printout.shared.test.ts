@@ -4,7 +4,7 @@ import { figureInput } from '../../../kit/figures/input.ts';
 import { harmAt } from '../../../narration/violations.ts';
 import { isRegistered } from '../../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { shuffled, streamKey } from '../../../sim/data/random.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { describeStage } from '../../../stage/description/describe-stage.ts';
@@ -24,8 +24,8 @@ export const tests: SharedTests = (protocol) => {
   it('ends a playground’s slides on the shared moment, and shows each page as a replay would', async () => {
     const { scenario } = protocol.scenarios.find(({ id }) => id === 'playground');
     const [sharedMicros] = shuffled(streamKey(1, protocol.id), [400_000, 1_234_567, 3_000_000]);
-    session.open(protocol, scenario, sharedMicros, { isPausePressed: true });
-    while (session.store.getState().pendingSeek !== null) session.frame(100);
+    pageSession.open(protocol, scenario, sharedMicros, { isPausePressed: true });
+    while (pageSession.store.getState().pendingSeek !== null) pageSession.frame(100);
     const { pages } = await loadPrintout(new AbortController().signal);
     expect(pages.at(-1).atMicros).toBe(sharedMicros);
     const replay = Run.start(protocol, scenario);
@@ -38,7 +38,7 @@ export const tests: SharedTests = (protocol) => {
 
   it('shows nothing on a page of the introduction that only a later page knows', async () => {
     const { scenario } = protocol.scenarios.find(({ id }) => id === 'first-visit');
-    session.open(protocol, scenario, 0, { isPausePressed: true });
+    pageSession.open(protocol, scenario, 0, { isPausePressed: true });
     const { pages } = await loadPrintout(new AbortController().signal);
     const own = await protocol.loadFigure?.();
     const pictureOf = (run: Run) => ({

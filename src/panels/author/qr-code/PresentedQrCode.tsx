@@ -1,13 +1,13 @@
 import { linkTo } from '../../../session/routing/address.ts';
 import { shareUrl } from '../../../session/routing/public-site.ts';
 import { sharedViewOf } from '../../../session/routing/shared-view.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { useAsync } from '../../common/use-async.ts';
 import { QrScreen } from './QrCode.tsx';
 
 const loadUrl = async (): Promise<string | null> => {
-  if (session.store.getState().run === null) return shareUrl(location.href);
-  const link = await linkTo(sharedViewOf(session));
+  if (pageSession.store.getState().run === null) return shareUrl(location.href);
+  const link = await linkTo(sharedViewOf(pageSession));
   return link.kind === 'link' ? link.url : null;
 };
 

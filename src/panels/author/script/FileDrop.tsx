@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { useRecorded } from '../../analyse/recorded/recorded-store.ts';
@@ -63,7 +63,7 @@ const FileDrop = () => {
         <Dialog
           narrow
           title={`${refused.name} cannot be opened`}
-          onClose={() => session.showFileError(null)}
+          onClose={() => pageSession.showFileError(null)}
         >
           {refused.sentence.split('\n').map((line) => (
             <ErrorMessage key={line} className={styles['reason']} text={line} />

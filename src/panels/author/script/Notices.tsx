@@ -1,4 +1,4 @@
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import { useIsNearQuestion } from '../../../session/story/use-is-near-question.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
@@ -35,7 +35,7 @@ export const Notices = () => {
     >
       <Status>{notices.join(' ')}</Status>
       <ScaleTimeouts />
-      <Button onClick={() => session.store.setState({ notices: [] })}>Dismiss</Button>
+      <Button onClick={() => pageSession.store.setState({ notices: [] })}>Dismiss</Button>
     </aside>
   );
 };

@@ -4,7 +4,7 @@ import { flushSync } from 'react-dom';
 import { currentBranch } from '../../../session/branches/branches.ts';
 import { historyCommands } from '../../../session/commands/history.ts';
 import { isAssignedItem, useCourseContext } from '../../../session/course/context.ts';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import { useAuthoring } from '../../../session/story/authoring.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { standalone } from '../../../standalone/page.ts';
@@ -76,7 +76,7 @@ const Script = ({ run }: { readonly run: Run }) => {
   const [isAdding, setIsAdding] = useState(false);
   const [keys] = useState(() => new RowKeys());
   const { list, focusOn, focusOnKey } = useLineFocus(keys);
-  const branch = currentBranch(session.treeNow());
+  const branch = currentBranch(pageSession.treeNow());
   const textOf = useEntryText();
   const around = surroundingsOf(run);
   const script = { scenario: branch.scenario, off: branch.off };
@@ -94,7 +94,7 @@ const Script = ({ run }: { readonly run: Run }) => {
     if (shown !== null) focusOn(shown);
     flushSync(() => setIsAdding(false));
     if (shown !== null) return;
-    session.dismissError();
+    pageSession.dismissError();
     addButton.current?.focus();
   };
   return (

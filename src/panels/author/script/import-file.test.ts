@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { formatScenario } from '../../../scenario/files/file.ts';
 import { beginOpening } from '../../../session/routing/opening.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { importFile, importFiles } from './import-file.ts';
 
@@ -21,21 +21,21 @@ const fileOf = (content: BlobPart, name = 'mine.json'): File => new File([conten
 /** Returns the reason that a file is rejected. */
 const refusal = async (content: BlobPart): Promise<string> => {
   expect(await importFile(fileOf(content), beginOpening())).toBe(false);
-  return session.store.getState().fileError?.sentence ?? 'no reason';
+  return pageSession.store.getState().fileError?.sentence ?? 'no reason';
 };
 /** Returns the number of the line that contains a text. */
 const lineOf = (text: string, what: string): number =>
   text.slice(0, text.indexOf(what)).split('\n').length;
 
 beforeEach(() => {
-  session.showFileError(null);
+  pageSession.showFileError(null);
 });
 
 describe('a file that is opened', () => {
   it('shows its scenario from the start', async () => {
     expect(await importFile(fileOf(good), beginOpening())).toBe(true);
-    expect(session.store.getState().run?.scenario).toEqual(scenario);
-    expect(session.store.getState().fileError).toBeNull();
+    expect(pageSession.store.getState().run?.scenario).toEqual(scenario);
+    expect(pageSession.store.getState().fileError).toBeNull();
   });
 });
 
@@ -45,7 +45,7 @@ describe('a story that is opened', () => {
 
   it('shows its scenario from the start', async () => {
     expect(await importFile(fileOf(text, 'mine.txt'), beginOpening())).toBe(true);
-    expect(session.store.getState().run?.scenario).toEqual({ ...scenario, title: 'Two die' });
+    expect(pageSession.store.getState().run?.scenario).toEqual({ ...scenario, title: 'Two die' });
   });
 
   it('is reported with the line that refers to something missing', async () => {
@@ -94,13 +94,13 @@ describe('a file that cannot be opened', () => {
     const folder = fileOf('');
     folder.arrayBuffer = () => Promise.reject(new DOMException('', 'NotFoundError'));
     expect(await importFile(folder, beginOpening())).toBe(false);
-    expect(session.store.getState().fileError?.sentence).toMatch(/cannot be read/);
+    expect(pageSession.store.getState().fileError?.sentence).toMatch(/cannot be read/);
   });
 
   it('can be one of several dropped together: none of them is opened', async () => {
-    const before = session.store.getState().opening;
+    const before = pageSession.store.getState().opening;
     expect(await importFiles([fileOf(good), fileOf(good)], beginOpening())).toBe(false);
-    expect(session.store.getState().fileError?.name).toBe('2 files at once');
-    expect(session.store.getState().opening).toBe(before);
+    expect(pageSession.store.getState().fileError?.name).toBe('2 files at once');
+    expect(pageSession.store.getState().opening).toBe(before);
   });
 });

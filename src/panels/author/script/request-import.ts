@@ -1,5 +1,5 @@
 import { beginOpening } from '../../../session/routing/opening.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { messageOf } from '../../common/use-async.ts';
 
 /** Opens files that were dropped or chosen, unless the user opens something else first. The importer loads on first use. */
@@ -11,6 +11,7 @@ export const requestImport = async (
     const [{ importFiles }, listed] = await Promise.all([import('./import-file.ts'), files]);
     await importFiles(listed, signal);
   } catch (error) {
-    if (!signal.aborted) session.showFileError({ name: 'The file', sentence: messageOf(error) });
+    if (!signal.aborted)
+      pageSession.showFileError({ name: 'The file', sentence: messageOf(error) });
   }
 };

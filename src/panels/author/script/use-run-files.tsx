@@ -1,7 +1,7 @@
 import { type ReactNode, useRef } from 'react';
 import { withRevision } from '../../../scenario/revisions.ts';
 import { linkHere } from '../../../session/routing/address.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { fileNameOf, saveFile } from '../../../ui/save-file.ts';
 import { messageOf } from '../../common/use-async.ts';
 import { requestImport } from './request-import.ts';
@@ -11,8 +11,8 @@ import { requestImport } from './request-import.ts';
  * saved as its link, because a scenario file can contain neither.
  */
 const formatRun = async (): Promise<readonly [extension: string, content: Blob]> => {
-  const { protocol, scenario } = session.playback.theRun();
-  if (protocol.code || session.store.getState().companion) {
+  const { protocol, scenario } = pageSession.playback.theRun();
+  if (protocol.code || pageSession.store.getState().companion) {
     const link = await linkHere();
     if (link?.kind !== 'link') throw new Error(link?.problem.sentence);
     return ['txt', new Blob([`${link.hash}\n`], { type: 'text/plain' })];
@@ -23,14 +23,14 @@ const formatRun = async (): Promise<readonly [extension: string, content: Blob]>
 };
 
 const save = async (): Promise<void> => {
-  const { protocol, scenario } = session.playback.theRun();
+  const { protocol, scenario } = pageSession.playback.theRun();
   try {
     const [extension, content] = await formatRun();
     const name = `${fileNameOf(scenario.title ?? protocol.title)}.${extension}`;
     saveFile(name, content);
-    session.announce(`Saved ${name}.`);
+    pageSession.announce(`Saved ${name}.`);
   } catch (error) {
-    session.showError(`The run could not be saved. ${messageOf(error)}`);
+    pageSession.showError(`The run could not be saved. ${messageOf(error)}`);
   }
 };
 

@@ -9,7 +9,7 @@ import { hasBranchData, partnerOf } from '../../../session/branches/branches.ts'
 import { twinBranchOf } from '../../../session/branches/twin-branch.ts';
 import { linkTo } from '../../../session/routing/address.ts';
 import type { SharedView } from '../../../session/routing/shared-view.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { omitFields } from '../../../sim/scenario/fields.ts';
 import type { Opening } from '../../../standalone/page.ts';
 import { fileNameOf, saveFile } from '../../../ui/save-file.ts';
@@ -44,7 +44,7 @@ const openingOf = async (shared: SharedView): Promise<Opening> => {
   const { tree, view } = shared;
   const plain = openingOfRun(shared);
   const partner = partnerOf(tree);
-  const hasChange = session.store.getState().setupChange?.after === shared.scenario;
+  const hasChange = pageSession.store.getState().setupChange?.after === shared.scenario;
   if (!(partner || hasBranchData(tree) || hasChange || view.note || view.inspected)) return plain;
   const link = await linkTo({ ...shared, scenario: omitFields(shared.scenario, 'challenge') });
   if (link.kind === 'problem') throw new CourseError(link.problem.sentence);

@@ -15,7 +15,7 @@ import { hasStopAfter } from '../../../session/page/run-edges.ts';
 import { stepRun } from '../../../session/page/stepping.ts';
 import { openLink } from '../../../session/routing/open-link.ts';
 import { sharedViewOf } from '../../../session/routing/shared-view.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { story } from '../../../session/story/story.ts';
 import { isStory } from '../../../session/story/story-state.ts';
 import { addressViewer } from '../../../session/text/address-viewer.ts';
@@ -36,14 +36,14 @@ change enough-votes to "|votes| >= 2"
 0 ms partition n1 n2
 `;
 
-const { getState } = session.store;
-const run = session.playback.theRun;
+const { getState } = pageSession.store;
+const run = pageSession.playback.theRun;
 
 /** Finishes any motion, and returns the caption. */
 const settle = (): string => {
   // A second press skips a story's motion.
   if (getState().mode === 'playing' && isStory(run().scenario)) story.next();
-  while (getState().pendingSeek !== null || session.playback.isDriven()) session.frame(100);
+  while (getState().pendingSeek !== null || pageSession.playback.isDriven()) pageSession.frame(100);
   return bandContentOf(getState()).text;
 };
 
@@ -77,7 +77,7 @@ const pressUntilLeft = async (direction): Promise<string[]> => {
 /** Saves the run with the default choice, and plays it backwards and then forwards. */
 const present = async (protocol, previous?): Promise<string[]> => {
   const part = partOf(getState(), defaultLinkStart(run().scenario));
-  const { link } = await lectureItem(part, sharedViewOf(session, 'all'), previous);
+  const { link } = await lectureItem(part, sharedViewOf(pageSession, 'all'), previous);
   const backwards = await walk(protocol, link, 'back');
   const forwards = await walk(protocol, link, 'next');
   expect(backwards.toReversed()).toEqual(forwards);
@@ -92,7 +92,7 @@ export const tests: SharedTests = (protocol) => {
     vi.stubGlobal('matchMedia', () => ({ matches: true }));
     await loadGuide(protocol);
     const { opensAtMicros = 0, scenario } = freePlayOf(protocol);
-    session.open(protocol, scenario, Math.max(opensAtMicros, 1_000), { isPausePressed: true });
+    pageSession.open(protocol, scenario, Math.max(opensAtMicros, 1_000), { isPausePressed: true });
   });
 
   afterEach(() => {
@@ -111,14 +111,14 @@ export const tests: SharedTests = (protocol) => {
     const rehearse = (presses: number): void => {
       rehearsed.push(settle());
       for (let press = 0; press < presses && nextStopMicros(run()) !== null; press++) {
-        session.nextMoment();
+        pageSession.nextMoment();
         rehearsed.push(settle());
       }
     };
     const node = `n${pick('node', [...Array(run().scenario.nodes).keys()]) + 1}`;
-    writeNow(undefined, session);
+    writeNow(undefined, pageSession);
     if (getState().touched) rehearse(pick('write', [1, 2, 3]));
-    session.intervene({ kind: 'kill', node });
+    pageSession.intervene({ kind: 'kill', node });
     rehearse(pick('crash', [1, 2, 9]));
     const { length } = run().scenario.script;
     expect(await present(protocol)).toEqual(rehearsed);
@@ -127,15 +127,15 @@ export const tests: SharedTests = (protocol) => {
 
   it('has the same steps in a deck, on slides and in a handout, and adds no action', async () => {
     const { signal } = new AbortController();
-    expect(await embedLinksOf(sharedViewOf(session), 'moment')).toBeUndefined();
-    writeNow(undefined, session);
+    expect(await embedLinksOf(sharedViewOf(pageSession), 'moment')).toBeUndefined();
+    writeNow(undefined, pageSession);
     settle();
-    if (getState().touched) session.nextMoment();
+    if (getState().touched) pageSession.nextMoment();
     settle();
-    session.intervene({ kind: 'kill', node: pick('victim', ['n1', 'n2']) });
+    pageSession.intervene({ kind: 'kill', node: pick('victim', ['n1', 'n2']) });
     settle();
     const { script } = run().scenario;
-    const { play } = await embedLinksOf(sharedViewOf(session), 'moment');
+    const { play } = await embedLinksOf(sharedViewOf(pageSession), 'moment');
     const slides = (await loadPrintout(signal)).pages.map(({ sides }) => sides[0].caption);
     const handout = await loadLastRun(play, signal);
     expect([...handout.steps, handout.caption]).toEqual(slides);
@@ -150,15 +150,15 @@ export const tests: SharedTests = (protocol) => {
   it.each([0, 1])(
     'starts at the first new action only if it continues the item before (%i)',
     async (seedChange) => {
-      session.intervene({ kind: 'kill', node: 'n1' });
+      pageSession.intervene({ kind: 'kill', node: 'n1' });
       const first = settle();
-      session.nextMoment();
+      pageSession.nextMoment();
       settle();
       const { nowMicros, scenario } = run();
-      session.seekTo(nowMicros + 1_000);
-      session.intervene({ kind: 'restart', node: 'n1' });
+      pageSession.seekTo(nowMicros + 1_000);
+      pageSession.intervene({ kind: 'restart', node: 'n1' });
       const second = settle();
-      session.nextMoment();
+      pageSession.nextMoment();
       settle();
       const previous = {
         scenario: { ...scenario, seed: scenario.seed + seedChange },
@@ -177,8 +177,8 @@ export const tests: SharedTests = (protocol) => {
         new AbortController().signal,
       );
       expect(hasStopAfter(run())).toBe(true);
-      session.intervene({ kind: 'kill', node: 'n1' });
-      session.skipToEnding();
+      pageSession.intervene({ kind: 'kill', node: 'n1' });
+      pageSession.skipToEnding();
       settle();
       expect([nextStopMicros(run()), hasStopAfter(run())]).toEqual([null, true]);
     });
@@ -186,7 +186,7 @@ export const tests: SharedTests = (protocol) => {
   if (protocol.id === 'raft')
     it('plays a found run from its start, although it was opened at its end', async () => {
       const { scenario } = storyRun(protocol, FOUND);
-      session.open(protocol, scenario, scenario.untilMicros, { isPausePressed: true });
+      pageSession.open(protocol, scenario, scenario.untilMicros, { isPausePressed: true });
       await loadGuide(protocol);
       const captions = await present(protocol);
       expect(captions[0]).not.toContain('violated');
@@ -195,7 +195,7 @@ export const tests: SharedTests = (protocol) => {
 
   it('plays a story from its first caption to its end', async () => {
     const { scenario } = protocol.scenarios.find(({ id }) => id === 'first-visit');
-    session.open(protocol, scenario, 0, { isPausePressed: true });
+    pageSession.open(protocol, scenario, 0, { isPausePressed: true });
     const written = stopsOf(scenario.captions).map(({ text }) => text);
     const captions = await present(protocol);
     expect(captions.filter((text) => written.includes(text))).toEqual(written);
@@ -207,7 +207,7 @@ export const tests: SharedTests = (protocol) => {
     const { experiments } = await loadGuide(protocol);
     // One without a setup has the same script as untouched free play.
     const bare = experiments.find(({ setup }) => !setup?.length);
-    startExperiment(session, bare ?? pick('experiment', experiments), true);
+    startExperiment(pageSession, bare ?? pick('experiment', experiments), true);
     expect(await present(protocol)).not.toContain(protocol.summary);
     expect([nextStopMicros(run()), currentOutcome(run()).turn]).toEqual([null, undefined]);
   });

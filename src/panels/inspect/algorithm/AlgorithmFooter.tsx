@@ -6,7 +6,7 @@ import { changedListingOf } from '../../../session/algorithm/changed-listing.ts'
 import { useChosenLine } from '../../../session/algorithm/chosen-line.ts';
 import { linkToLine } from '../../../session/algorithm/line-link.ts';
 import { copyText } from '../../../session/page/copy-text.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Status } from '../../../ui/Status.tsx';
 import { useAction } from '../../common/use-async.ts';
@@ -50,7 +50,7 @@ export const AlgorithmFooter = ({ algorithm }: { readonly algorithm: AlgorithmSt
           ? `This variant of the algorithm has no line “${lineId}”.`
           : message}{' '}
         {elsewhere !== null && (
-          <Button look="link" onClick={() => openElsewhere(session)}>
+          <Button look="link" onClick={() => openElsewhere(pageSession)}>
             See it in “{elsewhere.scenario.title}”
           </Button>
         )}

@@ -5,7 +5,7 @@ import type { Line } from '../../../kit/algorithm/listing.ts';
 import { hasBlank } from '../../../session/algorithm/changed-listing.ts';
 import { setDraft, setEditorOpen } from '../../../session/algorithm/formula-drafts.ts';
 import { changeBlank } from '../../../session/setup/apply-setup.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import type { Blank } from '../../../sim/changes/blank.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Blank.module.css';
@@ -56,7 +56,7 @@ export const EditableCode = ({ children, context, line }: EditableCodeProps) => 
     setDraft(blank, null);
     flushSync(() => setEditorOpen(blank, false));
     focusBlank(blank);
-    changeBlank(session, blank, null);
+    changeBlank(pageSession, blank, null);
   };
   const renderBlank = (id: string): ReactNode => {
     const blank = blanks.find((each) => each.id === id);

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { chooseLine } from '../../../session/algorithm/chosen-line.ts';
 import { pageLayout } from '../../../session/page/layout.ts';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import type { Rule } from '../../../sim/protocol/paper.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { seeRuleBreak } from '../../run/rules/see-rule-break.ts';
@@ -22,7 +22,7 @@ export const RuleReasons = ({ rules }: { readonly rules: readonly Rule[] }) => {
             tip={story.scenario.title}
             onClick={() => {
               seeRuleBreak(protocol, story);
-              session.chooseSideView('algorithm');
+              pageSession.chooseSideView('algorithm');
               chooseLine(id);
               pageLayout.showOnPhone('stage');
             }}

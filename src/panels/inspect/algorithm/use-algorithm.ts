@@ -17,7 +17,7 @@ import { useFormulaDrafts } from '../../../session/algorithm/formula-drafts.ts';
 import { type AlgorithmStep, shownStep } from '../../../session/algorithm/shown-step.ts';
 import { switchRule } from '../../../session/setup/apply-setup.ts';
 import { wantedScenarioOf } from '../../../session/setup/wanted-scenario.ts';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import { type Blank, blanksOf } from '../../../sim/changes/blank.ts';
 import { type DecidingStep, decidingStepsOf } from '../../../sim/changes/deciding-step.ts';
 import type { RuleId } from '../../../sim/data/identifiers.ts';
@@ -120,7 +120,7 @@ export const useAlgorithm = (run: Run, listing: Listing): AlgorithmState => {
     ].join(),
     onPoint: setPointedLine,
   });
-  const { setState } = session.store;
+  const { setState } = pageSession.store;
 
   return {
     variant,
@@ -133,8 +133,8 @@ export const useAlgorithm = (run: Run, listing: Listing): AlgorithmState => {
       changes,
       decidingSteps,
       unfolded,
-      onChoose: ({ id }) => goToLine(session, listing, id),
-      onSwitch: (rule, isOn) => switchRule(session, rule, isOn),
+      onChoose: ({ id }) => goToLine(pageSession, listing, id),
+      onSwitch: (rule, isOn) => switchRule(pageSession, rule, isOn),
     },
     isOpen,
     toggle: (block) =>

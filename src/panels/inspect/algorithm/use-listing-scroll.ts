@@ -1,5 +1,5 @@
 import { type ComponentProps, useEffect, useLayoutEffect, useRef } from 'react';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { revealInBlock } from './reveal-line.ts';
 
 /** The view follows the first of these that it has. */
@@ -43,7 +43,7 @@ const holdAtTop = (box: Element): Anchor | undefined => {
   const row =
     rows.find((each) => each.getBoundingClientRect().top + each.offsetHeight / 2 >= top) ??
     rows.at(-1);
-  session.store.setState({ topLine: row?.dataset['line'] ?? null });
+  pageSession.store.setState({ topLine: row?.dataset['line'] ?? null });
   return anchorAt(box, row);
 };
 

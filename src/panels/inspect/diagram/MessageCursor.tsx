@@ -6,7 +6,7 @@ import {
   readVisibleFirst,
   visibleHistoryOf,
 } from '../../../session/history/recent-history.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { secondsText } from '../../../session/text/format.ts';
 import { messageIdOf } from '../../../sim/run/record.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -28,23 +28,23 @@ export const MessageCursor = ({ run, view }: MessageCursorProps) => {
       // On a slow computer the frames so far may not have read the messages on screen.
       readVisibleFirst(run, MAX_LAG_EVENTS);
       const { messages } = visibleHistoryOf(run);
-      const { selection } = session.store.getState();
+      const { selection } = pageSession.store.getState();
       const { startMicros, spanMicros } = shown.window;
       const chosen = selection?.kind === 'message' ? messages.rowOfId(selection.id) : -1;
       const first = chosen >= 0 ? chosen + step : messages.firstSentAfter(startMicros);
       const row = nextShown(messages, first, step, (id) => shown.lanes.yOf(id) !== null);
       if (row === null) {
-        session.announce(step > 0 ? 'No later message.' : 'No earlier message.');
+        pageSession.announce(step > 0 ? 'No later message.' : 'No earlier message.');
         return;
       }
       const { message } = row;
-      session.select({ kind: 'message', id: messageIdOf(message) });
+      pageSession.select({ kind: 'message', id: messageIdOf(message) });
       const isVisible =
         message.sentAtMicros >= startMicros && message.sentAtMicros <= startMicros + spanMicros;
       if (!isVisible) shown.reveal(message.sentAtMicros);
       const sent = sentMessage(run.records, row);
       const label = sent === null ? '' : run.protocol.describeMessage(sent.message).label;
-      session.say(
+      pageSession.say(
         `${message.from} to ${message.to} at ${secondsText(message.sentAtMicros)} s: ${label}, ${fateText(row.fate)}.`,
       );
     },

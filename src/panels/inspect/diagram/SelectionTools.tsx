@@ -1,7 +1,7 @@
 import { Trash2 } from 'lucide-react';
 import { formatCount } from '../../../kit/presentation/words.ts';
 import { deleteEntries } from '../../../session/branches/script-edits.ts';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import type { CausalHighlight } from '../../../session/view/causal-highlight.ts';
 import { followCauses } from '../../../session/view/follow-causes.ts';
 import { scriptEntryOf } from '../../../sim/run/record.ts';
@@ -26,7 +26,7 @@ export const SelectionTools = ({ run, highlight }: SelectionToolsProps) => {
         className={styles['word'] ?? ''}
         aria-pressed={direction === 'past'}
         tip="Highlight the events that led to it"
-        onClick={() => followCauses(session, 'past')}
+        onClick={() => followCauses(pageSession, 'past')}
       >
         causes
       </Button>
@@ -34,13 +34,13 @@ export const SelectionTools = ({ run, highlight }: SelectionToolsProps) => {
         className={styles['word'] ?? ''}
         aria-pressed={direction === 'future'}
         tip="Highlight the events it caused"
-        onClick={() => followCauses(session, 'future')}
+        onClick={() => followCauses(pageSession, 'future')}
       >
         effects
       </Button>
       <span className={styles['count']}>{formatCount(events.size, 'event')}</span>
       {canInspect && selection && (
-        <Button className={styles['word'] ?? ''} onClick={() => session.inspect(selection)}>
+        <Button className={styles['word'] ?? ''} onClick={() => pageSession.inspect(selection)}>
           Look inside
         </Button>
       )}
@@ -48,7 +48,9 @@ export const SelectionTools = ({ run, highlight }: SelectionToolsProps) => {
         <Button
           className={styles['word'] ?? ''}
           tip="Replay the run without this action, in a new branch"
-          onClick={() => session.edit(deleteEntries(session.scriptNow(), [scriptEntryOf(record)]))}
+          onClick={() =>
+            pageSession.edit(deleteEntries(pageSession.scriptNow(), [scriptEntryOf(record)]))
+          }
         >
           <Trash2 size={13} aria-hidden="true" /> delete
         </Button>

@@ -1,5 +1,5 @@
 import { visibleHistoryOf } from '../../../session/history/recent-history.ts';
-import { type Selection, session } from '../../../session/store.ts';
+import { pageSession, type Selection } from '../../../session/store.ts';
 import { messageIdOf } from '../../../sim/run/record.ts';
 import { eventAt } from './annotations/marks.ts';
 import { AXIS_HEIGHT, type DiagramView, FLAGS_HEIGHT } from './diagram-view.ts';
@@ -67,7 +67,7 @@ export const attachGestures = (plot: HTMLElement, view: DiagramView): (() => voi
 
   const scrubTo = (x: number) => {
     scrubX = x;
-    session.scrubTo(view.microsAt(Math.min(Math.max(x, 0), view.width)));
+    pageSession.scrubTo(view.microsAt(Math.min(Math.max(x, 0), view.width)));
   };
 
   /** Scrolls the window while the playhead is dragged at its edge. */
@@ -85,7 +85,7 @@ export const attachGestures = (plot: HTMLElement, view: DiagramView): (() => voi
   const beginScrub = (x: number) => {
     gesture = { kind: 'scrub' };
     view.hold(true);
-    session.beginScrub();
+    pageSession.beginScrub();
     scrubTo(x);
     edgeFrame = requestAnimationFrame(scrollAtEdge);
   };
@@ -93,11 +93,12 @@ export const attachGestures = (plot: HTMLElement, view: DiagramView): (() => voi
   const endScrub = () => {
     cancelAnimationFrame(edgeFrame);
     view.hold(false);
-    session.endScrub();
+    pageSession.endScrub();
   };
 
   const unpoint = () => {
-    if (hovered !== null && session.store.getState().hover === hovered) session.setHover(null);
+    if (hovered !== null && pageSession.store.getState().hover === hovered)
+      pageSession.setHover(null);
   };
 
   const setHover = (event: PointerEvent) => {
@@ -107,7 +108,7 @@ export const attachGestures = (plot: HTMLElement, view: DiagramView): (() => voi
       const found =
         at.y < FLAGS_HEIGHT || isOnAxis(at) || isOnNow(at) || stampedEventAt(at) ? null : pick(at);
       if (found === null) unpoint();
-      else session.setHover(found);
+      else pageSession.setHover(found);
       hovered = found;
       plot.style.cursor = cursorFor(at, found !== null);
     });
@@ -178,7 +179,7 @@ export const attachGestures = (plot: HTMLElement, view: DiagramView): (() => voi
     if (ended.kind !== 'press' || event.type !== 'pointerup') return;
     const stamped = stampedEventAt(ended.at);
     if (stamped) view.annotations?.pick(stamped);
-    else session.select(pick(ended.at));
+    else pageSession.select(pick(ended.at));
   };
 
   const onLeave = () => {

@@ -1,7 +1,7 @@
 import type { MouseEvent, ReactNode } from 'react';
 import type { Chart } from '../../../kit/statechart/load-charts.ts';
 import type { SideView as View } from '../../../session/state.ts';
-import { useOwnSession } from '../../../session/store.ts';
+import { useContextSession } from '../../../session/store.ts';
 import { isWaitTab } from '../../../session/view/wait-tab.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -40,7 +40,7 @@ export const OtherView = ({
   onReplace,
   run,
 }: OtherViewProps) => {
-  const own = useOwnSession();
+  const session = useContextSession();
   return (
     <>
       {active === 'experiments' && (
@@ -54,7 +54,7 @@ export const OtherView = ({
           <div className={styles['footer']}>
             <Button
               look="link"
-              onClick={() => own.chooseSideView(active === 'logs' ? 'figure' : active)}
+              onClick={() => session.chooseSideView(active === 'logs' ? 'figure' : active)}
             >
               Show the figure
             </Button>

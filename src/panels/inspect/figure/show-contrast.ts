@@ -1,4 +1,4 @@
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import type { Contrast } from '../../../sim/protocol/figure.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 
@@ -7,7 +7,7 @@ export const showContrast = (
   protocol: Protocol,
   { title, about, sides: [left, right] }: Contrast,
 ): void => {
-  session.compare({
+  pageSession.compare({
     title,
     about,
     protocol,

@@ -1,6 +1,6 @@
 import { recolourFigure } from '../../../figures/recolour.ts';
 import { isSeekingFar } from '../../../session/history/run-reader.ts';
-import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
 import { useIsAsking } from '../../../session/story/use-is-asking.ts';
 import { summariseReplicas } from '../../../session/text/replica-summary.ts';
 import type { ClusterSummary } from '../../../session/view/cluster-summary.ts';
@@ -31,7 +31,7 @@ export const useShownFigure = (
   summary: ClusterSummary | null,
   nodes: FigureInput['nodes'],
 ) => {
-  const own = useOwnSession();
+  const session = useContextSession();
   const isAsking = useIsAsking();
   const isPlaying = useSession(({ mode }) => mode === 'playing');
   const isOnTheWay = useSession(
@@ -47,7 +47,7 @@ export const useShownFigure = (
   const showsLogs = plain?.diagrams.some((each) => each.kind === 'grid' && each.log !== undefined);
   const difference =
     showsLogs && marks?.comparison ? summariseReplicas(marks.comparison) : undefined;
-  const complete = drawn && recolourFigure(drawn, paletteOf({ ...own.store.getState(), run }));
+  const complete = drawn && recolourFigure(drawn, paletteOf({ ...session.store.getState(), run }));
   // Notes state conclusions, which could give away the answer to a question.
   const figure =
     isAsking && complete !== null && complete.diagrams.length > 0

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { type PanelButton, performInPanel } from '../../../session/inspector/panel-actions.ts';
-import { useOwnSession } from '../../../session/store.ts';
+import { useContextSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './InspectorFrame.module.css';
 
@@ -12,7 +12,7 @@ interface ActionsProps {
 
 /** A row of buttons. */
 export const Actions = ({ label, buttons = [], children }: ActionsProps) => {
-  const own = useOwnSession();
+  const session = useContextSession();
   if (buttons.length === 0 && !children) return null;
   return (
     <div className={styles['actions']} role="group" aria-label={label}>
@@ -27,7 +27,7 @@ export const Actions = ({ label, buttons = [], children }: ActionsProps) => {
           disabled={button.perform === undefined}
           // A double click on Crash must not also press Restart.
           onClick={({ detail }) =>
-            (detail < 2 || button.slot !== 'crash') && performInPanel(own, button)
+            (detail < 2 || button.slot !== 'crash') && performInPanel(session, button)
           }
         >
           {button.label}

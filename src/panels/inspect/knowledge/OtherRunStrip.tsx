@@ -1,5 +1,5 @@
 import { backToMyRun } from '../../../session/branches/other-run.ts';
-import { useOwnSession } from '../../../session/store.ts';
+import { useContextSession } from '../../../session/store.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Knowledge.module.css';
@@ -12,14 +12,14 @@ export const OtherRunStrip = ({
   readonly observer: NodeId;
   readonly isWide: boolean;
 }) => {
-  const own = useOwnSession();
+  const session = useContextSession();
   return (
     <section className={styles['strip']} aria-label="Another run">
       <p>
         <b>Another run</b>
         {isWide && ` that ${observer} could not tell from yours`}
       </p>
-      <Button look="link" onClick={() => backToMyRun(own)}>
+      <Button look="link" onClick={() => backToMyRun(session)}>
         Back to my run
       </Button>
     </section>

@@ -1,7 +1,7 @@
 import { explainOwnWait, ownWaitOf, watchedPeersOf } from '../../../narration/local.ts';
 import { tellInCaption } from '../../../session/branches/tell-in-caption.ts';
 import { lastHeardOf } from '../../../session/history/last-heard.ts';
-import { useOwnSession } from '../../../session/store.ts';
+import { useContextSession } from '../../../session/store.ts';
 import { useIsNearQuestion } from '../../../session/story/use-is-near-question.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { NodeView } from '../../../sim/protocol/world-view.ts';
@@ -24,7 +24,7 @@ interface Props {
 
 /** A node's timers, its wait and its silent peers. Why? needs the whole cluster, so the caption answers it. */
 export const Waiting = ({ run, node, columns = [], timerNames }: Props) => {
-  const own = useOwnSession();
+  const session = useContextSession();
   const isNearQuestion = useIsNearQuestion();
   const { id, status } = node;
   if (status === 'down' || status === 'removed') return null;
@@ -49,7 +49,7 @@ export const Waiting = ({ run, node, columns = [], timerNames }: Props) => {
               {!isNearQuestion && (
                 <Button
                   look="link"
-                  onClick={() => tellInCaption(own, explainOwnWait(run, id, wait))}
+                  onClick={() => tellInCaption(session, explainOwnWait(run, id, wait))}
                 >
                   Why?
                 </Button>

@@ -2,19 +2,19 @@ import { useCallback } from 'react';
 import type { Twin } from '../../../narration/local.ts';
 import { canOfferOtherRun, searchOtherRun } from '../../../session/branches/other-run.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
-import { leaderOf, session, useOwnSession, useSession } from '../../../session/store.ts';
+import { leaderOf, pageSession, useContextSession, useSession } from '../../../session/store.ts';
 import { useIsNearQuestion } from '../../../session/story/use-is-near-question.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { useAsync } from '../../common/use-async.ts';
 
 /** Returns the twin to offer for a node at the moment shown. The search ends with the component. */
 export const useTwin = (id: NodeId): Twin | null => {
-  const own = useOwnSession();
+  const session = useContextSession();
   // The offer reveals the real fault, which a lecturer may be hiding with the stage.
   const hasOnlyColumn = usePageLayout(({ pictures }) => pictures === 'side');
   const isInColumn = useSession(({ inspectorPlace }) => inspectorPlace === 'column');
   // Only the page's own run, or its pair, has a strip that leads back.
-  const isOnPage = leaderOf(own) === session;
+  const isOnPage = leaderOf(session) === pageSession;
   const isAllowed = !useIsNearQuestion() && !(isInColumn && hasOnlyColumn) && isOnPage;
   const scenario = useSession(({ run }) => run?.scenario);
   const moment = useSession((state) =>
@@ -24,8 +24,8 @@ export const useTwin = (id: NodeId): Twin | null => {
   );
   const { value } = useAsync(
     useCallback(
-      async (signal) => (scenario && moment ? searchOtherRun(own, id, signal) : null),
-      [id, moment, own, scenario],
+      async (signal) => (scenario && moment ? searchOtherRun(session, id, signal) : null),
+      [id, moment, session, scenario],
     ),
   );
   return value ?? null;

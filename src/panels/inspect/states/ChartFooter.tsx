@@ -4,7 +4,7 @@ import type { Chart, RunningChart } from '../../../kit/statechart/load-charts.ts
 import type { VariableReader } from '../../../narration/variables.ts';
 import { narrateStep } from '../../../session/inspector/describe-step.ts';
 import { isCrash } from '../../../session/inspector/notable-steps.ts';
-import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
 import { loadVariableReader } from '../../../session/variables/load-reader.ts';
 import { selectedServerOf } from '../../../session/view/selection.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
@@ -100,7 +100,7 @@ export const ChartFooter = ({
   charts,
   listing,
 }: ChartFooterProps & { readonly charts: readonly Chart[] }) => {
-  const { store } = useOwnSession();
+  const { store } = useContextSession();
   const running = charts.findIndex((each) => !('read' in each));
   const server = useSession(selectedServerOf);
   if ('read' in chart)

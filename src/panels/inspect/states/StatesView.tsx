@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import type { Chart } from '../../../kit/statechart/load-charts.ts';
 import { descriptionOf, membersOf } from '../../../narration/cluster.ts';
-import { session, useOwnSession, useSession } from '../../../session/store.ts';
+import { pageSession, useContextSession, useSession } from '../../../session/store.ts';
 import { isChanged } from '../../../sim/changes/changes.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { isUserProtocol } from '../../../sim/protocol/state-changes.ts';
@@ -51,10 +51,12 @@ const copyAsXState = async ({ machine }: Chart): Promise<void> => {
   const source = xstateSource(machine);
   try {
     await navigator.clipboard.writeText(source);
-    session.announce('Copied the chart as XState source. Its guards and actions are placeholders.');
+    pageSession.announce(
+      'Copied the chart as XState source. Its guards and actions are placeholders.',
+    );
   } catch {
     saveFile('chart.mjs', new Blob([source], { type: 'text/javascript' }));
-    session.announce('The browser blocked the clipboard, so the chart was saved as chart.mjs.');
+    pageSession.announce('The browser blocked the clipboard, so the chart was saved as chart.mjs.');
   }
 };
 
@@ -189,7 +191,7 @@ const InstanceView = ({
  * from its menu.
  */
 export const StatesView = (props: StatesViewProps) => {
-  const { store } = useOwnSession();
+  const { store } = useContextSession();
   const chosen = useSession((state) => state.chart);
   const instances = instancesAt(props.run, props.charts);
   const instance = findInstance(props.charts, instances, chosen);

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from 'react';
 import type { Point } from '../../../figures/shapes.ts';
 import type { Token } from '../../../narration/index.ts';
-import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
 import { translate } from '../../../ui/svg-translate.ts';
 import { pathBetween, stateText } from './chart-graph.ts';
 import type { ChartLayout } from './chart-layout.ts';
@@ -54,7 +54,7 @@ interface TokenMarkProps {
  * arrow.
  */
 export const TokenMark = ({ token, state, seat, colour, layout, isAnimated }: TokenMarkProps) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const { node, status } = token;
   const isPointedAt = useSession(({ hover, selection }) =>
     [hover, selection].some((each) => each?.kind === 'node' && each.id === node),

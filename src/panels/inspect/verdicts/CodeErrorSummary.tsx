@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import type { NameError } from '../../../session/own/code-status.ts';
 import { useHasAudience } from '../../../session/page/layout.ts';
 import { showInColumn } from '../../../session/page/side-view.ts';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Popover } from '../../../ui/Popover.tsx';
 import { useIsCodeInView } from '../../common/use-code.ts';
@@ -15,7 +15,7 @@ interface CodeErrorSummaryProps {
 }
 
 const showCode = (): void => {
-  session.closeDialog();
+  pageSession.closeDialog();
   showInColumn('code');
 };
 
@@ -31,7 +31,7 @@ export const CodeErrorSummary = ({ error: { line, sentence }, form }: CodeErrorS
       className={styles['rest']}
       aria-haspopup="dialog"
       aria-expanded={isOpen}
-      onClick={() => session.openDialog('verdicts')}
+      onClick={() => pageSession.openDialog('verdicts')}
     >
       <b className={styles['headline']} data-tone="bad">
         <span aria-hidden="true">✗ </span>
@@ -59,7 +59,7 @@ export const CodeErrorSummary = ({ error: { line, sentence }, form }: CodeErrorS
           anchor={() => section.current}
           side={form === 'lines' ? 'top' : 'bottom'}
           align="end"
-          onClose={session.closeDialog}
+          onClose={pageSession.closeDialog}
         >
           <div className={styles['codeError']}>
             <p>{sentence}</p>

@@ -15,7 +15,7 @@ import { comparisonLink } from '../../../scenario/links/comparison-link.ts';
 import { capitalised } from '../../../scenario/wording.ts';
 import { useHasAudience } from '../../../session/page/layout.ts';
 import type { RunComparison } from '../../../session/state.ts';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import { useVerdicts } from '../../../session/verdicts/verdict-store.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -51,9 +51,9 @@ interface FindingProps {
 }
 
 const play = (comparison: RunComparison): void => {
-  session.compare(comparison);
+  pageSession.compare(comparison);
   // Keep the Why dialog open. It is hidden during the comparison, and reappears when the comparison closes.
-  session.openDialog('why');
+  pageSession.openDialog('why');
 };
 
 const firstComparisonOf = (
@@ -148,20 +148,20 @@ const Why = ({ run }: { readonly run: Run }) => {
     const comparison =
       progress.kind === 'done' && !hasCompared && firstComparisonOf(progress.explanation);
     if (comparison) play({ protocol: run.protocol, ...comparison });
-    else if (progress.kind !== 'replaying') session.closeDialog();
+    else if (progress.kind !== 'replaying') pageSession.closeDialog();
   };
-  const handlers = { next, back: session.closeDialog };
+  const handlers = { next, back: pageSession.closeDialog };
   useViewKeys(hasRemote && !isComparing ? { handlers, isDialog: true } : null);
   if (isComparing) return null;
   return (
-    <Dialog title="Why did this happen?" onClose={session.closeDialog}>
+    <Dialog title="Why did this happen?" onClose={pageSession.closeDialog}>
       <div className={styles['why']}>
         {chosen && choices.length > 1 ? (
           <Select
             label="Result to explain"
             choices={choices.map(({ label, value }) => ({ label: <Prose text={label} />, value }))}
             value={chosen.value}
-            onChange={session.openWhy}
+            onChange={pageSession.openWhy}
           />
         ) : (
           <b>
@@ -190,7 +190,7 @@ const Why = ({ run }: { readonly run: Run }) => {
           <div className={styles['progress']}>
             <progress aria-label="Replays" max={WHY_BUDGET.replays} value={progress.replays} />
             Replay {progress.replays + 1}
-            <Button onClick={session.closeDialog}>Cancel</Button>
+            <Button onClick={pageSession.closeDialog}>Cancel</Button>
           </div>
         )}
       </div>

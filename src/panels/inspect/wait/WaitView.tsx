@@ -1,7 +1,7 @@
 import { type MouseEventHandler, useMemo, useState } from 'react';
 import { taskText } from '../../../narration/text.ts';
 import { describeWait, type RequestWait } from '../../../narration/waits.ts';
-import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
 import { useIsAsking } from '../../../session/story/use-is-asking.ts';
 import { shownWaitOf, waitColourOf } from '../../../session/view/shown-wait.ts';
 import { LATEST_WAIT } from '../../../session/view/wait-tab.ts';
@@ -24,7 +24,7 @@ const Explanation = ({
   readonly isText: boolean;
   readonly wait: RequestWait;
 }) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const colour = useSession((state) => cssColour(waitColourOf(state, wait), paletteOf(state)));
   const axis = useMemo(() => waitAxisOf([wait]), [wait]);
   const handlers = useMemo(() => handlersFor(session), [session]);
@@ -38,7 +38,7 @@ const Explanation = ({
 
 /** What one request waited for, in place of the Messages tab's diagram. It is withheld while a question is open. */
 export const WaitView = ({ onClose }: { readonly onClose?: MouseEventHandler }) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const [isText, setIsText] = useState(false);
   const isAsking = useIsAsking();
   const isSeeking = useSession(({ pendingSeek }) => pendingSeek !== null);

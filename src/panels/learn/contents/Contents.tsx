@@ -11,7 +11,7 @@ import { libraryIdOf } from '../../../protocols/free-play.ts';
 import { findPastedLink } from '../../../scenario/links/pasted-link.ts';
 import { goTo } from '../../../session/routing/opening.ts';
 import { storyAddress } from '../../../session/routing/page-links.ts';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import { isComposing } from '../../../ui/is-composing.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { catalogue } from '../../common/catalogue.ts';
@@ -103,7 +103,7 @@ export const Contents = ({
 
   const follow = (): void => {
     onLeave?.();
-    session.closeDialog();
+    pageSession.closeDialog();
   };
 
   const openLink = (text: string): boolean => {
@@ -188,10 +188,10 @@ export const Contents = ({
           {page === SHARED_PAGES.comparisons && <Comparisons />}
           {page === SHARED_PAGES.matrix && <RivalTables />}
           {page === SHARED_PAGES.glossary && (
-            <GlossaryPane catalogue={catalogue} onFollow={session.closeDialog} />
+            <GlossaryPane catalogue={catalogue} onFollow={pageSession.closeDialog} />
           )}
           {page === SHARED_PAGES.systems && (
-            <SystemsTable catalogue={catalogue} onFollow={session.closeDialog} />
+            <SystemsTable catalogue={catalogue} onFollow={pageSession.closeDialog} />
           )}
           {isSearching && !found && (
             <p role="status">
@@ -207,7 +207,7 @@ export const Contents = ({
                 key={protocol.id}
                 protocol={protocol}
                 currentHref={running && runningId && storyAddress(running, runningId)}
-                onFollow={session.closeDialog}
+                onFollow={pageSession.closeDialog}
               />
             ))}
         </div>

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import { catalogue } from '../../common/catalogue.ts';
 import { Contents, SHARED_PAGES } from './Contents.tsx';
@@ -11,7 +11,7 @@ export const Library = () => {
   const [query, setQuery] = useState('');
   const field = useRef<HTMLInputElement>(null);
   return (
-    <Dialog panes title="Library" initialFocus={field} onClose={session.closeDialog}>
+    <Dialog panes title="Library" initialFocus={field} onClose={pageSession.closeDialog}>
       <Contents {...{ chosen, query, field }} onChoose={setChosen} onType={setQuery} />
     </Dialog>
   );

@@ -2,7 +2,7 @@ import { type MouseEvent, useEffect, useRef, useState } from 'react';
 import { goTo } from '../../../session/routing/opening.ts';
 import { libraryAddress } from '../../../session/routing/page-links.ts';
 import type { Route } from '../../../session/routing/route.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { catalogue } from '../../common/catalogue.ts';
 import { LibraryNavigation } from '../../shell/top-bar/LibraryNavigation.tsx';
@@ -32,8 +32,8 @@ const openProtocol = (id: string): void => {
 
 /** Puts a query in the route, and so in the address, so that Back and a copied link return to its results. */
 const recordQuery = (route: LibraryRoute, query: string): void => {
-  if (session.store.getState().route === route && query !== route.query)
-    session.store.setState({ route: { ...route, query } });
+  if (pageSession.store.getState().route === route && query !== route.query)
+    pageSession.store.setState({ route: { ...route, query } });
 };
 
 /** The library as a page with an address. An unknown `page` shows the map. */

@@ -10,7 +10,7 @@ import { useWorkStorage } from '../../../session/course/storage.ts';
 import { guardUnsavedWork, storageProblemOf } from '../../../session/course/watch-work.ts';
 import { enterFullScreen } from '../../../session/page/full-screen.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import { loadAnswers } from '../../../session/story/answers.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { BackLink, OnwardLinks } from '../../shell/top-bar/CourseLinks.tsx';
@@ -24,9 +24,9 @@ const AttemptNotices = lazyComponent(
 const leave = (): void => {
   useCourseContext.setState(NO_COURSE);
   rememberAssignment(null);
-  const { run } = session.store.getState();
+  const { run } = pageSession.store.getState();
   if (run !== null)
-    session.store.setState({ answers: loadAnswers(run.protocol.scenarios, run.scenario) });
+    pageSession.store.setState({ answers: loadAnswers(run.protocol.scenarios, run.scenario) });
 };
 
 /**

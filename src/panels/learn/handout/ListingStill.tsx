@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
 import { loadListing } from '../../../kit/algorithm/parse.ts';
 import { listReadBlocks } from '../../../session/lecture/read-blocks.ts';
-import { useOwnSession } from '../../../session/store.ts';
+import { useContextSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { useAsync } from '../../common/use-async.ts';
 import { StaticListing } from '../../inspect/algorithm/StaticListing.tsx';
@@ -10,7 +10,7 @@ import styles from './Handout.module.css';
 
 /** The blocks of pseudocode that a slide has open, in full. */
 export const ListingStill = ({ run }: { readonly run: Run }) => {
-  const { store } = useOwnSession();
+  const { store } = useContextSession();
   const { changes = {}, rulesOff = [] } = run.scenario;
   const { value, error } = useAsync(useCallback(() => loadListing(run.protocol), [run]));
   return (

@@ -9,7 +9,7 @@ import { formatSavedAt } from '../../common/saved-at.ts';
 import styles from './LabPage.module.css';
 
 interface NoticeProps {
-  readonly own: LabSession;
+  readonly session: LabSession;
 }
 
 const ORIGINS = {
@@ -20,40 +20,40 @@ const ORIGINS = {
   course: 'Your code in the course',
 } as const;
 
-const listVersions = (own: LabSession): readonly MenuItem[] =>
-  own.listVersions().map(({ atMillis, origin, source }, index) => ({
+const listVersions = (session: LabSession): readonly MenuItem[] =>
+  session.listVersions().map(({ atMillis, origin, source }, index) => ({
     label: `${index + 1}. ${ORIGINS[origin]}`,
     detail: [
       formatCount(source.trimEnd().split('\n').length, 'line'),
       ...(atMillis ? [formatSavedAt(atMillis)] : []),
     ].join(' · '),
-    onSelect: () => own.restore(source),
+    onSelect: () => session.restore(source),
   }));
 
 /**
  * The bar above a lab's editor. If the code came from a link, it offers to keep that code or return to the draft.
  * Otherwise it can offer the draft's earlier versions.
  */
-export const CodeNotice = ({ own }: NoticeProps) => {
-  const isLinked = useStore(own.store, (state) => state.isLinked);
+export const CodeNotice = ({ session }: NoticeProps) => {
+  const isLinked = useStore(session.store, (state) => state.isLinked);
   const offersVersions = useStore(
-    own.store,
-    (state) => state.offersVersions && own.listVersions().length > 0,
+    session.store,
+    (state) => state.offersVersions && session.listVersions().length > 0,
   );
   if (isLinked)
     return (
       <div className={styles['linked']}>
         <p>This code came from a link. It counts once you keep it.</p>
-        <Button onClick={own.openDraft}>Back to my draft</Button>
-        <Button onClick={own.keepLinked}>Keep</Button>
+        <Button onClick={session.openDraft}>Back to my draft</Button>
+        <Button onClick={session.keepLinked}>Keep</Button>
       </div>
     );
   return (
     offersVersions && (
       <div className={styles['linked']}>
-        <MenuButton groups={() => [listVersions(own)]}>Restore a version</MenuButton>
+        <MenuButton groups={() => [listVersions(session)]}>Restore a version</MenuButton>
         <p>Earlier code is kept.</p>
-        <Button look="bare" aria-label="Hide versions" onClick={() => own.offerVersions(false)}>
+        <Button look="bare" aria-label="Hide versions" onClick={() => session.offerVersions(false)}>
           <CrossIcon />
         </Button>
       </div>
@@ -64,19 +64,19 @@ export const CodeNotice = ({ own }: NoticeProps) => {
 /**
  * Shown beside a grade if the code came from a link. It says that the code does not count until the student keeps it.
  */
-export const KeepNotice = ({ own }: NoticeProps) =>
-  useStore(own.store, ({ graded, isLinked }) => isLinked && graded !== null) && (
+export const KeepNotice = ({ session }: NoticeProps) =>
+  useStore(session.store, ({ graded, isLinked }) => isLinked && graded !== null) && (
     <div className={styles['keep']}>
       <p>This code came from a link, so it does not count as your work until you keep it.</p>
-      <Button look="accent" onClick={own.keepLinked}>
+      <Button look="accent" onClick={session.keepLinked}>
         Keep
       </Button>
     </div>
   );
 
 /** Says that the lab was passed on an earlier visit. */
-export const PassedNotice = ({ own }: NoticeProps) => {
-  const text = useStore(own.store, ({ graded, isLinked, passedSource, source }) => {
+export const PassedNotice = ({ session }: NoticeProps) => {
+  const text = useStore(session.store, ({ graded, isLinked, passedSource, source }) => {
     if (graded !== null || isLinked || passedSource === null) return null;
     return passedSource === source
       ? 'You have passed this lab with the code in the editor.'

@@ -8,7 +8,7 @@ import { useHold } from '../../common/use-hold.ts';
 const LabShare = lazyComponent(async () => (await import('./LabShare.tsx')).LabShare);
 
 /** The Share button of a lab. */
-export const LabShareButton = ({ own }: { readonly own: LabSession }) => {
+export const LabShareButton = ({ session }: { readonly session: LabSession }) => {
   const [anchor, setAnchor] = useState<HTMLElement | null>(null);
   useHold(anchor !== null);
   return (
@@ -23,7 +23,9 @@ export const LabShareButton = ({ own }: { readonly own: LabSession }) => {
         <ShareIcon />
         Share
       </Button>
-      {anchor !== null && <LabShare own={own} anchor={anchor} onClose={() => setAnchor(null)} />}
+      {anchor !== null && (
+        <LabShare session={session} anchor={anchor} onClose={() => setAnchor(null)} />
+      )}
     </>
   );
 };

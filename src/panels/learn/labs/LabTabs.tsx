@@ -11,11 +11,11 @@ import { listTabs, type Workspace } from './views.ts';
 const PANEL_ID = 'lab-view';
 const TEXTS = ['task', 'reference', 'hints'] as const;
 
-const GradeLabel = ({ own }: { readonly own: LabSession }) => {
-  const graded = useStore(own.store, (state) => state.graded);
-  const isOutdated = useStore(own.store, (state) => state.source !== state.graded?.source);
+const GradeLabel = ({ session }: { readonly session: LabSession }) => {
+  const graded = useStore(session.store, (state) => state.graded);
+  const isOutdated = useStore(session.store, (state) => state.source !== state.graded?.source);
   const hasPassed = useStore(
-    own.store,
+    session.store,
     ({ isLinked, passedSource }) => !isLinked && passedSource !== null,
   );
   if (graded === null && !hasPassed) return null;
@@ -28,14 +28,14 @@ const GradeLabel = ({ own }: { readonly own: LabSession }) => {
 };
 
 interface LabTabsProps extends Workspace {
-  readonly own: LabSession;
+  readonly session: LabSession;
   readonly view: LabView;
   readonly simulator: ReactNode;
   readonly onLine: (line: number) => void;
 }
 
 /** A lab's row of tabs, and their views. Every view stays mounted, and so keeps its scroll position and its layout. */
-export const LabTabs = ({ onLine, own, simulator, view, ...workspace }: LabTabsProps) => {
+export const LabTabs = ({ onLine, session, simulator, view, ...workspace }: LabTabsProps) => {
   useLayoutEffect(() => {
     // If the focus is inside the view that has just been hidden, moves it to the active tab so that it is not lost.
     if (document.activeElement?.closest('[inert]'))
@@ -47,11 +47,11 @@ export const LabTabs = ({ onLine, own, simulator, view, ...workspace }: LabTabsP
         <TabList
           label="Lab"
           panelId={PANEL_ID}
-          tabs={listTabs(own.lab, workspace)}
+          tabs={listTabs(session.lab, workspace)}
           active={view}
-          onChange={own.chooseView}
+          onChange={session.chooseView}
         />
-        {workspace.isSplit && <GradeLabel own={own} />}
+        {workspace.isSplit && <GradeLabel session={session} />}
       </div>
       <div
         id={PANEL_ID}
@@ -62,11 +62,11 @@ export const LabTabs = ({ onLine, own, simulator, view, ...workspace }: LabTabsP
       >
         {TEXTS.map((part) => (
           <div key={part} inert={view !== part}>
-            <Instructions own={own} part={part} />
+            <Instructions session={session} part={part} />
           </div>
         ))}
         <div inert={view !== 'checks'}>
-          <Checks own={own} onLine={onLine} />
+          <Checks session={session} onLine={onLine} />
         </div>
         <section aria-label="Run" inert={view !== 'run'}>
           {workspace.hasRun && simulator}

@@ -1,7 +1,7 @@
 import type { MouseEvent } from 'react';
 import { findLinkedRule } from '../../../course/sheets/address.ts';
 import type { SheetGrid, Span, Statement } from '../../../course/sheets/sheet.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { onPlainClick } from '../../../ui/plain-click.ts';
 import { ErrorMessage } from '../../common/ErrorMessage.tsx';
 import styles from './Sheet.module.css';
@@ -54,7 +54,7 @@ export const SheetTable = ({
   const [showWhy, error] = useShowWhy();
   const follow = (event: MouseEvent, href: string): void => {
     const rule = findLinkedRule(href);
-    if (rule === null) session.closeDialog();
+    if (rule === null) pageSession.closeDialog();
     else {
       event.preventDefault();
       showWhy(rule);

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { rivalsAddress, summaryAddress } from '../../../course/sheets/address.ts';
 import { parseSheet } from '../../../course/sheets/parse-sheet.ts';
 import { layOutSheet } from '../../../course/sheets/sheet.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { mount } from '../../testing/mount.tsx';
 import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
 import { Summary } from '../protocol/Summary.tsx';
@@ -31,9 +31,9 @@ it('opens a counterexample from a sheet without leaving the page', async () => {
     '## Summary\n- **Idea:** A [majority](#/library?page=raft&why=majority).',
   );
   const { user } = mount(<SheetTable title="Sheet" grid={layOutSheet(sheet)} />);
-  session.store.setState({ compared: null });
+  pageSession.store.setState({ compared: null });
   await user.click(await find('link', 'majority'));
-  await eventually(() => session.store.getState().compared?.title).toContain('Majority');
+  await eventually(() => pageSession.store.getState().compared?.title).toContain('Majority');
   expect(location.hash).toBe('');
 });
 

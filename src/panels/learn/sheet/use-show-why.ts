@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
 import { loadProtocol } from '../../../protocols/index.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { InputError } from '../../../text/input-error.ts';
 import { useAction } from '../../common/use-async.ts';
 
@@ -24,8 +24,8 @@ export const useShowWhy = (): readonly [
       run(
         (signal) => loadCounterexample(rule, signal),
         (comparison) => {
-          session.closeDialog();
-          session.compare(comparison);
+          pageSession.closeDialog();
+          pageSession.compare(comparison);
         },
       ),
     [run],

@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react';
 import { branchOf, inTreeOrder } from '../../../session/branches/branches.ts';
 import { twinBranchOf } from '../../../session/branches/twin-branch.ts';
 import { historyCommands } from '../../../session/commands/history.ts';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import { Button, tipAttributes } from '../../../ui/Button.tsx';
 import styles from './BranchBar.module.css';
 import { originText } from './origin-text.ts';
@@ -40,7 +40,7 @@ const BranchBar = () => {
             type="button"
             className={styles['pill']}
             aria-current={branch.id === tree.current}
-            onClick={() => session.switchTo(branch.id)}
+            onClick={() => pageSession.switchTo(branch.id)}
             {...tipAttributes({
               tip: `${branch.name}: ${originText(branch, branchOf(tree, branch.parent))}`,
             })}
@@ -56,7 +56,7 @@ const BranchBar = () => {
         shortcut={historyCommands.showBranches}
         aria-haspopup="dialog"
         aria-label={`Branches: ${current?.branch.name ?? ''}, one of ${placed.length}`}
-        onClick={() => session.openDialog('branches')}
+        onClick={() => pageSession.openDialog('branches')}
       >
         <GitBranch size={15} aria-hidden="true" />
         <span>{placed.length}</span>

@@ -5,7 +5,7 @@ import { branchOf, inTreeOrder, type PlacedBranch } from '../../../session/branc
 import { readCommandContext } from '../../../session/commands/find-command.ts';
 import { historyCommands } from '../../../session/commands/history.ts';
 import { keyNameOf } from '../../../session/keyboard/key-name.ts';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { Popover } from '../../../ui/Popover.tsx';
@@ -23,7 +23,7 @@ const onUndoKey = (event: KeyboardEvent): void => {
   const key = keyNameOf(event, readCommandContext());
   const command = [historyCommands.undo, historyCommands.redo].find(({ keys }) => keys[0] === key);
   if (command === undefined) return;
-  command.run(session);
+  command.run(pageSession);
   event.preventDefault();
 };
 
@@ -62,8 +62,8 @@ const BranchesPopover = () => {
   useEffect(() => showCurrent(list.current), [tree.current]);
 
   const remove = (id: number, place: number): void => {
-    flushSync(() => session.remove(id));
-    const rest = inTreeOrder(session.store.getState().tree);
+    flushSync(() => pageSession.remove(id));
+    const rest = inTreeOrder(pageSession.store.getState().tree);
     const next = rest[Math.min(place, rest.length - 1)];
     if (next !== undefined) focusOn(next.branch.id, 'button');
   };
@@ -73,7 +73,7 @@ const BranchesPopover = () => {
       title="Branches"
       anchor={() => document.getElementById('branches')}
       align="start"
-      onClose={session.closeDialog}
+      onClose={pageSession.closeDialog}
     >
       <ol ref={attach} className={styles['list']}>
         {placed.map(({ branch, depth }, place) => (
@@ -107,7 +107,7 @@ const BranchesPopover = () => {
         <ErrorMessage className={styles['actionError']} text={actionError} role="alert" />
       )}
       <div className={styles['foot']}>
-        <Button look="accent" onClick={session.forkHere}>
+        <Button look="accent" onClick={pageSession.forkHere}>
           Fork here
         </Button>
         <Button
@@ -149,7 +149,7 @@ const Row = ({ branch, origin, isCurrent, isOnly, onRename, onDelete }: RowProps
       type="button"
       className={styles['branch']}
       aria-current={isCurrent}
-      onClick={() => session.switchTo(branch.id)}
+      onClick={() => pageSession.switchTo(branch.id)}
     >
       <span className={styles['name']}>{branch.name}</span>{' '}
       <span className={styles['origin']}>
@@ -162,7 +162,7 @@ const Row = ({ branch, origin, isCurrent, isOnly, onRename, onDelete }: RowProps
         look="bare"
         label={`Compare ${branch.name} with the branch shown`}
         onClick={() => {
-          session.closeDialog();
+          pageSession.closeDialog();
           compareWithBranch(branch);
         }}
       >
@@ -188,7 +188,7 @@ interface NameFormProps {
 const NameForm = ({ branch, onDone }: NameFormProps) => {
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
-    session.rename(branch.id, String(new FormData(event.currentTarget).get('name') ?? ''));
+    pageSession.rename(branch.id, String(new FormData(event.currentTarget).get('name') ?? ''));
     onDone();
   };
   return (

@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import { historyCommands } from '../../../session/commands/history.ts';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './UndoButton.module.css';
 
@@ -13,8 +13,8 @@ export const UndoButton = () => {
   const canUndo = useSession((state) => state.canUndo);
   const canRedo = useSession((state) => state.canRedo);
   const redo = (): void => {
-    session.redo();
-    if (!session.store.getState().canRedo) undoButton.current?.focus();
+    pageSession.redo();
+    if (!pageSession.store.getState().canRedo) undoButton.current?.focus();
   };
   const common = { look: 'bare', className: styles['undo'] ?? '' } as const;
   return (
@@ -36,7 +36,7 @@ export const UndoButton = () => {
         tip="Take back your last action"
         shortcut={historyCommands.undo}
         aria-disabled={!canUndo}
-        onClick={session.undo}
+        onClick={pageSession.undo}
       >
         Undo
       </Button>

@@ -1,25 +1,25 @@
 import type { Branch } from '../../../session/branches/branches.ts';
 import { currentBranch } from '../../../session/branches/branches.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { comparedUntil } from '../../analyse/comparison/compare-rule.ts';
 
 const goTo = (branch: number, micros: number): void => {
-  session.switchTo(branch);
-  session.seekTo(micros);
+  pageSession.switchTo(branch);
+  pageSession.seekTo(micros);
 };
 
 /** Opens the current branch beside another one. */
 export const compareWithBranch = (other: Branch): void => {
-  const { run } = session.store.getState();
+  const { run } = pageSession.store.getState();
   if (run === null) return;
-  const tree = session.treeNow();
+  const tree = pageSession.treeNow();
   const shown = currentBranch(tree);
   const played = Math.max(run.nowMicros, run.knownUntilMicros);
   const untilMicros = Math.max(
     comparedUntil(shown.scenario, played),
     comparedUntil(other.scenario, played),
   );
-  session.compare({
+  pageSession.compare({
     title: `${shown.name} and ${other.name}`,
     about: 'Two branches of one run.',
     protocol: run.protocol,

@@ -1,6 +1,6 @@
 import { type RefObject, useRef } from 'react';
 import { flushSync } from 'react-dom';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 
 /** State and handlers for the undo and redo buttons. */
 export interface UndoRedo {
@@ -25,12 +25,12 @@ export const useUndoRedo = (): UndoRedo => {
     redoButton,
     undo: () => {
       // The other button must be enabled before it can take the focus.
-      flushSync(session.undo);
-      if (!session.store.getState().canUndo) redoButton.current?.focus();
+      flushSync(pageSession.undo);
+      if (!pageSession.store.getState().canUndo) redoButton.current?.focus();
     },
     redo: () => {
-      flushSync(session.redo);
-      if (!session.store.getState().canRedo) undoButton.current?.focus();
+      flushSync(pageSession.redo);
+      if (!pageSession.store.getState().canRedo) undoButton.current?.focus();
     },
   };
 };

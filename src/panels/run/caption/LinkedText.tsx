@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useMemo, useRef } from 'react';
-import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { whenIdle } from '../../../ui/when-idle.ts';
 import { renderSpans, type Span } from '../../common/spans.tsx';
@@ -25,7 +25,7 @@ interface NameProps {
 const Name = ({ mention, isFirst, children }: NameProps) => {
   const { kind, colour } = mention;
   const text = (kind === 'value' && mention.chip) || mention.text;
-  const session = useOwnSession();
+  const session = useContextSession();
   const name = kind === 'epoch' ? text.toLowerCase() : text;
   const isHighlighted = useSession(({ hover, hoveredText }) =>
     kind === 'node' ? hover?.kind === 'node' && hover.id === name : hoveredText === name,

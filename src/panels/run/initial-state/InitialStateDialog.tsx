@@ -3,7 +3,7 @@ import { flushSync } from 'react-dom';
 import { pageLayout } from '../../../session/page/layout.ts';
 import { restartWith } from '../../../session/setup/apply-setup.ts';
 import { saveDraft, useDraft } from '../../../session/storage/drafts.ts';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import { hashOf } from '../../../sim/run/fingerprint.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -40,7 +40,7 @@ const StateForm = ({ protocol, scenario, onClose }: StateFormProps) => {
 
   const change = (name: string, value: string): void => {
     const next = { ...edits, [name]: value };
-    session.dismissError();
+    pageSession.dismissError();
     saveDraft(draft, next);
   };
   const discard = (): void => {
@@ -54,7 +54,7 @@ const StateForm = ({ protocol, scenario, onClose }: StateFormProps) => {
       // The error must exist before the focus moves, for a screen reader to read it.
       flushSync(() => setShowsErrors(true));
       document.getElementsByName(invalid)[0]?.focus();
-    } else if (restartWith(session, { nodes, disks })) {
+    } else if (restartWith(pageSession, { nodes, disks })) {
       saveDraft(draft, null);
       onClose();
       pageLayout.closeSetup();

@@ -8,7 +8,7 @@ import {
 } from '../../../narration/index.ts';
 import { explainOnce } from '../../../session/lecture/explain-once.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
-import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
 import { addressViewer } from '../../../session/text/address-viewer.ts';
 import { isWaitTab } from '../../../session/view/wait-tab.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
@@ -29,8 +29,8 @@ export const OutcomeCaption = ({ fallback = '' }: { readonly fallback?: string }
   const run = useShownRun();
   const isSeeking = useSession((state) => state.pendingSeek !== null);
   const playCaption = useSession((state) => state.playCaption);
-  const own = useOwnSession();
-  const isMoving = useSession(({ mode }) => mode === 'playing' && own.playback.isDriven());
+  const session = useContextSession();
+  const isMoving = useSession(({ mode }) => mode === 'playing' && session.playback.isDriven());
   const outcome = run === null || isSeeking ? null : currentOutcome(run);
   // Read this through a store selector, so that a change counts as a state change. React drops the effects of a render
   // in which no state has changed.

@@ -1,5 +1,5 @@
 import { type DOMAttributes, useRef } from 'react';
-import { useOwnSession } from '../../../session/store.ts';
+import { useContextSession } from '../../../session/store.ts';
 import { clamp } from '../../../sim/data/arithmetic.ts';
 
 /** A pointer that moves less than this has clicked. */
@@ -7,7 +7,7 @@ export const DRAG_PIXELS = 4;
 
 /** Returns the timeline's handlers that let a drag begin on a mark, which covers the slider. */
 export const useMarkDrag = (microsAt: (share: number) => number): DOMAttributes<HTMLElement> => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const press = useRef<{ readonly x: number; isDrag: boolean } | null>(null);
   const release = (): void => {
     if (press.current?.isDrag) session.endScrub();

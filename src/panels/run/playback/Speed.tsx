@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { speedCommands } from '../../../session/commands/speed.ts';
 import { SPEED_SCALE, scaleOfSpeed, speedOfScale } from '../../../session/playback/player.ts';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import { speedText } from '../../../session/text/format.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Popover } from '../../../ui/Popover.tsx';
@@ -38,7 +38,7 @@ const Speed = () => {
   const speed = useSession((state) => state.speed);
   const hasConstantSpeed = useSession((state) => state.hasConstantSpeed);
   return (
-    <SpeedSlider speed={speed} onChange={session.setSpeed}>
+    <SpeedSlider speed={speed} onChange={pageSession.setSpeed}>
       <Button
         look="link"
         aria-pressed={!hasConstantSpeed}
@@ -48,7 +48,7 @@ const Speed = () => {
             : 'Idle periods are fast-forwarded. Press for constant speed'
         }
         shortcut={speedCommands.toggleConstant}
-        onClick={() => session.setConstantSpeed(!hasConstantSpeed)}
+        onClick={() => pageSession.setConstantSpeed(!hasConstantSpeed)}
       >
         {hasConstantSpeed ? 'constant' : 'slow near key events'}
       </Button>

@@ -5,7 +5,7 @@ import {
   type RequestEntry,
   type RequestRow as Row,
 } from '../../../narration/results.ts';
-import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
 import { useVerdicts } from '../../../session/verdicts/verdict-store.ts';
 import { clusterSummaryOf, colourOfValue } from '../../../session/view/cluster-summary.ts';
 import { chipStateOf, formatReply, holderStateOf } from '../../../session/view/request-rows.ts';
@@ -98,7 +98,7 @@ const Holder = ({ id, row, run }: CellProps & { readonly id: NodeId }) => {
  */
 export const RequestRow = ({ entry, onStepThrough, run, servers }: RowProps<RequestEntry>) => {
   const { beganAtMicros, queued, row } = entry;
-  const session = useOwnSession();
+  const session = useContextSession();
   const [isOpen, setIsOpen] = useState(false);
   const detailsId = useId();
   const { copies, label, name, result, tone } = row;

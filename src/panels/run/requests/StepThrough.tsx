@@ -1,14 +1,14 @@
 import { pauseAt } from '../../../session/playback/step-through.ts';
-import { useOwnSession } from '../../../session/store.ts';
+import { useContextSession } from '../../../session/store.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import { StepThroughIcon } from './history-icons.tsx';
 import styles from './Requests.module.css';
 
 /** Returns the command that pauses at a time and hands the focus to Next. */
 export const useStepThrough = (): ((atMicros: Micros) => void) => {
-  const own = useOwnSession();
+  const session = useContextSession();
   return (atMicros) => {
-    pauseAt(own, atMicros);
+    pauseAt(session, atMicros);
     document.querySelector<HTMLElement>('[data-main-action]')?.focus();
   };
 };

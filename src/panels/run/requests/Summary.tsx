@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { awaitsResults, currentOutcome } from '../../../narration/index.ts';
 import { omittedFrom } from '../../../narration/results.ts';
 import { pageLayout, usePageLayout } from '../../../session/page/layout.ts';
-import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
 import { addressViewer } from '../../../session/text/address-viewer.ts';
 import {
   hasHistory,
@@ -41,7 +41,7 @@ export const SummaryButton = ({ className = '' }: { readonly className?: string 
  * shows the full caption and the history of requests and actions.
  */
 export const Summary = ({ hasButton }: { readonly hasButton: boolean }) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const run = useShownRun();
   const isSeeking = useSession(({ pendingSeek }) => pendingSeek !== null);
   const [marker, setMarker] = useState<HTMLElement | null>(null);

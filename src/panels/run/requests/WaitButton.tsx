@@ -1,14 +1,14 @@
 import type { RequestRow } from '../../../narration/results.ts';
 import { pageLayout } from '../../../session/page/layout.ts';
 import { showWait } from '../../../session/page/side-view.ts';
-import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
 import { useWaitTime } from '../../../session/view/use-wait-time.ts';
 import { requestOfTab } from '../../../session/view/wait-tab.ts';
 import styles from './Requests.module.css';
 
 /** A row's time, which opens what its client waited for. */
 export const WaitButton = ({ row: { name, request } }: { readonly row: RequestRow }) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const time = useWaitTime(request);
   const isShown = useSession(
     ({ run, sideView }) => run !== null && requestOfTab(run, sideView) === request.id,

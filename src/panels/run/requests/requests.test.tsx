@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { act } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { messageIdOf } from '../../../sim/run/record.ts';
 import { readPage } from '../../shell/assistance/read-page.ts';
 import { all, expectText, find, openPage } from '../../testing/open-page.tsx';
@@ -9,7 +9,7 @@ import { all, expectText, find, openPage } from '../../testing/open-page.tsx';
 it('shows a row from the first request on, which opens its sentence and Why?', async () => {
   const page = await openPage('#/two-phase-commit/free-play?t=1');
   expect(all('table', 'What happened')).toEqual([]);
-  session.intervene({ kind: 'kill', node: 'n4' });
+  pageSession.intervene({ kind: 'kill', node: 'n4' });
   await page.press(/^Transaction/, 'Result');
   await expectText('table', 'What happened').toContain('Aborted');
   await page.press(/^Explain b=1/);
@@ -22,10 +22,10 @@ it('shows a row from the first request on, which opens its sentence and Why?', a
 it('speaks the rows that an ending does not tell, after its headline', async () => {
   const page = await openPage('#/two-phase-commit/free-play?t=1');
   await page.press(/^Transaction/, 'Result');
-  session.intervene({ kind: 'kill', node: 'n4' });
+  pageSession.intervene({ kind: 'kill', node: 'n4' });
   await page.press(/^Transaction/, 'Result');
   const spoken = () =>
-    readPage(session.store.getState())
+    readPage(pageSession.store.getState())
       .parts.map(({ text }) => text)
       .join(' ');
   await expect
@@ -38,15 +38,16 @@ it('speaks the rows that an ending does not tell, after its headline', async () 
 });
 
 it('tells a screen reader of a message’s fate, a chip’s server and a row’s result', async () => {
-  const spoken = () => readPage(session.store.getState()).parts.map(({ text }) => text);
+  const spoken = () => readPage(pageSession.store.getState()).parts.map(({ text }) => text);
   const page = await openPage('#/raft/free-play?t=1');
   await page.press(/^Write/, /^Next/);
   await expect.poll(() => spoken().join()).toContain('appends x=1');
-  const [id = ''] = session.store.getState().run?.world.messages().map(messageIdOf).slice(-1) ?? [];
-  session.select({ kind: 'message', id });
+  const [id = ''] =
+    pageSession.store.getState().run?.world.messages().map(messageIdOf).slice(-1) ?? [];
+  pageSession.select({ kind: 'message', id });
   await find('button', 'Drop', await find('group', /^Selected message: AppendEntries x=1 from n3/));
   expect(spoken()).toContainEqual(expect.stringMatching(/stores index 2.*It replies/));
-  session.select(null);
+  pageSession.select(null);
   await page.press('Result');
   await find('img', 'n1: x=1, index 2, term 1, committed here');
   await expectText('table', 'What happened').toContain('Committed');
@@ -63,13 +64,13 @@ it('marks the servers that have a chip: before delivery, and not after a crash w
   await page.press(/^(Broadcast|Multicast)/, /^Next/, /^Next/);
   await expect.poll(() => all('img', 'holds it').length).toBeGreaterThan(0);
   await page.press('Result');
-  session.intervene({ kind: 'kill', node: 'n2' });
+  pageSession.intervene({ kind: 'kill', node: 'n2' });
   await find('img', 'had it only in memory, and is down');
 });
 
 it('calls a red result expected after a broken assumption', async () => {
   const page = await openPage('#/byzantine-generals/free-play?t=1');
-  session.intervene({
+  pageSession.intervene({
     kind: 'setLink',
     settings: {},
     betweenServers: { extraDelayMicros: 1_000_000 },
@@ -81,7 +82,7 @@ it('calls a red result expected after a broken assumption', async () => {
 it('speaks the result of each write once after Heal', async () => {
   const page = await openPage('#/raft/free-play?t=1');
   const toResult = async (intervention) => {
-    act(() => void session.intervene(intervention));
+    act(() => void pageSession.intervene(intervention));
     await page.press('Result');
   };
   const put = (client, to, value) => ({
@@ -100,7 +101,7 @@ it('speaks the result of each write once after Heal', async () => {
   await toResult(put('c1', 'n1', '1'));
   await toResult(put('c2', 'n3', '2'));
   await toResult({ kind: 'heal' });
-  const spoken = () => readPage(session.store.getState()).parts[0].text;
+  const spoken = () => readPage(pageSession.store.getState()).parts[0].text;
   await expect.poll(spoken).toMatch(/x=2 was never acknowledged, and is discarded.* now agrees/);
   expect(spoken().match(/x=\d/g)).toEqual(['x=2', 'x=1']);
 });

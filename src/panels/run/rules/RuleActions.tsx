@@ -1,4 +1,4 @@
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import type { Rule } from '../../../sim/protocol/paper.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -19,7 +19,7 @@ export const RuleActions = ({ protocol, rule, onLeave }: RuleActionsProps) => {
   const made = protocol.ruleScenarios?.().find((each) => each.rule === rule.id);
   const isOff = useSession((state) => state.run?.scenario.rulesOff?.includes(rule.id) === true);
   const compareHere = (): void => {
-    const { run } = session.store.getState();
+    const { run } = pageSession.store.getState();
     if (run === null) return;
     compareRule(protocol, run.scenario, rule.id, run.knownUntilMicros);
     onLeave?.();
@@ -42,7 +42,7 @@ export const RuleActions = ({ protocol, rule, onLeave }: RuleActionsProps) => {
           aria-label={`Play without this rule: ${rule.title}`}
           onClick={() => {
             onLeave?.();
-            session.closeDialog();
+            pageSession.closeDialog();
             seeRuleBreak(protocol, made);
           }}
         >

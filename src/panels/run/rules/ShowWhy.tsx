@@ -1,4 +1,4 @@
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import type { Rule } from '../../../sim/protocol/paper.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -22,7 +22,7 @@ export const ShowWhy = ({ protocol, rule, onLeave }: ShowWhyProps) => {
       async (signal) =>
         (await import('./load-show-why.ts')).loadShowWhy(protocol, counterexample, signal),
       (comparison) => {
-        session.compare(comparison);
+        pageSession.compare(comparison);
         onLeave?.();
       },
     );

@@ -3,7 +3,7 @@ import { judgeRun } from '../../../check/run/judge-run.ts';
 import { formatViolation } from '../../../narration/text.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
 import { stopsOf } from '../../../scenario/stories/story-stops.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { withAddedStops } from '../../../session/story/added-stops.ts';
 import { story } from '../../../session/story/story.ts';
 import { propertyNameOf } from '../../../session/verdicts/criteria.ts';
@@ -17,8 +17,8 @@ const REMEDY =
 const MAX_STOPS = 40;
 
 const look = () => ({
-  ...bandContentOf(session.store.getState()),
-  atMicros: session.playback.theRun().nowMicros,
+  ...bandContentOf(pageSession.store.getState()),
+  atMicros: pageSession.playback.theRun().nowMicros,
 });
 
 /** Presses Next to the end, without letting a frame pass. */
@@ -43,9 +43,9 @@ export const tests: SharedTests = (protocol) => {
     async (entry) => {
       seeRuleBreak(protocol, entry);
       await story.loadCommentary();
-      if (look().isAtStop) expect(session.playback.player.getSnapshot().value).toBe('waiting');
+      if (look().isAtStop) expect(pageSession.playback.player.getSnapshot().value).toBe('waiting');
       const seen = hurry();
-      const run = session.playback.theRun();
+      const run = pageSession.playback.theRun();
       const [verdict] = judgeRun(run, { properties: [entry.breaks] });
       const { atMicros, sentence, status, title } = verdict;
       const written = stopsOf(run.scenario.captions);

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { type Design, listDesigns } from '../../../narration/pairs.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { compareWith } from '../../../session/two-clusters/choose-partner.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { canOpen } from '../../../standalone/page.ts';
@@ -45,7 +45,7 @@ export const DesignChooser = ({
                 type="button"
                 onClick={() => {
                   close();
-                  void choose(session, design);
+                  void choose(pageSession, design);
                 }}
               >
                 {design.title} {design.idea && <span>{design.idea}</span>}

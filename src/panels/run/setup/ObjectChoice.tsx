@@ -1,10 +1,10 @@
 import { chooseObject, chosenObjectOf } from '../../../session/actions/chosen-object.ts';
-import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
 import styles from './SetupLine.module.css';
 
 /** Chooses the object whose tools are shown, in a protocol that has several. */
 export const ObjectChoice = () => {
-  const own = useOwnSession();
+  const session = useContextSession();
   const chosen = useSession(chosenObjectOf);
   const operations = useSession(({ run }) => run?.protocol.namedOperations);
   if (chosen === undefined) return null;
@@ -14,7 +14,7 @@ export const ObjectChoice = () => {
       <select
         className={styles['value']}
         value={chosen}
-        onChange={({ target }) => chooseObject(own, target.value)}
+        onChange={({ target }) => chooseObject(session, target.value)}
       >
         {[...new Set(operations?.flatMap(({ object }) => object ?? []))].map((object) => (
           <option key={object} value={object}>

@@ -1,12 +1,12 @@
 import { needsScaling, type ScenarioChanges, scaleTimeouts } from '../../../narration/setup.ts';
 import { applySetup } from '../../../session/setup/apply-setup.ts';
 import { wantedScenarioOf } from '../../../session/setup/wanted-scenario.ts';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 
 /** The button that fits all timeouts to the network. It appears only if one is too short. */
 export const ScaleTimeouts = ({
-  onScale = (changes) => applySetup(session, changes),
+  onScale = (changes) => applySetup(pageSession, changes),
 }: {
   readonly onScale?: (changes: ScenarioChanges) => void;
 }) => {

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { describeChange } from '../../../session/setup/describe-change.ts';
-import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
 import { comparedUntil } from '../../analyse/comparison/compare-rule.ts';
 import { Prose } from '../../common/Prose.tsx';
 import styles from './SetupChangeLine.module.css';
@@ -10,7 +10,7 @@ import styles from './SetupChangeLine.module.css';
  * `isCaption`, it is shown instead of the caption.
  */
 export const SetupChangeLine = ({ isCaption = false }: { readonly isCaption?: boolean }) => {
-  const own = useOwnSession();
+  const session = useContextSession();
   const protocol = useSession(({ run }) => run?.protocol);
   const change = useSession((state) => state.setupChange);
   const isAtEnding = useSession(
@@ -23,7 +23,7 @@ export const SetupChangeLine = ({ isCaption = false }: { readonly isCaption?: bo
   if (!protocol || !change || !text) return null;
   const { after, atMicros, before, endings } = change;
   const playBoth = (): void =>
-    own.compare({
+    session.compare({
       protocol,
       title: `${protocol.title} with ${text.after}`,
       about: change.gaps.join(' ') || 'The same actions are taken in both setups.',

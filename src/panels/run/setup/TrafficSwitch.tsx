@@ -1,19 +1,19 @@
 import { setTraffic } from '../../../session/free-play/actions.ts';
 import { hasTraffic, trafficVerbOf } from '../../../session/free-play/traffic.ts';
-import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { Switch } from '../../../ui/Switch.tsx';
 import styles from './TrafficSwitch.module.css';
 
 /** Shows whether a client issues requests by itself, and stops or resumes that. */
 export const TrafficSwitch = ({ protocol }: { readonly protocol: Protocol }) => {
-  const own = useOwnSession();
+  const session = useContextSession();
   const isOn = useSession(({ run }) => run !== null && hasTraffic(run.scenario, run.nowMicros));
   const label = `Keep ${trafficVerbOf(protocol)}`;
   return (
     <span className={styles['traffic']} data-tip="Let a client send requests by itself">
       <span aria-hidden="true">{label}</span>
-      <Switch label={label} on={isOn} onChange={(on) => setTraffic(own, on)} />
+      <Switch label={label} on={isOn} onChange={(on) => setTraffic(session, on)} />
     </span>
   );
 };

@@ -2,18 +2,18 @@ import { debounce } from 'es-toolkit/function';
 import { useEffect, useMemo } from 'react';
 import type { ScenarioChanges } from '../../../narration/setup.ts';
 import { applySetup } from '../../../session/setup/apply-setup.ts';
-import { useOwnSession } from '../../../session/store.ts';
+import { useContextSession } from '../../../session/store.ts';
 
 /** Long enough to type the next digit of a number. */
 const TYPING_MILLIS = 500;
 
 /** Applies the latest change of setup after a pause in typing, or on `flush`. Scheduling null withdraws it, and so does unmounting. */
 export const useDeferredSetup = () => {
-  const own = useOwnSession();
+  const session = useContextSession();
   const deferred = useMemo(() => {
     let isAccepted = true;
     const schedule = debounce((changes: ScenarioChanges | null): void => {
-      isAccepted = changes === null || applySetup(own, changes);
+      isAccepted = changes === null || applySetup(session, changes);
     }, TYPING_MILLIS);
     /** Returns false if the change was refused. */
     const flush = (): boolean => {
@@ -22,7 +22,7 @@ export const useDeferredSetup = () => {
       return isAccepted;
     };
     return { flush, schedule };
-  }, [own]);
+  }, [session]);
   useEffect(() => deferred.schedule.cancel, [deferred]);
   return deferred;
 };

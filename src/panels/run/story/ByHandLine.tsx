@@ -10,27 +10,27 @@ import {
 } from '../../../session/by-hand/commands.ts';
 import { networkCommands } from '../../../session/commands/network.ts';
 import { listMessageChoices } from '../../../session/messages/message-choices.ts';
-import { type Session, useOwnSession, useSession } from '../../../session/store.ts';
+import { type Session, useContextSession, useSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 import type { MenuGroups } from '../../../ui/Menu.tsx';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
 import { Switch } from '../../../ui/Switch.tsx';
 import styles from './ByHandLine.module.css';
 
-const dropMenu = (own: Session): MenuGroups => {
-  const run = own.playback.theRun();
+const dropMenu = (session: Session): MenuGroups => {
+  const run = session.playback.theRun();
   const messages = listWaiting(run).map(({ message }) => message);
   return [
     listMessageChoices(run.protocol, messages).map(({ label, value }) => ({
       label,
-      onSelect: () => own.intervene({ kind: 'drop', message: value }),
+      onSelect: () => session.intervene({ kind: 'drop', message: value }),
     })),
   ];
 };
 
 /** The line below the caption while time stands still. */
 export const ByHandLine = () => {
-  const own = useOwnSession();
+  const session = useContextSession();
   const switchId = useId();
   const count = useSession(({ run }) => (run ? listWaiting(run).length : 0));
   const dropCount = useSession(({ run }) => (run ? listCrashDrops(run).length : 0));
@@ -45,14 +45,18 @@ export const ByHandLine = () => {
         </span>
       </span>
       {dropCount > 0 && (
-        <Button onClick={() => keepCrashedMessages(own)}>
+        <Button onClick={() => keepCrashedMessages(session)}>
           {dropCount > 1 ? 'Keep its messages' : 'Keep its message'}
         </Button>
       )}
-      <MenuButton data-unspoken disabled={count === 0} groups={() => dropMenu(own)}>
+      <MenuButton data-unspoken disabled={count === 0} groups={() => dropMenu(session)}>
         Drop…
       </MenuButton>
-      <Button data-unspoken shortcut={networkCommands.toggleByHand} onClick={() => letTimeRun(own)}>
+      <Button
+        data-unspoken
+        shortcut={networkCommands.toggleByHand}
+        onClick={() => letTimeRun(session)}
+      >
         Let time run
       </Button>
       {hasClients && (
@@ -61,7 +65,7 @@ export const ByHandLine = () => {
             id={switchId}
             label="Hold clients’ messages"
             on={isHoldingClients}
-            onChange={(isOn) => holdClients(own, isOn)}
+            onChange={(isOn) => holdClients(session, isOn)}
           />
           <label htmlFor={switchId}>
             Hold clients<span>’ messages</span>

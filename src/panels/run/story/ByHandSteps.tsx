@@ -2,13 +2,13 @@ import type { ReactNode } from 'react';
 import { listWaiting, nextMoveOf } from '../../../narration/by-hand.ts';
 import { hasLaterAction } from '../../../narration/index.ts';
 import { takeNextMove } from '../../../session/by-hand/commands.ts';
-import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
 import { StepButton } from './StepButton.tsx';
 import { BACK, NEXT } from './step-choices.ts';
 
 /** Back, Deliver all and the next move. Children go before the last. */
 export const ByHandSteps = ({ children }: { readonly children?: ReactNode }) => {
-  const own = useOwnSession();
+  const session = useContextSession();
   const hasWaiting = useSession(({ run }) => run !== null && listWaiting(run).length > 0);
   const label = useSession(
     ({ run }) =>
@@ -24,7 +24,7 @@ export const ByHandSteps = ({ children }: { readonly children?: ReactNode }) => 
         label="Deliver all"
         tip="Deliver the waiting messages and those that they cause, oldest first"
         disabled={!hasWaiting}
-        onClick={() => own.intervene({ kind: 'deliverAll' })}
+        onClick={() => session.intervene({ kind: 'deliverAll' })}
         data-middle
       />
       {children}
@@ -32,7 +32,7 @@ export const ByHandSteps = ({ children }: { readonly children?: ReactNode }) => 
         {...NEXT}
         label={label ?? 'Nothing waits'}
         aria-disabled={!label}
-        onClick={() => takeNextMove(own)}
+        onClick={() => takeNextMove(session)}
         data-main-action
         data-wide
       />

@@ -1,6 +1,6 @@
 import { setNoteStatus } from '../../../session/routing/shared-run.ts';
 import type { LinkNote } from '../../../session/state.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { directionOf } from '../../../text/direction.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { fitCaption } from './fit-caption.ts';
@@ -13,7 +13,7 @@ export const NoteText = ({ status, text }: LinkNote) => (
     <small>
       From the person who shared this run
       {status === 'replaying' && (
-        <Button look="link" data-unspoken onClick={() => setNoteStatus(session, 'closed')}>
+        <Button look="link" data-unspoken onClick={() => setNoteStatus(pageSession, 'closed')}>
           Show captions
         </Button>
       )}

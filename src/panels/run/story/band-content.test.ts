@@ -12,36 +12,38 @@ import { freePlayOf } from '../../../protocols/free-play.ts';
 import { gossip } from '../../../protocols/gossip/index.ts';
 import { raft } from '../../../protocols/raft/index.ts';
 import { takeStep } from '../../../session/free-play/take-step.ts';
-import { createSession, session } from '../../../session/store.ts';
+import { createSession, pageSession } from '../../../session/store.ts';
 import { story } from '../../../session/story/story.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { bandContentOf } from './band-content.ts';
 
-const run = () => session.store.getState().run;
-const text = () => bandContentOf(session.store.getState())?.text;
+const run = () => pageSession.store.getState().run;
+const text = () => bandContentOf(pageSession.store.getState())?.text;
 
 beforeEach(() => {
   const playground = raft.scenarios.find(({ id }) => id === 'playground');
   if (playground === undefined) throw new Error('Raft has a playground.');
-  session.open(raft, playground.scenario, 0, { isPausePressed: true });
+  pageSession.open(raft, playground.scenario, 0, { isPausePressed: true });
 });
 
 it.each([raft, gossip])('tells a link’s partition at time 0 in $id', async (protocol) => {
   await loadGuide(protocol);
   const intervention = { kind: 'partition', groups: [['n1']] } as const;
   const scenario = { ...freePlayOf(protocol).scenario, script: [{ atMicros: 0, intervention }] };
-  session.open(protocol, scenario, 0, { isPausePressed: true });
+  pageSession.open(protocol, scenario, 0, { isPausePressed: true });
   expect(text()).toMatch(/^A partition separates n1/);
 });
 
 it('does not introduce the protocol while a link’s caption is being computed', async () => {
   await loadGuide(raft);
   const script = [{ atMicros: 1_000_000, intervention: { kind: 'kill', node: 'n3' } }];
-  session.open(raft, { ...freePlayOf(raft).scenario, script }, 1_100_000, { isPausePressed: true });
+  pageSession.open(raft, { ...freePlayOf(raft).scenario, script }, 1_100_000, {
+    isPausePressed: true,
+  });
   const fresh = Run.start(raft, { ...run().scenario, seed: 9 });
   fresh.advanceTo(1_100_000);
   setAnimated(fresh, true);
-  expect(bandContentOf({ ...session.store.getState(), run: fresh }).text).toBe('');
+  expect(bandContentOf({ ...pageSession.store.getState(), run: fresh }).text).toBe('');
 });
 
 it('has a caption in every frame of Play while a long run’s results are computed', async () => {
@@ -54,14 +56,16 @@ it('has a caption in every frame of Play while a long run’s results are comput
       operation: { kind: 'put', key: 'x', value: `v${index}` },
     },
   }));
-  const stopAnimating = session.animate();
-  session.open(raft, { ...freePlayOf(raft).scenario, script }, 5_100_000, { isPausePressed: true });
-  while (session.store.getState().pendingSeek !== null) session.frame(16);
+  const stopAnimating = pageSession.animate();
+  pageSession.open(raft, { ...freePlayOf(raft).scenario, script }, 5_100_000, {
+    isPausePressed: true,
+  });
+  while (pageSession.store.getState().pendingSeek !== null) pageSession.frame(16);
   const captions = [text()];
-  session.play();
+  pageSession.play();
   expect(awaitsResults(run())).toBe(true);
   while (awaitsResults(run())) {
-    session.frame(16);
+    pageSession.frame(16);
     captions.push(text());
   }
   stopAnimating();
@@ -71,10 +75,10 @@ it('has a caption in every frame of Play while a long run’s results are comput
 
 describe('the band above the stage', () => {
   it('describes a user action in a sentence', () => {
-    session.intervene({ kind: 'kill', node: 'n2' });
+    pageSession.intervene({ kind: 'kill', node: 'n2' });
     expect(text()).toBe('n2 crashes.');
     const operation = { kind: 'put', key: 'x', value: '7' } as const;
-    session.intervene({ kind: 'operation', client: 'c1', operation, to: 'n1' });
+    pageSession.intervene({ kind: 'operation', client: 'c1', operation, to: 'n1' });
     expect(text()).toBe('c1 asks n1 to write x=7.');
   });
 
@@ -82,18 +86,20 @@ describe('the band above the stage', () => {
     const [playground] = gossip.scenarios;
     if (playground === undefined) throw new Error('Gossip has a playground.');
     expect(playground.scenario.script).not.toEqual([]);
-    session.open(gossip, playground.scenario, playground.opensAtMicros, { isPausePressed: true });
+    pageSession.open(gossip, playground.scenario, playground.opensAtMicros, {
+      isPausePressed: true,
+    });
     expect(text()).toBe(gossip.summary);
-    session.intervene({ kind: 'kill', node: 'n2' });
+    pageSession.intervene({ kind: 'kill', node: 'n2' });
     expect(text()).toBe('n2 crashes.');
   });
 
   it('describes the current state when the user has skipped an awaited action', () => {
     const visit = raft.scenarios.find(({ id }) => id === 'first-visit');
     if (visit === undefined) throw new Error('Raft has a story for a first visit.');
-    session.open(raft, visit.scenario, 600_000, { isPausePressed: true });
+    pageSession.open(raft, visit.scenario, 600_000, { isPausePressed: true });
     expect(text()).toContain('Crash the leader');
-    session.seekTo(1_385_000);
+    pageSession.seekTo(1_385_000);
     expect(text()).toBe(
       'n5 times out and starts an election for term 2. The story is waiting for your action at an earlier step.',
     );
@@ -103,16 +109,16 @@ describe('the band above the stage', () => {
     const rule = 'raft/one-vote-a-term';
     const shown = raft.ruleScenarios?.().find((each) => each.rule === rule);
     if (shown === undefined) throw new Error('Raft shows what comes of two votes a term.');
-    session.open(raft, { ...shown.scenario, rulesOff: [rule] }, 0, {
+    pageSession.open(raft, { ...shown.scenario, rulesOff: [rule] }, 0, {
       play: true,
       isPausePressed: true,
     });
     for (let frames = 0; frames < 2_000 && run()?.broken.length === 0; frames++) {
-      if (session.store.getState().mode !== 'playing') story.next();
-      session.frame(100);
+      if (pageSession.store.getState().mode !== 'playing') story.next();
+      pageSession.frame(100);
     }
     expect(text()).toMatch(/^Paused: .* is violated\. /);
-    session.seekTo(shown.scenario.untilMicros);
+    pageSession.seekTo(shown.scenario.untilMicros);
     expect(text()).toContain(run().broken[0].violation.sentence);
   });
 
@@ -128,8 +134,8 @@ describe('the band above the stage', () => {
       afterwards: `Open “${title}”.`,
       untilMicros: 1_000,
     };
-    session.open(raft, scenario, 1_000, { isPausePressed: true });
-    expect(bandContentOf(session.store.getState())).toMatchObject({
+    pageSession.open(raft, scenario, 1_000, { isPausePressed: true });
+    expect(bandContentOf(pageSession.store.getState())).toMatchObject({
       kind: 'end',
       text: `The end. Start. Open “${title}”.`,
       next: title,
@@ -149,24 +155,24 @@ describe('the band above the stage', () => {
       captions,
       untilMicros: 2_000_000,
     };
-    session.open(raft, { ...scenario, title: 'What does a quorum buy?' }, 0, {
+    pageSession.open(raft, { ...scenario, title: 'What does a quorum buy?' }, 0, {
       isPausePressed: true,
     });
     expect(text()).toBe('What does a quorum buy?');
-    session.open(raft, { ...scenario, title: 'Quorums' }, 0, { isPausePressed: true });
+    pageSession.open(raft, { ...scenario, title: 'Quorums' }, 0, { isPausePressed: true });
     expect(text()).toBe('Quorums.');
   });
 
   it('keeps describing the cluster when a shortcut reports on the page', () => {
-    session.intervene({ kind: 'kill', node: 'n2' });
-    session.setConstantSpeed(true);
-    session.announce('There is no node number 9.');
+    pageSession.intervene({ kind: 'kill', node: 'n2' });
+    pageSession.setConstantSpeed(true);
+    pageSession.announce('There is no node number 9.');
     expect(text()).toMatch(/^n2 crashes\. With 4 of 5 servers/);
   });
 });
 
 describe('a user’s protocol that nobody has touched', () => {
-  const own = createSession();
+  const session = createSession();
   /** Every server leads after its timeout, n3 first. */
   const define = async (invariants = []) => {
     const machine = setup({
@@ -178,12 +184,12 @@ describe('a user’s protocol that nobody has touched', () => {
     });
     const protocol = withStateChanges(defineProtocol({ id: 'eager', machine, invariants }));
     await loadGuide(protocol);
-    own.open(protocol, freePlayOf(protocol).scenario, 0, { play: true });
+    session.open(protocol, freePlayOf(protocol).scenario, 0, { play: true });
   };
   const playUntil = (isThere: () => boolean): void => {
-    for (let frame = 0; frame < 2_000 && !isThere(); frame++) own.frame(50);
+    for (let frame = 0; frame < 2_000 && !isThere(); frame++) session.frame(50);
   };
-  const shown = () => bandContentOf(own.store.getState());
+  const shown = () => bandContentOf(session.store.getState());
 
   it('invites an action only until its first step', async () => {
     await define();
@@ -195,16 +201,16 @@ describe('a user’s protocol that nobody has touched', () => {
   it('tells the violation at which Play stops', async () => {
     const count = (nodes) => nodes.filter(({ state }) => state.role === 'leader').length;
     await define([invariant('one-leader', (nodes) => count(nodes) < 2, { label: 'Two leaders' })]);
-    playUntil(() => own.store.getState().mode === 'paused');
+    playUntil(() => session.store.getState().mode === 'paused');
     expect(shown().text).toMatch(/Two leaders|“One leader” is violated/);
   });
 
   it('crashes its leader at the moment shown, and not n1 at the start', async () => {
     await define();
-    own.seekTo(150_000);
-    const [experiment] = loadedExperiments(own.playback.theRun().protocol);
-    takeStep(own, { kind: 'start', experiment });
-    expect(own.playback.theRun().scenario.script).toMatchObject([
+    session.seekTo(150_000);
+    const [experiment] = loadedExperiments(session.playback.theRun().protocol);
+    takeStep(session, { kind: 'start', experiment });
+    expect(session.playback.theRun().scenario.script).toMatchObject([
       { atMicros: 150_000, intervention: { kind: 'kill', node: 'n3' } },
     ]);
   });

@@ -7,7 +7,7 @@ import { mayTitleSpoil } from '../../../session/lecture/item-title.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { stepRun } from '../../../session/page/stepping.ts';
 import { openLink } from '../../../session/routing/open-link.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { markedQuestionAt, predictionsAt } from '../../../session/story/predictions.ts';
 import { story } from '../../../session/story/story.ts';
 import { storyPositionOf } from '../../../session/story/story-state.ts';
@@ -16,8 +16,8 @@ import { bandContentOf } from './band-content.ts';
 export const appliesTo = isRegistered;
 
 const MAX_PRESSES = 80;
-const { getState } = session.store;
-const run = session.playback.theRun;
+const { getState } = pageSession.store;
+const run = pageSession.playback.theRun;
 
 /** Presses one key until it leaves the item, and returns what the class sees on the way. */
 const walk = async (direction) => {
@@ -25,7 +25,7 @@ const walk = async (direction) => {
   const leave = vi.fn();
   while (leave.mock.calls.length === 0 && screens.length < MAX_PRESSES) {
     await story.loadCommentary();
-    while (getState().pendingSeek !== null || getState().mode === 'playing') session.frame(100);
+    while (getState().pendingSeek !== null || getState().mode === 'playing') pageSession.frame(100);
     const position = storyPositionOf(run());
     const { isGenerated, text } = bandContentOf(getState());
     screens.push({

@@ -4,14 +4,14 @@ import { randomSearch } from '../../../protocols/testing/every-folder/random-sea
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
 import { requestStep } from '../../../session/free-play/suggest-action.ts';
 import { takeStep } from '../../../session/free-play/take-step.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { createPick } from '../../../session/testing/walks.ts';
 import { streamKey } from '../../../sim/data/random.ts';
 import { serverIds } from '../../../sim/world/nodes.ts';
 import { visitFreePlay } from '../../testing/main-button.ts';
 
-const state = session.store.getState;
-const run = session.playback.theRun;
+const state = pageSession.store.getState;
+const run = pageSession.playback.theRun;
 
 const MAX_NEXTS = 150;
 
@@ -57,7 +57,7 @@ const checkPresses = async (
     if (state().compared) {
       expect(rules, walk).not.toContain(state().compared.title);
       rules.push(state().compared.title);
-      session.closeComparison();
+      pageSession.closeComparison();
     }
   }
 };
@@ -76,9 +76,9 @@ export const tests: SharedTests = (protocol) => {
         const visit = await visitFreePlay(protocol, { searchMillis: pick([100, 1_000, 4_000]) });
         await visit.wait(pick([100, 2_000]));
         const request = requestStep(run());
-        if (request) takeStep(session, request);
+        if (request) takeStep(pageSession, request);
         await visit.wait(pick([500, 3_000, 10_000]));
-        session.intervene({ kind: 'kill', node: pick(serverIds(run().scenario)) });
+        pageSession.intervene({ kind: 'kill', node: pick(serverIds(run().scenario)) });
         await checkPresses(visit, 4);
         visit.leave();
       }

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import { story } from '../../../session/story/story.ts';
 import { isStory, stopBefore } from '../../../session/story/story-state.ts';
 import { whenIdle } from '../../../ui/when-idle.ts';
@@ -7,7 +7,7 @@ import { useAction } from '../../common/use-async.ts';
 
 /** An ordinary story that rests at its first stop can be drawn before the checkers are downloaded. */
 const isUrgent = (): boolean => {
-  const { mode, run } = session.store.getState();
+  const { mode, run } = pageSession.store.getState();
   return Boolean(run && (run.scenario.rulesOff?.length || mode !== 'paused' || stopBefore(run)));
 };
 
@@ -18,7 +18,7 @@ export const useCommentary = (): void => {
   useEffect(() => {
     if (scenario === null) return;
     // A second press of Next can come before the first has been rendered.
-    const unsubscribe = session.store.subscribe(() => isUrgent() && load());
+    const unsubscribe = pageSession.store.subscribe(() => isUrgent() && load());
     const stopWaiting = (): void => {
       unsubscribe();
       cancel();

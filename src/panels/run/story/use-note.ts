@@ -1,7 +1,7 @@
 import { noteAtMoment, replayedQuestion } from '../../../session/routing/link-note.ts';
 import { setNoteStatus, watchSharedRun } from '../../../session/routing/shared-run.ts';
 import type { LinkNote } from '../../../session/state.ts';
-import { session, useSession } from '../../../session/store.ts';
+import { pageSession, useSession } from '../../../session/store.ts';
 import { awaitsUser } from '../../../session/story/story-state.ts';
 import type { Step } from './step-choices.ts';
 
@@ -18,8 +18,8 @@ export const useNote = (): LinkNote | undefined =>
 export const useNoteSteps = (): readonly Step[] => {
   const shared = useSession((state) => noteAtMoment(state) && state.sharedRun);
   if (!shared) return [];
-  const close = { label: 'Show caption', onClick: () => setNoteStatus(session, 'closed') };
-  const onClick = () => watchSharedRun(session);
+  const close = { label: 'Show caption', onClick: () => setNoteStatus(pageSession, 'closed') };
+  const onClick = () => watchSharedRun(pageSession);
   if (shared.startMicros >= shared.atMicros) return [close];
   return shared.note?.status === 'new'
     ? [{ label: 'Watch from the start', onClick }, close]

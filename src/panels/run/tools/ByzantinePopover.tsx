@@ -5,7 +5,7 @@ import {
   defaultServer,
   toleranceText,
 } from '../../../session/actions/byzantine.ts';
-import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { Field } from '../../../ui/Field.tsx';
 import { Popover } from '../../../ui/Popover.tsx';
@@ -20,7 +20,7 @@ interface ByzantinePopoverProps {
 
 /** Lets the user choose a server and how it misbehaves. */
 export const ByzantinePopover = ({ run, anchor, onClose }: ByzantinePopoverProps) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const selection = useSession((state) => state.selection);
   const [node, setNode] = useState(() => defaultServer(run, selection));
   const { servers } = membersOf(run.world);

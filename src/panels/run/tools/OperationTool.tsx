@@ -7,7 +7,7 @@ import { defaultServerText } from '../../../session/actions/request-routing.ts';
 import { resolveRequest, typedFor } from '../../../session/actions/typed-request.ts';
 import { requestCommands } from '../../../session/commands/requests.ts';
 import type { RequestSide } from '../../../session/network/sides.ts';
-import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
 import { type NamedOperation, operationText } from '../../../sim/clients/operation.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import type { ButtonProps } from '../../../ui/Button.tsx';
@@ -29,7 +29,7 @@ interface OperationToolProps {
  * selected, it opens a menu of the sides instead.
  */
 export const OperationTool = ({ run, named, sides, hasField }: OperationToolProps) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   // Re-render when the selection changes, because `selected` below reads it without subscribing.
   useSession((state) => state.selection);
   const typed = useSession((state) => typedFor(state, named)?.text);

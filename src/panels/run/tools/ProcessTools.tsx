@@ -1,7 +1,7 @@
 import { selected } from '../../../session/actions/commands.ts';
 import { nextLocalEvent, nextSends } from '../../../session/actions/process-events.ts';
 import { requestCommands } from '../../../session/commands/requests.ts';
-import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { Tool } from './Tool.tsx';
 import { ToolIcon } from './tool-icons.tsx';
@@ -10,7 +10,7 @@ const NOBODY = 'No process is running';
 
 /** The tools of processes that act without clients. A process's menu offers the other receivers. */
 export const ProcessTools = ({ run }: { readonly run: Run }) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   useSession((state) => state.selection);
   const { server } = selected(run, session);
   const [send] = nextSends(run, server);

@@ -6,7 +6,7 @@ import { clearStaleRequest } from '../../../session/actions/typed-request.ts';
 import { authoredScript } from '../../../session/network/create-partition.ts';
 import { requestSides } from '../../../session/network/sides.ts';
 import type { SessionState } from '../../../session/state.ts';
-import { session as pageSession, useOwnSession, useSession } from '../../../session/store.ts';
+import { pageSession, useContextSession, useSession } from '../../../session/store.ts';
 import { behaviourNames } from '../../../sim/protocol/parts/byzantine.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -41,7 +41,7 @@ const setupScript = (state: SessionState): Run['scenario']['script'] => {
 };
 
 const Tools = ({ run }: { readonly run: Run }) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const opening = useSession((state) => state.opening);
   const script = useSession(setupScript);
   const object = useSession(chosenObjectOf);

@@ -1,6 +1,6 @@
 import { namedOperationsOf, nextOperation, usualWorkloads } from '../../../narration/cluster.ts';
 import { sendOperation } from '../../../session/actions/commands.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { argumentsOf, isCustomOperation } from '../../../sim/clients/custom-operation.ts';
 import { keyOf, type NamedOperation, type Operation } from '../../../sim/clients/operation.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
@@ -29,7 +29,7 @@ export const stepMenu = (run: Run, client: NodeId): MenuGroups => {
   const item = (label: string, operation: Operation) => ({
     label:
       `${label} ${isCustomOperation(operation) ? argumentsOf(operation).join('=') : ''}`.trim(),
-    onSelect: () => void sendOperation(run, operation, asked, 'stage', session),
+    onSelect: () => void sendOperation(run, operation, asked, 'stage', pageSession),
   });
   const keyed = steps.filter(({ kind }) => keyOf(nextOperation(run, kind)) !== null);
   return [
@@ -41,6 +41,6 @@ export const stepMenu = (run: Run, client: NodeId): MenuGroups => {
     steps
       .filter((step) => !keyed.includes(step))
       .map(({ kind, label }) => item(label, nextOperation(run, kind))),
-    [{ label: 'Other key or value…', onSelect: () => session.draft('write', asked) }],
+    [{ label: 'Other key or value…', onSelect: () => pageSession.draft('write', asked) }],
   ];
 };

@@ -12,7 +12,7 @@ import { registerGlobal } from '../../../runtime/stores.ts';
 import { playCase } from '../../../session/free-play/play-case.ts';
 import { pageLayout } from '../../../session/page/layout.ts';
 import { revealedCells } from '../../../session/routing/shown-view.ts';
-import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { isPlaced } from '../../../sim/scenario/regions.ts';
 import styles from './Cases.module.css';
@@ -29,7 +29,7 @@ const REGION_FAILS = failureQuestion('region');
  * question.
  */
 export const WhatIfView = memo(({ protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>) => {
-  const own = useOwnSession();
+  const session = useContextSession();
   const asked = useSession((state) => state.whatIf);
   const chosen = (asked === null ? null : decodeQuestion(asked)) ?? questionOf(scenario);
   const opensFailures = chosen === null && isPlaced(scenario) && offersFailures(protocol, scenario);
@@ -37,13 +37,13 @@ export const WhatIfView = memo(({ protocol, scenario }: Pick<Run, 'protocol' | '
   // Store the question in the session so that a shared link names it. A link without a question would open the
   // protocol's default one.
   useEffect(() => {
-    if (opensFailures) own.store.setState({ whatIf: encodeQuestion(REGION_FAILS) });
-  }, [opensFailures, own]);
+    if (opensFailures) session.store.setState({ whatIf: encodeQuestion(REGION_FAILS) });
+  }, [opensFailures, session]);
   const revealed = revealedCells(
     useSession((state) => state.hiddenCases),
     scenario,
   );
-  const ask = (next: Question): void => own.store.setState({ whatIf: encodeQuestion(next) });
+  const ask = (next: Question): void => session.store.setState({ whatIf: encodeQuestion(next) });
   return (
     <section className={styles['view']} aria-label="What if">
       <Cases
@@ -51,11 +51,11 @@ export const WhatIfView = memo(({ protocol, scenario }: Pick<Run, 'protocol' | '
         onAsk={ask}
         onReveal={(cells) => {
           ask(question);
-          own.revealCases(cells);
+          session.revealCases(cells);
         }}
         onPlay={(table, result) => {
           ask(question);
-          playCase(own, table, result);
+          playCase(session, table, result);
           pageLayout.showOnPhone('stage');
         }}
       >

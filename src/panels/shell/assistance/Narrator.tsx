@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { isForecasting } from '../../../narration/index.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { Prose } from '../../common/Prose.tsx';
 import { readPage } from './read-page.ts';
 import { EMPTY_PAGE, type PageText, speechFor, withEarlierHints } from './speech.ts';
@@ -25,7 +25,7 @@ const followPage = (speak: (text: string) => void): (() => void) => {
   };
   const check = (): void => {
     timer = 0;
-    const state = session.store.getState();
+    const state = pageSession.store.getState();
     if (state.pendingSeek !== null || state.mode === 'scrubbing') return;
     if (state.run !== null && isForecasting(state.run)) return;
     const page = readPage(state);
@@ -42,7 +42,7 @@ const followPage = (speak: (text: string) => void): (() => void) => {
   };
   const observer = new MutationObserver(schedule);
   observer.observe(document.body, { subtree: true, childList: true, characterData: true });
-  const unsubscribe = session.store.subscribe(schedule);
+  const unsubscribe = pageSession.store.subscribe(schedule);
   schedule();
   return () => {
     observer.disconnect();

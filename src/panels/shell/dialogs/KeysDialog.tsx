@@ -2,7 +2,7 @@ import { COMMANDS_BY_HEADING } from '../../../session/commands/all-commands.ts';
 import type { LabelledShortcut } from '../../../session/commands/command.ts';
 import { editorShortcuts } from '../../../session/commands/editor.ts';
 import { setCharacterKeys, useShortcuts } from '../../../session/keyboard/character-keys.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { formatShortcut } from '../../../text/shortcut.ts';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import { Field } from '../../../ui/Field.tsx';
@@ -32,7 +32,7 @@ const CharacterKeysSwitch = () => {
 
 /** The list of keyboard shortcuts, with the switch for single keys. */
 const KeysDialog = () => (
-  <Dialog title="Keyboard shortcuts" onClose={session.closeDialog}>
+  <Dialog title="Keyboard shortcuts" onClose={pageSession.closeDialog}>
     <CharacterKeysSwitch />
     <div className={styles['groups']}>
       {Object.entries(SHORTCUTS_BY_HEADING).map(([heading, shortcuts]) => (

@@ -8,7 +8,7 @@ import { loadCourse } from '../../../course/load-course.ts';
 import { writeRow } from '../../../session/course/storage.ts';
 import { saveWhenHidden } from '../../../session/storage/page-hidden.ts';
 import { usePersistence } from '../../../session/storage/persistence.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { isBrowserSupported } from '../../../standalone/browser-support.ts';
 import { whenIdle } from '../../../ui/when-idle.ts';
 import { eventually, openPage } from '../../testing/open-page.tsx';
@@ -54,7 +54,7 @@ it('waits only for a few frames without requestIdleCallback', async () => {
 });
 
 it('reloads after a failed import, unless a page is shown or the user is leaving', async () => {
-  session.store.setState(session.store.getInitialState());
+  pageSession.store.setState(pageSession.store.getInitialState());
   const reload = vi.spyOn(location, 'reload').mockImplementation(() => {});
   vi.stubGlobal('window', new EventTarget());
   vi.stubGlobal('fetch', async () => new Response(''));
@@ -68,7 +68,7 @@ it('reloads after a failed import, unless a page is shown or the user is leaving
   failAfter('pageshow');
   await eventually(() => reload.mock.calls.length).toBe(1);
   status.setState(null);
-  session.navigate({ kind: 'help', page: 'index', anchor: '' });
+  pageSession.navigate({ kind: 'help', page: 'index', anchor: '' });
   failAfter('pageshow');
   await eventually(status.getState).toBe('missing-file');
   expect(reload).toHaveBeenCalledOnce();

@@ -13,12 +13,12 @@ import { partnerOf } from '../../../session/branches/branches.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
 import { isSlideRequested, openSlide, slidesOf } from '../../../session/lecture/slides.ts';
 import { listLectures } from '../../../session/lecture/stored-lectures.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { lockQuestions } from '../../../session/story/lock-questions.ts';
 import { all, eventually, find, openPage } from '../../testing/open-page.tsx';
 
 const lectures = listBuiltInLectures();
-const state = session.store.getState;
+const state = pageSession.store.getState;
 const textOf = (selector) => document.querySelector(selector)?.textContent ?? '';
 
 afterEach(() => {
@@ -66,10 +66,10 @@ it.each(lectures)('asks before it shows in every run of $title', async (lecture)
       ).toEqual(expect.arrayContaining([state().run.nowMicros, end.atMicros]));
     // A pair introduces its clusters before it asks.
     const asking = tour?.stops.find(({ text }) => text.endsWith('?'));
-    if (asking) session.seekTo(asking.atMicros);
+    if (asking) pageSession.seekTo(asking.atMicros);
     const stop = findQuestion();
     if (stop) {
-      session.seekTo(stop.atMicros);
+      pageSession.seekTo(stop.atMicros);
       await eventually(() => textOf('[aria-label="Question"] h2')).toContain(stop.ask.question);
     } else if (question === 'region-fails')
       // The class predicts the row below “No failure”. Other rows may be given.
@@ -118,7 +118,7 @@ it('asks the class afresh after a rehearsal', async () => {
       await show(slides.findIndex(({ address }) => address === item.address));
       if (findQuestion()) break;
     }
-    session.seekTo(findQuestion().atMicros);
+    pageSession.seekTo(findQuestion().atMicros);
     return find('region', 'Question');
   };
   await page.user.click(all('button', undefined, await ask())[0]);

@@ -1,11 +1,11 @@
 // @vitest-environment happy-dom
 import { expect, it } from 'vitest';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { operationText } from '../../../sim/clients/operation.ts';
 import { all, find, openPage } from '../../testing/open-page.tsx';
 
 const requests = () =>
-  session.playback
+  pageSession.playback
     .theRun()
     .scenario.script.flatMap(({ intervention }) =>
       intervention.kind === 'operation' ? intervention : [],
@@ -18,7 +18,7 @@ const type = async (page, keys: string): Promise<void> => {
 
 it('writes on both sides from the clients’ menus, by keyboard', async () => {
   const page = await openPage('#/raft/free-play?t=1');
-  session.intervene({
+  pageSession.intervene({
     kind: 'partition',
     groups: [
       ['n3', 'n4', 'c1'],

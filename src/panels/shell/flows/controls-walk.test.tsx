@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, it, vi } from 'vitest';
 import { writeNow } from '../../../session/actions/instant-requests.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { createPick } from '../../../session/testing/walks.ts';
 import { stubWorkers } from '../../testing/mount.tsx';
 import { eventually, find, openPage } from '../../testing/open-page.tsx';
@@ -28,8 +28,8 @@ it.each([
   const page = await openPage(`#/${id}/free-play?t=1`);
   const pick = createPick(seed);
   // The request then stays in flight, however long the walk takes.
-  vi.spyOn(session.playback, 'advanceFrame').mockImplementation(() => {});
-  writeNow(undefined, session);
+  vi.spyOn(pageSession.playback, 'advanceFrame').mockImplementation(() => {});
+  writeNow(undefined, pageSession);
   if (mode === 'playing') await page.press('Play');
   await find('table', 'What happened');
   const visited = [];
@@ -40,20 +40,20 @@ it.each([
   };
   const close = async () => {
     // Share holds the run at once, but may be drawn a little after its code has loaded.
-    if (session.store.getState().dialog === 'share')
+    if (pageSession.store.getState().dialog === 'share')
       await eventually(() => select(OVERLAYS).length).toBeGreaterThan(0);
     for (let left = 3; left > 0 && select(OVERLAYS).length > 0; left--) await page.keys('{Escape}');
     expect(select(OVERLAYS).map(nameOf), visited.join(', ')).toEqual([]);
     if (document.getElementById('setup')) await page.press('Close Setup');
     // The dial stands in the place of the timeline and Speed.
-    if (session.store.getState().dial) await page.press('Done');
+    if (pageSession.store.getState().dial) await page.press('Done');
     await expect
-      .poll(() => session.store.getState().mode, { message: visited.join(', ') })
+      .poll(() => pageSession.store.getState().mode, { message: visited.join(', ') })
       .toBe(mode);
   };
 
   await page.keys('m');
-  await eventually(() => session.store.getState().mode).toBe('paused');
+  await eventually(() => pageSession.store.getState().mode).toBe('paused');
   await page.press('Close the panel');
   await close();
   // Whole run’s space-time diagram needs a canvas.

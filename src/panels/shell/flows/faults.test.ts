@@ -1,13 +1,13 @@
 // @vitest-environment happy-dom
 import { fireEvent, within } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { stubWorkers } from '../../testing/mount.tsx';
 import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
 
 const open = (hash = '#/raft/playground?t=1.5') => openPage(`${hash}&open=events`);
 const expectEvents = () => {
-  session.closeInspector();
+  pageSession.closeInspector();
   return expectText('region', 'Events');
 };
 const shownSeconds = () =>
@@ -77,8 +77,8 @@ it('makes a disk lose writes and sets a clock back in a server’s panel', async
 
 it('drops a selected link when Setup replaces its panel, so that no menu takes its place', async () => {
   const page = await openPage('#/raft/free-play?t=1.5');
-  session.selectOnStage({ kind: 'link', from: 'n1', to: 'n2' });
+  pageSession.selectOnStage({ kind: 'link', from: 'n1', to: 'n2' });
   await find('button', 'Close the panel');
   await page.press(/^Setup:/);
-  expect(session.store.getState().selection).toBeNull();
+  expect(pageSession.store.getState().selection).toBeNull();
 });

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { createAssignment } from '../../../course/course.ts';
 import { addItem } from '../../../course/edits.ts';
 import { loadProtocol, protocols } from '../../../protocols/index.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { requestImport } from '../../author/script/request-import.ts';
 import { CapProof, useCapSettings } from '../../learn/lessons/cap/CapProof.tsx';
@@ -58,7 +58,7 @@ it.each([
   const files = page.go('#/course/edit').then(() => [new File([text], 'earlier.txt')]);
   await requestImport(files);
   expect(location.hash).toMatch(/^#\/course\/edit/);
-  expect(session.store.getState()).toMatchObject({ run: null, fileError: null });
+  expect(pageSession.store.getState()).toMatchObject({ run: null, fileError: null });
 });
 
 it('ignores input while a link opens, and accepts it again afterwards', async () => {
@@ -67,7 +67,7 @@ it('ignores input while a link opens, and accepts it again afterwards', async ()
   const field = await find('textbox', INSTRUCTIONS);
   field.focus();
   const opening = page.go('#/abd/no-such-story');
-  await eventually(() => session.store.getState().isOpeningLink).toBe(true);
+  await eventually(() => pageSession.store.getState().isOpeningLink).toBe(true);
   await page.user.keyboard('lost');
   expect(field).toHaveProperty('value', '');
   await eventually(() => field.closest('[inert]') !== null).toBe(true);

@@ -4,12 +4,12 @@ import { courseAddress } from '../../../course/address.ts';
 import { parseCourse } from '../../../course/course-text.ts';
 import { currentLeader } from '../../../narration/cluster.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { pageThrough, presentLecture, press } from '../../testing/remote.tsx';
 
 afterEach(() => useCourseContext.setState(NO_COURSE));
 
-const run = session.playback.theRun;
+const run = pageSession.playback.theRun;
 const captionsOf = (screens) => screens.map((each) => each.replace(/ \| Count: .*/, ''));
 
 /** Plays a lecture's only run to its last caption, and crashes the leader there. */
@@ -17,7 +17,7 @@ const crashAtTheEnd = async (link) => {
   await presentLecture(courseAddress(parseCourse(`# Course: L\n- ${link}\n\n## The end\nThanks.`)));
   await pageThrough('PageDown');
   await press('PageUp');
-  session.intervene({ kind: 'kill', node: currentLeader(run()).id });
+  pageSession.intervene({ kind: 'kill', node: currentLeader(run()).id });
 };
 
 it.each([
@@ -40,7 +40,7 @@ it.each([
 
 it('goes back to a slide as it was saved once the crash is undone', async () => {
   await crashAtTheEnd('raft/first-election?t=0&tab=messages&end=0.178');
-  session.undo();
+  pageSession.undo();
   await pageThrough('PageDown');
   expect(await press('PageUp')).toContain('becomes the leader of term 1');
 });

@@ -5,7 +5,7 @@ import { parseCourse } from '../../../course/course-text.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
 import { readTable } from '../../../session/course/storage.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { all, eventually, find } from '../../testing/open-page.tsx';
 import { pageThrough, presentLecture } from '../../testing/remote.tsx';
 
@@ -103,7 +103,7 @@ it('hides free play’s aids until the lecturer acts', async () => {
     ...all('region', 'What happened'),
   ];
   expect(listAids()).toEqual([]);
-  session.intervene({ kind: 'kill', node: 'n1' });
+  pageSession.intervene({ kind: 'kill', node: 'n1' });
   await find('button', 'Summary');
   await eventually(() => listAids().length).toBeGreaterThanOrEqual(5);
 });

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { stopsOf } from '../../../scenario/stories/story-stops.ts';
 import { planComparison } from '../../../session/comparison/plan-comparison.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { withAddedStops } from '../../../session/story/added-stops.ts';
 import { story as storyControls } from '../../../session/story/story.ts';
 import { RunJudge } from '../../../session/verdicts/history-judge.ts';
@@ -96,7 +96,7 @@ it('leads from a typed question to the run that breaks without the rule', async 
   const page = await openPage('#/library?q=why+does+raft+need+pre-vote+rule');
   await page.click('link', /^Rule · Raft/);
   await page.press('Play without this rule');
-  await eventually(() => session.store.getState().run?.scenario.rulesOff).toEqual([
+  await eventually(() => pageSession.store.getState().run?.scenario.rulesOff).toEqual([
     'raft/pre-vote',
   ]);
 });
@@ -105,19 +105,19 @@ it('narrates a counterexample, ends with what broke, and plays the run with the 
   const judge = new RunJudge();
   stubWorkers({
     judge: async (request) => judge.take(request),
-    planComparison: (request) => planComparison(session.playback.theRun().protocol, request),
+    planComparison: (request) => planComparison(pageSession.playback.theRun().protocol, request),
   });
   const page = await openPage('#/zab/free-play?line=zab%2Faccept-in-order');
   await page.press('Play without this rule');
   await storyControls.loadCommentary();
-  const { run } = session.store.getState();
+  const { run } = pageSession.store.getState();
   expect(withAddedStops(run, stopsOf(run.scenario.captions)).length).toBeGreaterThan(4);
-  session.seekTo(run.scenario.untilMicros);
+  pageSession.seekTo(run.scenario.untilMicros);
   await expectText('region', 'Story').toMatch(/The end.*needs the rule/);
   await page.press('Play with the rule');
   await find('group', 'With the rule');
   await find('group', 'Without it');
-  const [on, off] = session.store.getState().compared.sides.map(({ scenario }) => scenario);
+  const [on, off] = pageSession.store.getState().compared.sides.map(({ scenario }) => scenario);
   expect([on.rulesOff, off.rulesOff]).toEqual([undefined, ['zab/accept-in-order']]);
   expect(on.script).toEqual(run.scenario.script);
 });
@@ -131,14 +131,14 @@ it('ends a library’s counterexample with one button, and links to the next sto
 
 it('names the condition of a question and its reply if a rule is off', async () => {
   const page = await openPage('#/raft/figure-8');
-  const { protocol, scenario } = session.store.getState().run;
+  const { protocol, scenario } = pageSession.store.getState().run;
   const { ask, atMicros } = scenario.captions.findLast((each) => each.ask);
-  session.open(protocol, { ...scenario, rulesOff: ['raft/commit-only-own-term'] }, atMicros, {
+  pageSession.open(protocol, { ...scenario, rulesOff: ['raft/commit-only-own-term'] }, atMicros, {
     isPausePressed: true,
   });
   await find('heading', `With the rule on: ${ask.question}`);
   await page.keys('1');
-  session.seekTo(scenario.captions.find((each) => each.atMicros > atMicros).atMicros);
+  pageSession.seekTo(scenario.captions.find((each) => each.atMicros > atMicros).atMicros);
   await expectText('region', 'Feedback').toMatch(/You chose “.*”\. With the rule on: .*Answer/);
 });
 

@@ -8,13 +8,13 @@ import { loadLab } from '../../../labs/load.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { createDraftSaver, listDrafts } from '../../../session/course/drafts.ts';
 import { createLabSession } from '../../../session/labs/lab-session.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { keepStoryDrafts, listStoryDrafts } from '../../author/authoring/story-drafts.ts';
 import { all, eventually, expectText, openPage } from '../../testing/open-page.tsx';
 
 afterEach(() => {
   localStorage.clear();
-  session.store.setState(session.store.getInitialState());
+  pageSession.store.setState(pageSession.store.getInitialState());
 });
 
 const snapshot = () => JSON.stringify({ ...localStorage });
@@ -48,7 +48,7 @@ it('keeps the address current after the browser has refused a change', async () 
     throw new DOMException('Too many changes', 'SecurityError');
   });
   vi.mocked(history.replaceState).mockImplementationOnce(refuse);
-  session.intervene({ kind: 'kill', node: 'n1' });
+  pageSession.intervene({ kind: 'kill', node: 'n1' });
   await eventually(() => location.hash).not.toMatch(/free-play\?/);
   expect(refuse).toHaveBeenCalledOnce();
 });
@@ -56,7 +56,7 @@ it('keeps the address current after the browser has refused a change', async () 
 it('loses no caption or action of a story to edits, Back, reloads and two tabs', async () => {
   const protocol = await loadProtocol('abd');
   const { scenario: story } = protocol.scenarios.find(({ id }) => id === 'first-visit');
-  const shown = () => session.store.getState().run.scenario;
+  const shown = () => pageSession.store.getState().run.scenario;
   const property = fc.property(sequences('caption', 'action', 'back', 'load', 'link'), (steps) => {
     localStorage.clear();
     const tabs = [0, 1].map(() => ({
@@ -67,7 +67,7 @@ it('loses no caption or action of a story to edits, Back, reloads and two tabs',
     }));
     const edits = [];
     let current = 0;
-    session.open(protocol, tabs[0], 0, { isPausePressed: true });
+    pageSession.open(protocol, tabs[0], 0, { isPausePressed: true });
     let stop = keepStoryDrafts();
     try {
       expect(listStoryDrafts()).toEqual([]);
@@ -76,22 +76,22 @@ it('loses no caption or action of a story to edits, Back, reloads and two tabs',
         const { captions, script } = shown();
         const atMicros = 77_100 + index;
         if (action === 'caption')
-          session.setCaptions({
+          pageSession.setCaptions({
             ...shown(),
             captions: [...captions, { atMicros, text: `Stop ${index}.` }],
           });
         if (action === 'action')
-          session.rewrite({
+          pageSession.rewrite({
             ...shown(),
             script: [...script, { atMicros, intervention: { kind: 'heal' } }],
           });
-        if (action === 'back') session.undo();
+        if (action === 'back') pageSession.undo();
         if (action === 'link')
-          session.open(protocol, { ...tabs[tab] }, 0, { isPausePressed: true });
+          pageSession.open(protocol, { ...tabs[tab] }, 0, { isPausePressed: true });
         if (action === 'load') {
           stop();
           current = tab;
-          session.open(protocol, { ...tabs[tab] }, 0, { isPausePressed: true });
+          pageSession.open(protocol, { ...tabs[tab] }, 0, { isPausePressed: true });
           stop = keepStoryDrafts();
         }
         tabs[current] = shown();

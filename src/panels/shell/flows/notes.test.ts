@@ -2,23 +2,23 @@
 import { describe, expect, it } from 'vitest';
 import { packNote } from '../../../scenario/links/note.ts';
 import { toggleCrash } from '../../../session/actions/commands.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
 import { readPage } from '../assistance/read-page.ts';
 
 const QUESTION = 'Why <b>n4</b>?';
-const state = session.store.getState;
+const state = pageSession.store.getState;
 const expectNote = (text) => eventually(() => document.querySelector('q')?.textContent).toBe(text);
 const moment = () => [state().run.nowMicros, state().run.fingerprint()];
 
 const playOn = () => {
-  for (let frame = 0; frame < 5_000 && state().mode === 'playing'; frame++) session.frame(100);
+  for (let frame = 0; frame < 5_000 && state().mode === 'playing'; frame++) pageSession.frame(100);
 };
 
 const crashAndWait = async () => {
-  toggleCrash(session);
-  session.pause();
-  session.seekTo(state().run.nowMicros + 600_000);
+  toggleCrash(pageSession);
+  pageSession.pause();
+  pageSession.seekTo(state().run.nowMicros + 600_000);
   await eventually(() => state().pendingSeek).toBeNull();
 };
 
@@ -48,14 +48,14 @@ describe.each([
     const page = await receive(hash, act, QUESTION);
     const sent = moment();
     await page.press('Watch from the start');
-    session.pressPause();
+    pageSession.pressPause();
     expect(state().run.nowMicros).toBeLessThan(sent[0]);
     await find('button', 'Show captions');
     await expectNote(QUESTION);
     expect(readPage({ ...state(), announcement: 'n4 wins.' }).announcement).toBe('');
     expect(location.hash).toContain('note=');
-    expect(session.currentPlace().view.note).toBeUndefined();
-    session.play();
+    expect(pageSession.currentPlace().view.note).toBeUndefined();
+    pageSession.play();
     playOn();
     await find('button', 'Watch again');
     expect(moment()).toEqual(sent);
@@ -72,7 +72,7 @@ describe.each([
     };
     await crashAndWait();
     await expectShown(undefined);
-    session.undo();
+    pageSession.undo();
     await expectShown('Look at n4.');
     await crashAndWait();
     await expectShown(undefined);
@@ -86,7 +86,7 @@ describe.each([
 it('ends the replay at the note, even if a jump passes it', async () => {
   const page = await openPage(`#/raft/free-play?t=1&note=${packNote(QUESTION)}`);
   await page.press('Watch from the start');
-  session.seekTo(2_000_000);
+  pageSession.seekTo(2_000_000);
   await find('button', 'Watch again');
   expect(state().run.nowMicros).toBe(1_000_000);
 });

@@ -9,7 +9,7 @@ import { step } from '../../../session/page/step-key.ts';
 import { linkTo } from '../../../session/routing/address.ts';
 import { sharedViewOf } from '../../../session/routing/shared-view.ts';
 import { applySetup } from '../../../session/setup/apply-setup.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { compareWith } from '../../../session/two-clusters/choose-partner.ts';
 import { lectureItem } from '../../author/share/lecture-item.ts';
 import { eventually, find, openPage } from '../../testing/open-page.tsx';
@@ -20,7 +20,7 @@ const open = (hash, layout) =>
 
 afterEach(() => useCourseContext.setState(NO_COURSE));
 
-const state = session.store.getState;
+const state = pageSession.store.getState;
 const caption = () =>
   document.querySelector('[aria-label="Story"] p')?.textContent.replace(/\s/g, ' ');
 const showsTable = () =>
@@ -34,8 +34,8 @@ const fingerprints = () =>
 
 const settle = () =>
   eventually(() => {
-    session.frame(100);
-    return isSlideRequested() || state().isOpeningLink || session.isBusy();
+    pageSession.frame(100);
+    return isSlideRequested() || state().isOpeningLink || pageSession.isBusy();
   }).toBe(false);
 
 const press = async (direction) => {
@@ -94,7 +94,7 @@ it('Back returns to the table of a pair in which the lecturer has crashed a serv
   await present();
   await lecture('#/pair/who-was-told');
   await press('next');
-  session.intervene({ kind: 'kill', node: 'n3' });
+  pageSession.intervene({ kind: 'kill', node: 'n3' });
   for (let count = 0; count < 30 && !showsTable(); count++) await press('next');
   await leaveAndReturn();
   await press('back');
@@ -107,11 +107,11 @@ it('outside a lecture the main button takes the repair, which Undo and links fol
   await page.press('Heal the network');
   await settle();
   await eventually(caption).toBe(answer);
-  const { hash } = await linkTo(session.currentPlace());
+  const { hash } = await linkTo(pageSession.currentPlace());
   await expectCaptions('back', [question]);
   for (const run of [state().run, state().companion.clock.secondRun()])
     expect(run.world.cutLinks()).not.toEqual([]);
-  session.undo();
+  pageSession.undo();
   await find('button', 'Heal the network');
   expect(state().run.scenario.script).toHaveLength(6);
   await page.go(`${hash}&tab=figure`);
@@ -119,9 +119,9 @@ it('outside a lecture the main button takes the repair, which Undo and links fol
 });
 
 it.each([
-  ['an action', () => session.intervene({ kind: 'kill', node: 'n3' })],
-  ['an early repair', () => session.intervene({ kind: 'heal' })],
-  ['another seed', () => applySetup(session, { seed: 3 })],
+  ['an action', () => pageSession.intervene({ kind: 'kill', node: 'n3' })],
+  ['an early repair', () => pageSession.intervene({ kind: 'heal' })],
+  ['another seed', () => applySetup(pageSession, { seed: 3 })],
 ])('%s ends the written captions until it is undone', async (_, change) => {
   const texts = textsOf('sloppy-quorum');
   await open('#/pair/sloppy-quorum?t=1.5');
@@ -131,7 +131,7 @@ it.each([
   await eventually(() => texts.includes(caption())).toBe(false);
   await press('next');
   expect(texts).not.toContain(caption());
-  session.undo();
+  pageSession.undo();
   await settle();
   await eventually(caption).toBe(texts[2]);
 });
@@ -139,7 +139,7 @@ it.each([
 it('a rehearsed part has its introduction, but neither the repair nor the conclusion', async () => {
   const texts = textsOf('who-answers');
   await open('#/pair/who-answers?t=4.3', { isPresenting: true });
-  await lecture((await lectureItem('until-now', sharedViewOf(session))).link);
+  await lecture((await lectureItem('until-now', sharedViewOf(pageSession))).link);
   await eventually(caption).toBe(texts[0]);
   await expectCaptions('next', texts.slice(1, -2));
   await press('next');
@@ -150,10 +150,10 @@ it('a rehearsed part has its introduction, but neither the repair nor the conclu
 
 it('the user’s own pair ends on its table, also if its second cluster takes longer', async () => {
   await open('#/multi-master/free-play?t=1.5', { isPresenting: true });
-  session.intervene({ kind: 'kill', node: 'n1' });
-  await compareWith(session, { protocol: 'raft', title: 'Raft' });
+  pageSession.intervene({ kind: 'kill', node: 'n1' });
+  await compareWith(pageSession, { protocol: 'raft', title: 'Raft' });
   await settle();
-  await lecture((await lectureItem('whole', sharedViewOf(session))).link);
+  await lecture((await lectureItem('whole', sharedViewOf(pageSession))).link);
   for (let count = 0; count < 20 && !showsTable(); count++) await press('next');
   expect(caption()).toMatch(/^The table lists/);
   await leaveAndReturn();

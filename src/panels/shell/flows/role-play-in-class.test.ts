@@ -15,7 +15,7 @@ import { step } from '../../../session/page/step-key.ts';
 import { useOpenedRolePlay } from '../../../session/role-play/opened.ts';
 import { loadPrintedDecisions } from '../../../session/role-play/print.ts';
 import { forgetChoices } from '../../../session/role-play/progress.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
 
 const VOTE = '#/two-phase-commit/be-a-server?decision=2';
@@ -32,7 +32,7 @@ const lectureOf = (links) =>
 
 const untilShown = () =>
   eventually(() => {
-    const { isOpeningLink, route } = session.store.getState();
+    const { isOpeningLink, route } = pageSession.store.getState();
     const isOpening = isOpeningLink || useCourseContext.getState().requested !== undefined;
     return !isOpening && route.kind === 'role-play' && all('heading', /^Be a server/).length > 0;
   }).toBe(true);
@@ -54,8 +54,8 @@ const screenNow = () => {
 /** Returns the screen at the start, and after each press of the remote up to the lecture's edge. */
 const walk = async (direction) => {
   const screens = [];
-  session.announce('');
-  while (!session.store.getState().announcement.endsWith('of the lecture.')) {
+  pageSession.announce('');
+  while (!pageSession.store.getState().announcement.endsWith('of the lecture.')) {
     expect(screens.push(screenNow())).toBeLessThan(100);
     act(() => step(direction));
     await untilShown();
@@ -179,7 +179,7 @@ it('shares a result with a note, which stays text and is not the reader’s choi
 it('opens a link whose note is cut short, and says so', async () => {
   await openPage(`${VOTE}&choice=1&note=BEMxC8`);
   expect(stateNow().shown).not.toBeNull();
-  expect(session.store.getState().notices).toEqual([expect.stringContaining('incomplete')]);
+  expect(pageSession.store.getState().notices).toEqual([expect.stringContaining('incomplete')]);
 });
 
 it('puts a role play in a lecture’s file', async () => {

@@ -9,7 +9,7 @@ import { shownHarm } from '../../../session/harm/shown-harm.ts';
 import { connectHostPage } from '../../../session/page/host-page.ts';
 import { isInvitationDue } from '../../../session/role-play/invitation.ts';
 import { useOpenedRolePlay } from '../../../session/role-play/opened.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { shownQuorums } from '../../../stage/quorums/shown-quorums.ts';
 import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
 import { readPage } from '../assistance/read-page.ts';
@@ -18,7 +18,7 @@ const RAFT = '#/raft/be-a-server';
 
 const playerNow = () => useOpenedRolePlay.getState().player;
 const stateNow = () => playerNow().store.getState();
-const spokenNow = () => readPage(session.store.getState()).parts.map(({ text }) => text);
+const spokenNow = () => readPage(pageSession.store.getState()).parts.map(({ text }) => text);
 const untilAsked = () => eventually(() => document.querySelector('[data-unknown]')).not.toBeNull();
 
 const openRolePlay = async (hash = RAFT, layout = {}) => {
@@ -214,12 +214,12 @@ it('waits with the user’s run, and returns to it on Leave', async () => {
   const page = await openPage('#/raft/free-play?t=1');
   expect((await find('link', /^Be a server/)).getAttribute('href')).toBe(RAFT);
   await page.press(/^Crash leader/);
-  const { atMicros, scenario } = session.currentPlace();
+  const { atMicros, scenario } = pageSession.currentPlace();
   await page.go(RAFT);
   await page.press('Vote for n1', 'Next');
   await page.go('#/paxos/be-a-server');
   await page.press('Leave');
-  expect(session.currentPlace()).toMatchObject({ atMicros, scenario });
+  expect(pageSession.currentPlace()).toMatchObject({ atMicros, scenario });
   await eventually(() => location.hash).toMatch(/^#\/raft\/s\//);
 });
 
@@ -242,7 +242,7 @@ it('is offered once, after the user’s first election', async () => {
   await expectText('region', 'Story').toContain('leads term');
   expect(all('link', OFFER)).toEqual([]);
   // A later visit has a new session.
-  expect(isInvitationDue(session.playback.theRun(), null)).toBe(false);
+  expect(isInvitationDue(pageSession.playback.theRun(), null)).toBe(false);
 });
 
 it('says so when a protocol has no role play', async () => {

@@ -1,12 +1,12 @@
 // @vitest-environment happy-dom
 import { within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { stubWorkers } from '../../testing/mount.tsx';
 import { eventually, find, openPage } from '../../testing/open-page.tsx';
 
 const describeRun = () => {
-  const { companion, run } = session.store.getState();
+  const { companion, run } = pageSession.store.getState();
   return { id: run.protocol.id, script: run.scenario.script, isPair: companion !== null };
 };
 
@@ -19,7 +19,7 @@ it.each([
   const clicked = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => {});
   const page = await openPage(hash);
   await eventually(() => describeRun().isPair).toBe(extension === 'txt');
-  session.intervene({ kind: 'kill', node: 'n2' });
+  pageSession.intervene({ kind: 'kill', node: 'n2' });
   const saved = describeRun();
   await page.press('Share');
   await page.choose('File', 'Save this run as a file');
@@ -30,5 +30,5 @@ it.each([
   const share = await find('dialog', 'Share this run');
   await page.user.upload(within(share).getByLabelText(/^Saved run/), file);
   await eventually(describeRun).toEqual(saved);
-  expect(session.store.getState().dialog).toBeNull();
+  expect(pageSession.store.getState().dialog).toBeNull();
 });

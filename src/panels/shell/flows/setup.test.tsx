@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { linkHere } from '../../../session/routing/address.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import {
   all,
   eventually,
@@ -56,11 +56,11 @@ it('lists the rule of an option only once that option is on', async () => {
 const shareChangedRun = async () => {
   const page = await openPage('#/two-phase-commit/free-play?t=1');
   await page.press(/^Transaction/);
-  session.seekTo(1_015_000);
-  session.intervene({ kind: 'kill', node: 'n1' });
+  pageSession.seekTo(1_015_000);
+  pageSession.intervene({ kind: 'kill', node: 'n1' });
   await page.press('Result', /^Setup/);
   await page.click('button', '3', await find('group', 'Servers'));
-  await eventually(() => session.store.getState().setupChange).not.toBeNull();
+  await eventually(() => pageSession.store.getState().setupChange).not.toBeNull();
   const { hash } = await linkHere();
   await page.go('#/two-phase-commit/free-play?t=2');
   return { hash, page };
@@ -73,14 +73,14 @@ it('tells the reader of a link what was done, and how it ended before the setup 
   await find('button', 'Watch from the start');
   await expectText('region', 'Story').toContain('With 3 servers, ');
   await find('button', 'Play both');
-  expect(session.store.getState().notices).toEqual([]);
+  expect(pageSession.store.getState().notices).toEqual([]);
 });
 
 it('opens a link whose earlier run is cut short, and says so', async () => {
   const { hash, page } = await shareChangedRun();
   await page.go(hash.slice(0, -9));
   await expectText('table', 'What happened').toContain('n1 crashed');
-  expect(session.store.getState().notices.join()).toContain('incomplete');
+  expect(pageSession.store.getState().notices.join()).toContain('incomplete');
 });
 
 it('takes an experiment’s turn with Result', async () => {
@@ -109,7 +109,7 @@ it('names and changes a real system’s settings in its own words', async () => 
 it('resets a prepared pair to its own conditions', async () => {
   const page = await openPage('#/pair/who-blocks');
   await find('button', /^Setup/);
-  const scenario = () => session.store.getState().run.scenario;
+  const scenario = () => pageSession.store.getState().run.scenario;
   const { network, nodes } = scenario();
   await page.user.click(all('button', /^Setup/)[1]);
   await page.click('button', '3', await find('group', 'Servers'));
@@ -139,5 +139,5 @@ it.each([
   await page.click('textbox', /^Minimum latency/);
   await page.keys(`{Control>}a{/Control}${typed}`);
   await page.press('Close Setup');
-  await eventually(() => session.store.getState().notices.join()).toContain(reason);
+  await eventually(() => pageSession.store.getState().notices.join()).toContain(reason);
 });

@@ -10,7 +10,7 @@ import { pageLayout } from '../../../session/page/layout.ts';
 import { showSideView } from '../../../session/page/side-view.ts';
 import { linkTo } from '../../../session/routing/address.ts';
 import { sharedViewOf } from '../../../session/routing/shared-view.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { openFreePlay } from '../../../session/testing/open-free-play.ts';
 import { actAtRandom, createPick } from '../../../session/testing/walks.ts';
 import { isSameValue } from '../../../sim/data/same-value.ts';
@@ -23,7 +23,7 @@ import { stubWorkers } from '../../testing/mount.tsx';
 import { eventually, openPage } from '../../testing/open-page.tsx';
 
 const WHOLE_RUN_OPEN = '{"version":3,"dockPanel":"events","isDockOpen":true}';
-const run = session.playback.theRun;
+const run = pageSession.playback.theRun;
 
 const lastDelivery = () =>
   Array.from({ length: run().eventCount }, (_, index) => run().records.at(index)).findLast(
@@ -53,7 +53,7 @@ const regions = () =>
   );
 
 const screen = () => ({
-  notices: session.store.getState().notices,
+  notices: pageSession.store.getState().notices,
   fingerprint: run().fingerprint(),
   caption: document.querySelector('[aria-label="Story"] p')?.textContent,
   stage: [...document.querySelectorAll('[data-node^="n"]')].map(({ dataset }) => dataset.status),
@@ -91,7 +91,7 @@ const openSeededRun = async (id, seed) => {
 
 /** Expects the link, the embed and the lecture's slide to open as the page is now, whatever layout their reader had. */
 const expectToArrive = async (page) => {
-  const [sent, shared] = [screen(), sharedViewOf(session)];
+  const [sent, shared] = [screen(), sharedViewOf(pageSession)];
   const { hash } = await shareLink(shared, 'moment');
   expect((await embedLinksOf(shared, 'moment')).paused).toBe(hash);
   const { link: item } = await lectureItem('still', shared);
@@ -113,10 +113,10 @@ const ENTRANCES = [
   () => {},
   () => openWholeRun('events'),
   () => openWholeRun('messages'),
-  ...['n2', 'c1'].map((id) => () => session.inspect({ kind: 'node', id })),
-  () => session.inspect({ kind: 'link', from: 'n1', to: 'n3' }),
-  () => session.inspect({ kind: 'message', id: messageIdOf(lastDelivery().message) }),
-  () => session.inspect({ kind: 'event', index: lastDelivery().index }),
+  ...['n2', 'c1'].map((id) => () => pageSession.inspect({ kind: 'node', id })),
+  () => pageSession.inspect({ kind: 'link', from: 'n1', to: 'n3' }),
+  () => pageSession.inspect({ kind: 'message', id: messageIdOf(lastDelivery().message) }),
+  () => pageSession.inspect({ kind: 'event', index: lastDelivery().index }),
 ];
 
 it.each([
@@ -126,10 +126,10 @@ it.each([
   'shares every labelled region that any button opens (%s, seed %i)',
   async (id, seed) => {
     const { hash, page } = await openSeededRun(id, seed);
-    const { atMicros, scenario } = session.currentPlace();
+    const { atMicros, scenario } = pageSession.currentPlace();
     const isSameMoment = () => {
-      const place = session.currentPlace();
-      const isPaused = session.store.getState().mode === 'paused';
+      const place = pageSession.currentPlace();
+      const isPaused = pageSession.store.getState().mode === 'paused';
       return isPaused && place?.atMicros === atMicros && isSameValue(place.scenario, scenario);
     };
     const [tried, checked] = [new Set(), new Set()];
@@ -176,7 +176,7 @@ it('prints the open figure, server or dial on each slide, and the figure for any
   await openSeededRun('raft', 1);
   const printed = async (open) => {
     await settle();
-    session.select(null);
+    pageSession.select(null);
     showSideView('figure');
     open();
     const { pages } = await loadPrintout(new AbortController().signal);
@@ -192,7 +192,7 @@ it('prints the open figure, server or dial on each slide, and the figure for any
     expect(await printed(() => showSideView(tab))).toBe('figure');
   for (const [index, enter] of ENTRANCES.entries())
     expect(await printed(enter)).toBe({ 3: 'n2', 4: 'c1' }[index] ?? 'figure');
-  expect(await printed(() => openDial(session, { axis: 'loss', ends: [] }))).toBe('loss');
+  expect(await printed(() => openDial(pageSession, { axis: 'loss', ends: [] }))).toBe('loss');
 });
 
 it.each([
@@ -203,11 +203,11 @@ it.each([
   await openPage(`#/two-phase-commit/free-play?tab=what-if${query}`);
   const { cases, pages } = await loadPrintout(new AbortController().signal);
   expect([pages, cases.revealed]).toEqual([[], revealed]);
-  expect(cases.view.store.getState().whatIf).toBe(session.store.getState().whatIf);
+  expect(cases.view.store.getState().whatIf).toBe(pageSession.store.getState().whatIf);
 });
 
 it('leaves Setup out', async () => {
   await openPage('#/raft/free-play?t=1');
   openSetup();
-  expect((await linkTo(sharedViewOf(session))).hash).toBe('#/raft/free-play?t=1');
+  expect((await linkTo(sharedViewOf(pageSession))).hash).toBe('#/raft/free-play?t=1');
 });

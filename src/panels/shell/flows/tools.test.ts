@@ -2,12 +2,12 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { formatRequest } from '../../../session/actions/parse-request.ts';
 import { followMovable } from '../../../session/moments/follow.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { createQueue } from '../../../workers/queue.ts';
 import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
 
 const actions = () =>
-  session.playback.theRun().scenario.script.map(({ intervention }) => intervention);
+  pageSession.playback.theRun().scenario.script.map(({ intervention }) => intervention);
 const sent = () =>
   actions().flatMap(({ operation }) => (operation ? formatRequest(operation) : []));
 const field = () => find('textbox', 'Data to send');
@@ -80,19 +80,19 @@ it('says why a fault cannot be moved, until there is a request before one', asyn
   const idleWorker = { call: () => new Promise(() => {}), stop: () => {} };
   onTestFinished(
     followMovable(
-      session,
+      pageSession,
       createQueue(() => idleWorker),
     ),
   );
-  session.intervene({ kind: 'kill', node: 'n1' });
+  pageSession.intervene({ kind: 'kill', node: 'n1' });
   await page.press('More');
   const item = await find('menuitem', /^Move an action\s+Send a request before the fault/);
   expect(item.getAttribute('aria-disabled')).toBe('true');
   await page.user.click(item);
-  expect([item.isConnected, session.store.getState().held]).toEqual([true, null]);
+  expect([item.isConnected, pageSession.store.getState().held]).toEqual([true, null]);
   await page.keys('{Escape}');
   await type(page, 'tea{Enter}');
-  session.intervene({ kind: 'kill', node: 'n2' });
+  pageSession.intervene({ kind: 'kill', node: 'n2' });
   await page.press('More');
   const enabled = await find('menuitem', /^Move an action\s+earlier or later/);
   expect(enabled.getAttribute('aria-disabled')).not.toBe('true');

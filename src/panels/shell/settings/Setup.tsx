@@ -15,7 +15,7 @@ import { openSetup } from '../../../session/page/column.ts';
 import { pageLayout, type SetupSection, usePageLayout } from '../../../session/page/layout.ts';
 import { canReset, listResets, pairBaseOf } from '../../../session/setup/reset.ts';
 import { listSections } from '../../../session/setup/sections.ts';
-import { session, useOwnSession, useSession } from '../../../session/store.ts';
+import { pageSession, useContextSession, useSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { IconButton } from '../../../ui/IconButton.tsx';
@@ -72,24 +72,25 @@ const useRefusalNotice = (
   panel: RefObject<HTMLElement | null>,
   protocol: Run['protocol'],
 ): void => {
-  const own = useOwnSession();
+  const session = useContextSession();
   useLayoutEffect(() => {
     const element = panel.current;
     return () => {
       const reasons = [...(element?.querySelectorAll('[data-refusal]') ?? [])];
-      if (reasons.length === 0 || own.store.getState().run?.protocol !== protocol) return;
+      if (reasons.length === 0 || session.store.getState().run?.protocol !== protocol) return;
       const notices = reasons.map(({ textContent }) => `A change was not applied. ${textContent}`);
-      session.store.setState({ notices });
+      pageSession.store.setState({ notices });
     };
-  }, [own, panel, protocol]);
+  }, [session, panel, protocol]);
 };
 
 const SetupOfRun = ({ children, isSheet, name, run }: SetupProps & { readonly run: Run }) => {
-  const own = useOwnSession();
+  const session = useContextSession();
   const editor = useSetupEditor(run);
   const { flush, onChoose, problem, protocol, scenario } = editor;
-  const partner = useStore(session.store, ({ tree }) => partnerOf(tree));
-  const base = partner && pairBaseOf(session.playback.theRun().protocol, partner, own !== session);
+  const partner = useStore(pageSession.store, ({ tree }) => partnerOf(tree));
+  const base =
+    partner && pairBaseOf(pageSession.playback.theRun().protocol, partner, session !== pageSession);
   const sections = listSections(protocol);
   const active = usePageLayout(({ setupSection }) =>
     sections.includes(setupSection) ? setupSection : 'cluster',
@@ -101,7 +102,7 @@ const SetupOfRun = ({ children, isSheet, name, run }: SetupProps & { readonly ru
   useEffect(() => panel.current?.focus(), []);
   const close = (): void => {
     if (!flush()) return;
-    own.dismissError();
+    session.dismissError();
     pageLayout.closeSetup();
     if (opener instanceof HTMLElement) opener.focus();
     // On a phone, Setup has taken the place of the line that opened it.
@@ -146,7 +147,7 @@ const SetupOfRun = ({ children, isSheet, name, run }: SetupProps & { readonly ru
           tabs={sections.map((id) => ({ id, label: SECTIONS[id].label }))}
           active={active}
           panelId="setup"
-          onChange={(section) => openSetup(section, own)}
+          onChange={(section) => openSetup(section, session)}
         />
       </div>
       <div

@@ -4,7 +4,7 @@ import { applySetup } from '../../../session/setup/apply-setup.ts';
 import { withProductSettings } from '../../../session/setup/product-settings.ts';
 import { type ShownSetting, shownSetupOf } from '../../../session/setup/shown-setup.ts';
 import { wantedScenarioOf } from '../../../session/setup/wanted-scenario.ts';
-import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
 import { isSameValue } from '../../../sim/data/same-value.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { useDeferredSetup } from '../../run/setup/use-deferred-setup.ts';
@@ -35,7 +35,7 @@ export interface SetupEditor extends Pick<Run, 'protocol' | 'scenario'> {
 /** Edits the setup of a run in place. */
 export const useSetupEditor = (run: Run): SetupEditor => {
   const { protocol } = run;
-  const own = useOwnSession();
+  const session = useContextSession();
   const scenario = useSession(wantedScenarioOf) ?? run.scenario;
   const settings = useMemo(
     () => withProductSettings(protocol, scenario, shownSetupOf(protocol, scenario).settings),
@@ -59,19 +59,19 @@ export const useSetupEditor = (run: Run): SetupEditor => {
     problem: validateSettings(protocol, form) ?? refused,
     change(changes) {
       const next = updateForm(protocol, form, changes);
-      own.dismissError();
+      session.dismissError();
       setDraft({ base: applied, form: next });
       schedule(editOf(protocol, applied, next));
     },
     onType(changes) {
-      own.dismissError();
+      session.dismissError();
       schedule(changes);
     },
     onChoose(...changes) {
       flush();
       setDraft(null);
-      own.dismissError();
-      applySetup(own, ...changes);
+      session.dismissError();
+      applySetup(session, ...changes);
     },
   };
 };

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { SavePicture } from '../../common/SavePicture.tsx';
 import { shownPictures } from '../../common/shown-pictures.ts';
 import { useAction } from '../../common/use-async.ts';
@@ -10,7 +10,7 @@ export const StandalonePictures = () => {
   const { error, run } = useAction();
   const hasPictures = useStore(shownPictures, ({ length }) => length > 0);
   useEffect(() => {
-    if (error !== undefined) session.announce(error);
+    if (error !== undefined) pageSession.announce(error);
   }, [error]);
   return hasPictures && <SavePicture pictures={[]} run={run} />;
 };

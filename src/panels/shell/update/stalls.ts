@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand';
 import { useWayBack } from '../../../session/routing/opening.ts';
-import { session } from '../../../session/store.ts';
+import { pageSession } from '../../../session/store.ts';
 import { countPending } from '../../../ui/pending.ts';
 
 /** A link or a panel that has kept the user waiting. */
@@ -46,7 +46,7 @@ export const watchForStalls = (): StoreApi<Stall | null> => {
     leadsBack,
     giveUp: () => {
       if (leadsBack) useWayBack.getState()?.goBack();
-      else session.closeDialog();
+      else pageSession.closeDialog();
       // The next check lowers this to the waits that are left.
       ignoredCount = Number.POSITIVE_INFINITY;
       checks = 0;
@@ -55,7 +55,7 @@ export const watchForStalls = (): StoreApi<Stall | null> => {
   });
 
   const check = (): void => {
-    const { isOpeningLink, route } = session.store.getState();
+    const { isOpeningLink, route } = pageSession.store.getState();
     const count = Number(isOpeningLink) + (downloads.size > 0 ? countPending() : 0);
     ignoredCount = Math.min(ignoredCount, count);
     checks = count > ignoredCount ? checks + 1 : 0;
@@ -67,7 +67,7 @@ export const watchForStalls = (): StoreApi<Stall | null> => {
   };
 
   window.setInterval(check, CHECK_MILLIS);
-  session.store.subscribe(({ isOpeningLink }, before) => {
+  pageSession.store.subscribe(({ isOpeningLink }, before) => {
     if (!isOpeningLink || before.isOpeningLink) return;
     isSinceLink = true;
     checks = 0;
@@ -80,7 +80,7 @@ export const watchForStalls = (): StoreApi<Stall | null> => {
       const shown = stall.getState();
       if (event.key !== 'Escape' || shown === null) return;
       // Otherwise the page closes whatever else is open, such as Setup.
-      if (shown.leadsBack || session.store.getState().dialog !== null)
+      if (shown.leadsBack || pageSession.store.getState().dialog !== null)
         event.stopImmediatePropagation();
       shown.giveUp();
     },

@@ -5,7 +5,7 @@ import { loadGuide } from '../../../../narration/index.ts';
 import { freePlayOf } from '../../../../protocols/free-play.ts';
 import { stopClock, tickClock } from '../../../../runtime/testing/test-clock.ts';
 import { loadSource } from '../../../../sandbox/protocol/register.ts';
-import { session } from '../../../../session/store.ts';
+import { pageSession } from '../../../../session/store.ts';
 import { createCodeEditor } from '../../../editor/editor.ts';
 import { runView } from '../../../editor/run/extension.ts';
 import { shownRunOf } from '../../../editor/run/state.ts';
@@ -52,12 +52,12 @@ afterEach(cleanup);
 const perform = (action: () => unknown): void =>
   act(() => {
     action();
-    while (session.store.getState().pendingSeek !== null) session.frame(16);
+    while (pageSession.store.getState().pendingSeek !== null) pageSession.frame(16);
   });
 
 const open = (atMicros: number, changes = {}) => {
   const scenario = { ...freePlayOf(protocol).scenario, nodes: 2, ...changes };
-  perform(() => session.open(protocol, scenario, atMicros, { isPausePressed: true }));
+  perform(() => pageSession.open(protocol, scenario, atMicros, { isPausePressed: true }));
   const view = createCodeEditor(document.body, SOURCE, runView, { onChange() {}, onSubmit() {} });
   onTestFinished(() => view.destroy());
   const { unmount } = render(<FollowRun view={view} isEdited={false} hasErrorLine={false} />);
@@ -65,7 +65,7 @@ const open = (atMicros: number, changes = {}) => {
   /** Goes to the run of the line with this text, and returns the time reached and the caption. */
   const goTo = (text: string) => {
     perform(() => shown().program.onLine(view.state.doc.lineAt(SOURCE.indexOf(text))));
-    const { aside, run } = session.store.getState();
+    const { aside, run } = pageSession.store.getState();
     return [run.nowMicros / 1_000, aside];
   };
   return { goTo, shown, unmount, view };
@@ -89,15 +89,15 @@ it('searches over several frames, and stops when the user selects a server', () 
   tickClock(100);
   act(() => shown().program.onLine(view.state.doc.lineAt(SOURCE.indexOf('my.isHalfway = false'))));
   stopClock();
-  expect(session.store.getState().pendingSeek?.kind).toBe('searching');
+  expect(pageSession.store.getState().pendingSeek?.kind).toBe('searching');
   perform(() => shown().program.onServer('n2'));
-  const { aside, run } = session.store.getState();
+  const { aside, run } = pageSession.store.getState();
   expect([run.nowMicros, aside]).toEqual([1_000, 'The search for the line was stopped.']);
 });
 
 it('stays where it is for a line that no step can run, and says which lines can', () => {
   expect(open(1_000).goTo('import')).toEqual([1, null]);
-  expect(session.store.getState().announcement).toMatch(/^Choose a line of a transition/);
+  expect(pageSession.store.getState().announcement).toMatch(/^Choose a line of a transition/);
 });
 
 it('puts a token in every active state, and also at a state’s own constant', () => {
@@ -128,7 +128,7 @@ it('draws nothing while a question is open', () => {
   ];
   const { shown } = open(100_000, { captions });
   expect(shown()).toBeNull();
-  perform(() => session.seekTo(300_000));
+  perform(() => pageSession.seekTo(300_000));
   expect(shown().marks).not.toEqual([]);
 });
 

@@ -1,5 +1,5 @@
 import { goToLineRun } from '../../../../session/follow/walk-code.ts';
-import { session } from '../../../../session/store.ts';
+import { pageSession } from '../../../../session/store.ts';
 import type { EventRecord } from '../../../../sim/run/record.ts';
 import type { CodeMap } from '../../../editor/places/types.ts';
 import { overlaps, type SourceRange } from '../../../editor/run/state.ts';
@@ -39,7 +39,7 @@ export const goToLine = (code: CodeMap, line: SourceRange): void => {
   const places = runnableOn(code, line);
   const [first] = places;
   if (first === undefined)
-    session.announce(
+    pageSession.announce(
       'Choose a line of a transition, an action or a handler to go to its next run.',
     );
   else

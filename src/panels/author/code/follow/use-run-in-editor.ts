@@ -2,7 +2,7 @@ import type { EditorView } from '@codemirror/view';
 import { useEffect, useEffectEvent, useMemo, useRef } from 'react';
 import type { FollowedStep } from '../../../../session/follow/followed-step.ts';
 import { useHasAudience } from '../../../../session/page/layout.ts';
-import { session } from '../../../../session/store.ts';
+import { pageSession } from '../../../../session/store.ts';
 import type { CodeMap } from '../../../editor/places/types.ts';
 import { reveal } from '../../../editor/run/reveal.ts';
 import { type Program, type ShownRun, showRun } from '../../../editor/run/state.ts';
@@ -15,7 +15,7 @@ const programOf = (code: CodeMap): Program => ({
   states: stateRangesOf(code),
   runnable: [...code.transitions, ...code.actions],
   onLine: (line) => goToLine(code, line),
-  onServer: (id) => session.select({ kind: 'node', id }),
+  onServer: (id) => pageSession.select({ kind: 'node', id }),
 });
 
 /**

@@ -1,6 +1,6 @@
 import type { FollowedStep } from '../../../../session/follow/followed-step.ts';
 import { goToStepAfter, goToStepBefore } from '../../../../session/follow/walk-code.ts';
-import { session, useSession } from '../../../../session/store.ts';
+import { pageSession, useSession } from '../../../../session/store.ts';
 import { formatTime } from '../../../../session/text/format.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { IconButton } from '../../../../ui/IconButton.tsx';
@@ -21,7 +21,7 @@ export const StepControls = ({ step }: { readonly step: FollowedStep }) => {
         <Button
           look="link"
           tip={`Show ${server}’s variables, timers, disk and actions`}
-          onClick={() => session.inspect({ kind: 'node', id: server })}
+          onClick={() => pageSession.inspect({ kind: 'node', id: server })}
         >
           Inside {server}
         </Button>
@@ -30,7 +30,7 @@ export const StepControls = ({ step }: { readonly step: FollowedStep }) => {
         <Button
           look="link"
           tip="Follow the steps of every server"
-          onClick={() => session.select(null)}
+          onClick={() => pageSession.select(null)}
         >
           All servers
         </Button>

@@ -10,7 +10,7 @@ import { isServerStep } from '../../../../session/inspector/find-step.ts';
 import { listOpeningNotices } from '../../../../session/own/code-notices.ts';
 import { recordEditedCode } from '../../../../session/own/code-status.ts';
 import { usePageLayout } from '../../../../session/page/layout.ts';
-import { session } from '../../../../session/store.ts';
+import { pageSession } from '../../../../session/store.ts';
 import { codeMapOf } from '../../../editor/places/code-map.ts';
 import { StepStrip } from './StepStrip.tsx';
 import { useFollowedStep } from './use-followed-step.ts';
@@ -54,7 +54,7 @@ const protocol = await loadSource(SOURCE);
 await loadGuide(protocol);
 afterEach(cleanup);
 
-const run = () => session.playback.theRun();
+const run = () => pageSession.playback.theRun();
 const onReveal = vi.fn();
 
 const Strip = ({ isEdited = false }) => (
@@ -64,12 +64,12 @@ const Strip = ({ isEdited = false }) => (
 const perform = (action: () => unknown): void =>
   act(() => {
     action();
-    while (session.store.getState().pendingSeek !== null) session.frame(16);
+    while (pageSession.store.getState().pendingSeek !== null) pageSession.frame(16);
   });
 
 const open = (atMicros: number) => {
   const scenario = { ...freePlayOf(protocol).scenario, nodes: 3 };
-  perform(() => session.open(protocol, scenario, atMicros, { isPausePressed: true }));
+  perform(() => pageSession.open(protocol, scenario, atMicros, { isPausePressed: true }));
   return render(<Strip />);
 };
 
@@ -77,18 +77,18 @@ const strip = () => screen.getByRole('region', { name: 'Step' });
 const speech = () => strip().querySelector('[data-spoken]').textContent;
 const press = (name: string) =>
   perform(() => fireEvent.click(screen.getByRole('button', { name })));
-const aside = () => session.store.getState().aside;
+const aside = () => pageSession.store.getState().aside;
 
 const deliver = (from: string, type: string): void => {
   const found = run()
     .world.messages()
     .find((each) => each.from === from && each.message.type === type);
-  perform(() => session.intervene(deliveryOf(found)));
+  perform(() => pageSession.intervene(deliveryOf(found)));
 };
 
 const openVotes = (): void => {
   open(10_001);
-  perform(() => session.interveneAll(stopTime(run())));
+  perform(() => pageSession.interveneAll(stopTime(run())));
   deliver('n1', 'Ask');
   deliver('n1', 'Ask');
 };
@@ -111,9 +111,9 @@ it('shows a quorum’s count and the changed variable first, and speaks only whi
   deliver('n2', 'Vote');
   expect(strip().textContent).toMatch(/\(1 of the 2 needed\).*Contextvotes=\[\] → \[n2\] term=1/);
   expect(speech()).toMatch(/^n1 receives “Vote.* 1 of the 2 needed\. votes is now \[n2\]\.$/);
-  perform(() => session.play());
+  perform(() => pageSession.play());
   expect(speech()).toBe('');
-  perform(() => session.pause());
+  perform(() => pageSession.pause());
 });
 
 it('visits every step with its arrows, in both directions, and the caption tells each', () => {
@@ -135,13 +135,13 @@ it('visits every step with its arrows, in both directions, and the caption tells
 
 it('follows a selected server, and names the guard for which it ignored a timer', () => {
   open(200_000);
-  perform(() => session.select({ kind: 'node', id: 'n3' }));
+  perform(() => pageSession.select({ kind: 'node', id: 'n3' }));
   press('Previous step of n3');
   expect(aside()).toBe(
     'n3’s 10 ms timer fires. It ignores the timer in “idle”, because the guard “isFirst” is false.',
   );
   press('All servers');
-  expect(session.store.getState().selection).toBeNull();
+  expect(pageSession.store.getState().selection).toBeNull();
 });
 
 it('follows nothing after an edit, and removes a caption that names a line', () => {

@@ -2,7 +2,7 @@ import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { KeyboardEvent } from 'react';
 import { formatTime } from '../../../../kit/presentation/words.ts';
 import { CLOCK_KINDS, type ClockKind, pageLayout } from '../../../../session/page/layout.ts';
-import { session } from '../../../../session/store.ts';
+import { pageSession } from '../../../../session/store.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { IconButton } from '../../../../ui/IconButton.tsx';
 import type { Sheet } from '../painter.ts';
@@ -47,12 +47,12 @@ export const TimestampBar = (props: TimestampBarProps) => {
         ? eventsWithin(events, sheet).at(step > 0 ? 0 : -1)
         : events[events.indexOf(cursor) + step];
     if (next === undefined) {
-      session.announce(step > 0 ? 'No later event.' : 'No earlier event.');
+      pageSession.announce(step > 0 ? 'No later event.' : 'No earlier event.');
       return;
     }
     moveCursor(next);
     onReveal(next.atMicros);
-    session.say(
+    pageSession.say(
       `${next.node} at ${formatTime(next.atMicros)}, timestamp ${formatTimestamp(next, clock, sheet.lanes.ids)}.`,
     );
   };

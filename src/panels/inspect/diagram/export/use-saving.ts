@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react';
-import { session } from '../../../../session/store.ts';
+import { pageSession } from '../../../../session/store.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { fileNameOf, saveFile } from '../../../../ui/save-file.ts';
 import { useAction } from '../../../common/use-async.ts';
@@ -45,7 +45,7 @@ export const useSaving = (run: Run, onSaved: () => void) => {
         }),
       (content) => {
         saveFile(name, content);
-        session.announce(`Saved ${name}.`);
+        pageSession.announce(`Saved ${name}.`);
         onSaved();
       },
     );
@@ -54,7 +54,7 @@ export const useSaving = (run: Run, onSaved: () => void) => {
   const cancel = (): void => {
     action.cancel();
     setState({ kind: 'idle', cancelled: chosen.current });
-    session.announce('Not saved.');
+    pageSession.announce('Not saved.');
   };
   const { error: sentence } = action;
   return {

@@ -1,7 +1,7 @@
 import { type CSSProperties, memo } from 'react';
 import { explainUncommitted } from '../../../../narration/text.ts';
 import { tellInCaption } from '../../../../session/branches/tell-in-caption.ts';
-import { session, useSession } from '../../../../session/store.ts';
+import { pageSession, useSession } from '../../../../session/store.ts';
 import { useIsAsking } from '../../../../session/story/use-is-asking.ts';
 import { isSameValue } from '../../../../sim/data/same-value.ts';
 import type {
@@ -36,9 +36,9 @@ const ServerHeading = ({ heading }: { readonly heading: FigureHeading }) => {
         data-filled={colour !== undefined && !isDown}
         data-tip={detail && `${id}, ${detail}`}
         style={colourOf(heading)}
-        onClick={() => session.select({ kind: 'node', id })}
-        onPointerEnter={() => session.setHover({ kind: 'node', id })}
-        onPointerLeave={() => session.setHover(null)}
+        onClick={() => pageSession.select({ kind: 'node', id })}
+        onPointerEnter={() => pageSession.setHover({ kind: 'node', id })}
+        onPointerLeave={() => pageSession.setHover(null)}
       >
         {id}
         {detail && <span className="unseen">, {detail}</span>}
@@ -60,9 +60,9 @@ interface CellProps {
 }
 
 const explainEntry = ({ id, entry }: NonNullable<CellProps['subject']>): void => {
-  const wait = explainUncommitted(session.playback.theRun(), id, entry);
-  session.select({ kind: 'node', id });
-  if (wait !== null) tellInCaption(session, `${wait.question} ${wait.answer}`);
+  const wait = explainUncommitted(pageSession.playback.theRun(), id, entry);
+  pageSession.select({ kind: 'node', id });
+  if (wait !== null) tellInCaption(pageSession, `${wait.question} ${wait.answer}`);
 };
 
 const Cell = memo(({ box, legend, isNarrow, subject }: CellProps) => {

@@ -1,5 +1,5 @@
 import { recolourFigure } from '../../../../figures/recolour.ts';
-import { useOwnSession } from '../../../../session/store.ts';
+import { useContextSession } from '../../../../session/store.ts';
 import { useShownRun } from '../../../common/use-shown-run.ts';
 import { paletteOf } from '../../../run/caption/mention-colours.ts';
 import { GridTable } from './GridTable.tsx';
@@ -8,11 +8,11 @@ import { replicaGrids } from './replica-grid.ts';
 /** The logs and values of all servers side by side, at the moment shown. */
 const LogsPanel = () => {
   const run = useShownRun();
-  const own = useOwnSession();
+  const session = useContextSession();
   if (run === null) return null;
   const { epochWord, logs } = run.protocol;
   const figure = { title: 'Logs', diagrams: replicaGrids(run) };
-  const { diagrams } = recolourFigure(figure, paletteOf({ ...own.store.getState(), run }));
+  const { diagrams } = recolourFigure(figure, paletteOf({ ...session.store.getState(), run }));
   return diagrams
     .filter((each) => each.kind === 'grid')
     .map((grid) => {

@@ -1,4 +1,4 @@
-import { useOwnSession } from '../../../../session/store.ts';
+import { useContextSession } from '../../../../session/store.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { Prose } from '../../../common/Prose.tsx';
@@ -12,7 +12,7 @@ interface EventLinkProps {
 
 /** A link to an event, or plain text if the run has no such event. */
 export const EventLink = ({ run, index, text }: EventLinkProps) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   return run.events.atMicrosOf(index) === undefined ? (
     text
   ) : (

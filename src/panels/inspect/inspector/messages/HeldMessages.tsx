@@ -1,5 +1,5 @@
 import { formatCount } from '../../../../kit/presentation/words.ts';
-import { useOwnSession } from '../../../../session/store.ts';
+import { useContextSession } from '../../../../session/store.ts';
 import { messageIdOf } from '../../../../sim/run/record.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { Button } from '../../../../ui/Button.tsx';
@@ -12,7 +12,7 @@ const MAX_SHOWN = 40;
 
 /** The held messages, each with a button that delivers it. */
 export const HeldMessages = ({ run: { protocol, world } }: { readonly run: Run }) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   if (!world.isHolding) return null;
   const held = world.messages().filter(({ diesAtMicros }) => diesAtMicros === null);
   return (

@@ -1,5 +1,5 @@
 import { linkSettingsOf } from '../../../../session/network/link-settings.ts';
-import { useOwnSession } from '../../../../session/store.ts';
+import { useContextSession } from '../../../../session/store.ts';
 import type { NodeId } from '../../../../sim/data/identifiers.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import type { LinkSettings } from '../../../../sim/scenario/intervention.ts';
@@ -18,7 +18,7 @@ export interface LinkProps {
 
 /** The form for one direction of a link. */
 export const LinkForm = ({ run, from, to }: LinkProps) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const settings: Required<LinkSettings> = { spread: 'even', ...linkSettingsOf(run, from, to) };
   const whose = `${from} to ${to}`;
   return (

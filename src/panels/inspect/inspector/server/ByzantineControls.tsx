@@ -1,5 +1,5 @@
 import { formatCount, formatList } from '../../../../kit/presentation/words.ts';
-import { useOwnSession } from '../../../../session/store.ts';
+import { useContextSession } from '../../../../session/store.ts';
 import { wordsOf } from '../../../../session/text/format.ts';
 import type { NodeId } from '../../../../sim/data/identifiers.ts';
 import { behaviourNames } from '../../../../sim/protocol/parts/byzantine.ts';
@@ -19,7 +19,7 @@ interface ByzantineControlsProps {
 
 /** Sets a server's Byzantine behaviour and its targets, if the protocol has such behaviours. */
 export const ByzantineControls = ({ run, node }: ByzantineControlsProps) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const { protocol, scenario, world } = run;
   const { behaviour, deceived, id } = node;
   const names = behaviourNames(protocol);

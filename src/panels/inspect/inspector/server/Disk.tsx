@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { diskText } from '../../../../narration/text.ts';
-import { useOwnSession } from '../../../../session/store.ts';
+import { useContextSession } from '../../../../session/store.ts';
 import type { NodeId } from '../../../../sim/data/identifiers.ts';
 import type { NodeView } from '../../../../sim/protocol/world-view.ts';
 import { Button } from '../../../../ui/Button.tsx';
@@ -44,7 +44,7 @@ const Stored = ({ value }: { readonly value: unknown }) => {
 
 /** The disk's write settings. */
 const Writing = ({ node: { disk, id }, servers }: DiskProps) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const { latencyMicros, failure, queue } = disk;
   // The inspector renders often, so the form is mounted only while it is open.
   const [isOpen, setIsOpen] = useState(false);
@@ -104,7 +104,7 @@ interface DiskProps {
 
 /** A node's disk contents, pending writes and disk faults. */
 export const Disk = ({ node, servers }: DiskProps) => {
-  const session = useOwnSession();
+  const session = useContextSession();
   const { durable, pendingWrites, status, id } = node;
   const canWipe = status === 'down' && durable !== null;
   return (

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useItemQuestion } from '../../../../session/lecture/item-question.ts';
 import { FRAME_BUDGET_MILLIS } from '../../../../session/playback/advance.ts';
-import { useOwnSession, useSession } from '../../../../session/store.ts';
+import { useContextSession, useSession } from '../../../../session/store.ts';
 import { useHasQuestions, useIsAsking } from '../../../../session/story/use-is-asking.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { Button } from '../../../../ui/Button.tsx';
@@ -15,7 +15,7 @@ import styles from './LiveDiagram.module.css';
 import { ScrollingRow } from './ScrollingRow.tsx';
 
 const Diagram = ({ run }: { readonly run: Run }) => {
-  const own = useOwnSession();
+  const session = useContextSession();
   const isAsking = useIsAsking();
   const isPair = useSession(({ companion }) => companion !== null);
   const hasQuestions = useHasQuestions();
@@ -46,7 +46,7 @@ const Diagram = ({ run }: { readonly run: Run }) => {
       />
       <p className={styles['footer']}>
         {hasEarlier && (
-          <Button look="link" onClick={() => own.seekToEvent(diagram.firstEvent)}>
+          <Button look="link" onClick={() => session.seekToEvent(diagram.firstEvent)}>
             Earlier messages
           </Button>
         )}{' '}

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { Sections } from '../../../../figures/Sections.tsx';
-import { useOwnSession } from '../../../../session/store.ts';
+import { useContextSession } from '../../../../session/store.ts';
 import { IconButton } from '../../../../ui/IconButton.tsx';
 import { ChevronIcon } from '../../../../ui/icons.tsx';
 import { UNTRANSLATED } from '../../../../ui/translation/untranslated.ts';
@@ -33,7 +33,7 @@ interface ScrollingRowProps {
 
 /** A diagram as one row, which keeps its current column in view. A click on a column goes to that round. */
 export const ScrollingRow = ({ current, diagram }: ScrollingRowProps) => {
-  const own = useOwnSession();
+  const session = useContextSession();
   const scroller = useRef<HTMLDivElement>(null);
   const [size, observe] = useContentSize();
   const { height = 0, width = 0 } = size ?? {};
@@ -90,7 +90,7 @@ export const ScrollingRow = ({ current, diagram }: ScrollingRowProps) => {
               aria-label={words[index]}
               aria-current={index === current}
               data-later={index > current}
-              onClick={() => goToColumn(own, diagram, index)}
+              onClick={() => goToColumn(session, diagram, index)}
             />
           ))}
           <div

@@ -5,19 +5,19 @@ import type { RunDiagram } from '../model.ts';
 
 /** Goes to a round's stop if it has one, and otherwise to its start. */
 export const goToColumn = (
-  own: Session,
+  session: Session,
   { columns, endEvent }: RunDiagram,
   index: number,
 ): void => {
   const [event = 0, nextEvent = endEvent] = columns.slice(index).map((each) => each.event);
-  own.seekToEvent(event + 1);
-  const run = own.playback.theRun();
+  session.seekToEvent(event + 1);
+  const run = session.playback.theRun();
   const stopMicros = (
     stopAfter(run, run.nowMicros - 1) ??
     stopsOf(run).find(({ atMicros }) => atMicros >= run.nowMicros)
   )?.atMicros;
   if (stopMicros === undefined || stopMicros > run.knownUntilMicros) return;
-  if (run.events.countUntil(stopMicros) <= nextEvent) own.seekTo(stopMicros);
+  if (run.events.countUntil(stopMicros) <= nextEvent) session.seekTo(stopMicros);
 };
 
 /** Returns a diagram without its boxes and omissions. They state conclusions, which could answer an open question. */
