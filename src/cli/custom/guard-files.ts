@@ -6,12 +6,12 @@ import { guardModuleState } from '../../sandbox/source/module-state.ts';
 import { guardWrites } from '../../sandbox/source/write-guards.ts';
 
 /** Installed packages and the bundler's own modules stay as they are. */
-const OWN_FILES = { id: { exclude: [/node_modules/, /\0/] } };
+const USER_FILES = { id: { exclude: [/node_modules/, /\0/] } };
 
 const stripTypes: Plugin = {
   name: 'quorate:strip-types',
   transform: {
-    filter: { ...OWN_FILES, moduleType: ['ts'] },
+    filter: { ...USER_FILES, moduleType: ['ts'] },
     handler(source, id) {
       const options = { lang: 'ts', sourcemap: true, tsconfig: false } as const;
       const { code, errors, map = null } = transformSync(id, source, options);
@@ -24,7 +24,7 @@ const stripTypes: Plugin = {
 const insertGuards: Plugin = {
   name: 'quorate:guards',
   transform: {
-    filter: { ...OWN_FILES, moduleType: ['js'] },
+    filter: { ...USER_FILES, moduleType: ['js'] },
     handler(code, id) {
       const { errors, program } = parseSync(id, code, { lang: 'js', preserveParens: false });
       if (errors.length > 0) return null;

@@ -5,7 +5,7 @@ import { languageOf, withoutRuntime } from './source.ts';
 const isCode = (line: string): boolean => languageOf(line) === 'python';
 
 /** Returns a student's Python without an embedded runtime, and without Markdown around it. Lines keep their numbers. */
-export const ownCode = (typed: string): string => {
+export const userCode = (typed: string): string => {
   const lines = normalizeLineBreaks(typed)
     .replace(/^\ufeff/, '')
     .split('\n');

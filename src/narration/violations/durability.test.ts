@@ -7,8 +7,8 @@ import { loadGuide } from '../index.ts';
 import { harmAt } from './choose-harm.ts';
 import { describeDurability } from './testing/describe-durability.ts';
 import { defineOutboxStore } from './testing/outbox-store.ts';
-import { failover, journal } from './testing/own-protocols.ts';
 import { readBack } from './testing/read-back.ts';
+import { failover, journal } from './testing/user-protocols.ts';
 
 const play = (protocol, script: string) => storyRun(protocol, `# Writes (ends 9 s)\n${script}`);
 const judge = async (id: string, script: string) =>

@@ -1,5 +1,5 @@
-import { useIsFromLink } from '../../session/own/written-here.ts';
 import { useSession } from '../../session/store.ts';
+import { useIsFromLink } from '../../session/user-protocol/written-here.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import styles from './LinkBadge.module.css';
 

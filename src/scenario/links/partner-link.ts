@@ -51,8 +51,8 @@ export const withPartner = (
 /** Returns the link of a pair's first cluster alone. */
 export const withoutPartner = (hash: string): string => {
   const alone = hash.replace(/(?<=[?&])(?:opposite|pair|with)=[^&]*&?/g, '');
-  const hasOwnCode = findStampedId(alone) !== undefined;
-  return (hasOwnCode ? alone : alone.replace(/(?<=[?&])code=[^&]*&?/, '')).replace(/[?&]$/, '');
+  const hasUserCode = findStampedId(alone) !== undefined;
+  return (hasUserCode ? alone : alone.replace(/(?<=[?&])code=[^&]*&?/, '')).replace(/[?&]$/, '');
 };
 
 /** Returns the second protocol of a link that only names two, such as `#/raft/free-play?with=dynamo`. */

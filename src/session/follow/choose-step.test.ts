@@ -5,10 +5,10 @@ import { loadSource } from '../../sandbox/protocol/register.ts';
 import { Draws } from '../../sim/data/draws.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { restartLastCrashed } from '../actions/commands.ts';
-import { shortMachineSource } from '../own/short-machine-sources.ts';
 import { sendMainRequest } from '../testing/main-request.ts';
 import { openByHand, takeRandomMove } from '../testing/moves-by-hand.ts';
 import { type FreePlay, openFreePlay } from '../testing/open-free-play.ts';
+import { shortMachineSource } from '../user-protocol/short-machine-sources.ts';
 import { createStepChooser } from './choose-step.ts';
 
 const MACHINES = ['raft-election', 'two-phase-commit', 'primary-backup', 'abd'];

@@ -14,9 +14,9 @@ import {
   type StepTest,
 } from '../inspector/find-step.ts';
 import { goToStep, searchLimitOf } from '../inspector/walk-steps.ts';
-import { useCodeStatus } from '../own/code-status.ts';
 import { pageSession } from '../store.ts';
 import { formatTime } from '../text/format.ts';
+import { useCodeStatus } from '../user-protocol/code-status.ts';
 import { isStepOf } from './choose-step.ts';
 import type { FollowedStep } from './followed-step.ts';
 

@@ -3,7 +3,7 @@ import { CompileError } from '../../../sandbox/errors.ts';
 import type { Program, ProgramOptions } from '../../../sandbox/lab/program.ts';
 import { LIMITS } from '../../../sandbox/limits.ts';
 import { externalProgram } from '../../external/program.ts';
-import { ownCode } from '../file.ts';
+import { userCode } from '../file.ts';
 import { type Interpreter, startInterpreter } from './interpreter.ts';
 
 /** Returns a function that starts an interpreter once, and again only if that failed. */
@@ -26,7 +26,7 @@ const sharedInterpreter = startingOnce();
  * @throws CompileError, CodeError if the file raises an exception, or SandboxError
  */
 export const loadPython = async (source: string, options?: ProgramOptions): Promise<Program> => {
-  const own = ownCode(source);
+  const own = userCode(source);
   if (own.length > LIMITS.sourceCharacters)
     throw new CompileError(
       `The code is longer than ${formatInteger(LIMITS.sourceCharacters)} characters.`,

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { codeFileNameOf } from '../../../session/own/file-name.ts';
-import { STARTER } from '../../../session/own/short-machine-sources.ts';
+import { codeFileNameOf } from '../../../session/user-protocol/file-name.ts';
+import { STARTER } from '../../../session/user-protocol/short-machine-sources.ts';
 import { standalone } from '../../../standalone/page.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { saveFile } from '../../../ui/save-file.ts';

@@ -1,15 +1,18 @@
 import { useState } from 'react';
 import { formatCount } from '../../../kit/presentation/words.ts';
 import { SHORT_MACHINES, type ShortMachine } from '../../../protocols/short-machines.ts';
-import { type DraftDifference, findDifference } from '../../../session/own/draft-difference.ts';
+import {
+  type DraftDifference,
+  findDifference,
+} from '../../../session/user-protocol/draft-difference.ts';
 import {
   type CodeDraft,
   deleteCodeDraft,
   listCodeDrafts,
   saveCodeDraft,
-} from '../../../session/own/drafts.ts';
-import { codeFileNameOf } from '../../../session/own/file-name.ts';
-import { shortMachineSource } from '../../../session/own/short-machine-sources.ts';
+} from '../../../session/user-protocol/drafts.ts';
+import { codeFileNameOf } from '../../../session/user-protocol/file-name.ts';
+import { shortMachineSource } from '../../../session/user-protocol/short-machine-sources.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import { FileButton } from '../../../ui/FileButton.tsx';

@@ -1,4 +1,4 @@
-import type { ListedProblem } from '../../../session/own/pane-problems.ts';
+import type { ListedProblem } from '../../../session/user-protocol/pane-problems.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './CodePane.module.css';
 

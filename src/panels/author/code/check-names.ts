@@ -1,8 +1,8 @@
 import type { EditorView } from '@codemirror/view';
 import type { StoreApi } from 'zustand';
-import { recordNameError } from '../../../session/own/code-status.ts';
-import type { EditorState } from '../../../session/own/editor.ts';
 import { hasAudience } from '../../../session/page/layout.ts';
+import { recordNameError } from '../../../session/user-protocol/code-status.ts';
+import type { EditorState } from '../../../session/user-protocol/editor.ts';
 import { whenSettled } from '../../../ui/when-idle.ts';
 import type { TypeConnection } from '../../editor/type-connection.ts';
 import { checkTypes } from '../../editor/type-support.ts';

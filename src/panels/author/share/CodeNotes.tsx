@@ -1,4 +1,4 @@
-import { useHasUnrunEdits, useNameError } from '../../../session/own/use-code-status.ts';
+import { useHasUnrunEdits, useNameError } from '../../../session/user-protocol/use-code-status.ts';
 import styles from './SharePopover.module.css';
 
 /** Says which code a link contains, and names an error in that code. */

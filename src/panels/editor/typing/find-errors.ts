@@ -1,6 +1,6 @@
 import { uniqBy } from 'es-toolkit/array';
 import ts from 'typescript-5';
-import type { CodeProblem } from '../../../session/own/own-protocol.ts';
+import type { CodeProblem } from '../../../session/user-protocol/code-problem.ts';
 import type { Annotated } from './annotate.ts';
 import { descendantsOf, nodeAt, resultsOf, valueAt } from './syntax.ts';
 import { findUnknownNames } from './unknown-names.ts';

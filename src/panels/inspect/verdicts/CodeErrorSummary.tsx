@@ -1,8 +1,8 @@
 import { useRef } from 'react';
-import type { NameError } from '../../../session/own/code-status.ts';
 import { useHasAudience } from '../../../session/page/layout.ts';
 import { showInColumn } from '../../../session/page/side-view.ts';
 import { pageSession, useSession } from '../../../session/store.ts';
+import type { NameError } from '../../../session/user-protocol/code-status.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Popover } from '../../../ui/Popover.tsx';
 import { useIsCodeInView } from '../../common/use-code.ts';

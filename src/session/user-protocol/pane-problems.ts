@@ -1,8 +1,8 @@
 import { partition, uniqBy } from 'es-toolkit/array';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { SessionState } from '../state.ts';
+import { type CodeProblem, problemOf } from './code-problem.ts';
 import type { EditorState } from './editor.ts';
-import { type CodeProblem, problemOf } from './own-protocol.ts';
 
 /**
  * A problem listed under the code editor. `isAboutName` is set only on type errors, and is true if the error is about a

@@ -2,8 +2,8 @@
  * The text in the code editor, and how it follows the code that runs on the stage. Every edit is also saved as a draft.
  */
 import { createStore } from 'zustand';
+import type { CodeProblem } from './code-problem.ts';
 import { hasCodeDraft, saveCodeDraft, saveCodeEdit } from './drafts.ts';
-import type { CodeProblem } from './own-protocol.ts';
 
 /** The content of the code pane. */
 export interface EditorState {
