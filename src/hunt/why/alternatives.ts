@@ -32,7 +32,7 @@ import { findEndingOf, playActions, type Trial } from './trial.ts';
 
 /** Other modes are tried until this many alternatives are known. */
 const ENOUGH_ALTERNATIVES = 2;
-/** Carrying an action to another setup costs a forecast. */
+/** Carrying an action to another setup costs a lookahead. */
 const MAX_CARRIED_STEPS = 12;
 const MAX_PAIRS = 60;
 const LINK_FAULTS = ['loss', 'duplication', 'reordering'];

@@ -1,12 +1,12 @@
 import type { OperationId } from '../../sim/data/identifiers.ts';
 import type { ClusterView } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { countActionsBefore } from '../forecast/count-actions.ts';
-import type { JudgedCluster } from '../forecast/durability.ts';
-import { type ViewOptions, viewOf } from '../forecast/forecast.ts';
-import { notesOf, type RecordedNote } from '../forecast/notes.ts';
-import { MAX_PAST_EVENTS, retainedBefore } from '../forecast/retained-events.ts';
-import { complete } from '../forecast/task.ts';
+import { countActionsBefore } from '../lookahead/count-actions.ts';
+import type { JudgedCluster } from '../lookahead/durability.ts';
+import { type ViewOptions, viewOf } from '../lookahead/lookahead.ts';
+import { notesOf, type RecordedNote } from '../lookahead/notes.ts';
+import { MAX_PAST_EVENTS, retainedBefore } from '../lookahead/retained-events.ts';
+import { complete } from '../lookahead/task.ts';
 
 /** The notes of a range of a run's events. */
 interface NoteWindow {

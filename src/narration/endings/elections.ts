@@ -8,8 +8,8 @@ import { formatServers } from '../../kit/presentation/words.ts';
 import { isChanged } from '../../sim/changes/changes.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
-import type { Forecast } from '../forecast/forecast.ts';
-import { notesBetween } from '../forecast/notes.ts';
+import type { Lookahead } from '../lookahead/lookahead.ts';
+import { notesBetween } from '../lookahead/notes.ts';
 import type { Claim } from '../model/claim.ts';
 import type { Stop } from '../model/stop.ts';
 import { createClassifier } from '../phases/occurrences.ts';
@@ -21,7 +21,7 @@ import { createClassifier } from '../phases/occurrences.ts';
 export const describeFailedElection = (
   opening: Stop | undefined,
   phases: Phases<never>,
-  { fromEvent, log, notes }: Forecast,
+  { fromEvent, log, notes }: Lookahead,
 ): Claim | null => {
   const action = opening?.action?.intervention;
   if (action?.kind !== 'fireTimer') return null;
@@ -47,7 +47,7 @@ export const describeFailedElection = (
 
 interface Episode {
   readonly opening: Stop | undefined;
-  readonly forecast: Forecast;
+  readonly lookahead: Lookahead;
   /** The requests' fates (what had become of each) just before the action. */
   readonly earlier: readonly Claim[];
 }
@@ -58,7 +58,7 @@ interface Episode {
  */
 export const describeTakeover = (
   fates: readonly Claim[],
-  { earlier, forecast: { fromEvent, log, notes, world }, opening }: Episode,
+  { earlier, lookahead: { fromEvent, log, notes, world }, opening }: Episode,
 ): readonly Claim[] => {
   if (fates.length === 0 || !log.protocol.needsLeader) return [];
   const win = notesBetween(notes, fromEvent, world.eventCount).findLast(

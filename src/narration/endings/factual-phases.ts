@@ -5,7 +5,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { holdingsOf } from '../cluster/copies.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
-import type { RecordedNote } from '../forecast/notes.ts';
+import type { RecordedNote } from '../lookahead/notes.ts';
 import { formatFacts } from '../text/facts.ts';
 import { factualFate } from './factual-fate.ts';
 

@@ -6,7 +6,7 @@
 import { uncapitalised } from '../../scenario/wording.ts';
 import type { ClusterView } from '../../sim/protocol/phases.ts';
 import { underRules } from '../../sim/protocol/under-rules.ts';
-import type { Forecast } from '../forecast/forecast.ts';
+import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { Claim } from '../model/claim.ts';
 import { harmOf } from '../model/harm.ts';
 
@@ -31,7 +31,7 @@ export const qualify = (condition: Claim): Claim => {
 export const mayUnblock = (
   condition: Claim,
   { reachableFrom, running, servers, world }: ClusterView<never>,
-  { fromMicros, log: { protocol, scenario }, records, untilMicros }: Forecast,
+  { fromMicros, log: { protocol, scenario }, records, untilMicros }: Lookahead,
 ): boolean => {
   // The kind `unstable` claims that the changes never end, and `disrupted` only that they may recur.
   if (!world.badNetwork || harmOf(condition) !== 'blocked' || condition.kind === 'unstable')

@@ -7,8 +7,8 @@ import type { ClusterView } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { holdingsOf, requestCopies } from '../cluster/copies.ts';
-import { causesOf } from '../forecast/causes.ts';
-import type { Forecast } from '../forecast/forecast.ts';
+import { causesOf } from '../lookahead/causes.ts';
+import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { Claim } from '../model/claim.ts';
 import { hasTakenEffect, type RequestResult } from '../model/result.ts';
 
@@ -28,7 +28,7 @@ export type LateWrites = ReadonlyMap<OperationId, { readonly isByRetry: boolean 
 const succeedsByRetry = (
   { answeredBy, client, completedByEvent, id, invokedAtMicros }: OperationRecord,
   before: RequestResult | undefined,
-  forecast: Forecast,
+  lookahead: Lookahead,
 ): boolean => {
   const isAttempt = (record: EventRecord): record is EventRecord & { kind: 'deliver' } =>
     record.kind === 'deliver' &&
@@ -37,23 +37,23 @@ const succeedsByRetry = (
     isRequest(record.message.message);
   const isRetry = (record: EventRecord): boolean =>
     isAttempt(record) && record.message.sentAtMicros > invokedAtMicros;
-  const attempts = [...forecast.eventsBefore(completedByEvent ?? 0)].filter(isAttempt);
-  const isDiscarded = forecast.log.outcomes.some(
+  const attempts = [...lookahead.eventsBefore(completedByEvent ?? 0)].filter(isAttempt);
+  const isDiscarded = lookahead.log.outcomes.some(
     ({ claim }) =>
       claim?.evidence?.kind === 'discarded' && claim.evidence.writes.some((each) => each.id === id),
   );
   const hasFirstFailed = before?.holders?.running.length
     ? isDiscarded || before.needsRetry
     : attempts.every((each) => each.node !== answeredBy || isRetry(each));
-  return (hasFirstFailed ? attempts : causesOf(completedByEvent ?? 0, forecast)).some(isRetry);
+  return (hasFirstFailed ? attempts : causesOf(completedByEvent ?? 0, lookahead)).some(isRetry);
 };
 
 /**
  * Returns the requests that a partition has delayed until the heal at which the lookahead starts. `earlier` are their
  * results before the heal.
  */
-export const findLateWrites = (forecast: Forecast, earlier: readonly Claim[]): LateWrites => {
-  const { fromEvent, log, requests } = forecast;
+export const findLateWrites = (lookahead: Lookahead, earlier: readonly Claim[]): LateWrites => {
+  const { fromEvent, log, requests } = lookahead;
   return new Map(
     requests.flatMap((request): readonly [OperationId, { isByRetry: boolean }][] => {
       const { completedAtMicros, completedByEvent, id, invokedAtMicros, invokedByEvent } = request;
@@ -61,7 +61,7 @@ export const findLateWrites = (forecast: Forecast, earlier: readonly Claim[]): L
       const { result } = earlier.find((each) => each.request?.id === id) ?? {};
       if (request.outcome !== 'ok')
         return result && !hasTakenEffect(result) ? [[id, { isByRetry: false }]] : [];
-      const isByRetry = succeedsByRetry(request, result, forecast);
+      const isByRetry = succeedsByRetry(request, result, lookahead);
       const isSlow = (completedAtMicros ?? 0) - invokedAtMicros > USUAL_DELAYS * log.delayMicros;
       return isByRetry || isSlow ? [[id, { isByRetry }]] : [];
     }),

@@ -1,8 +1,8 @@
 import { isFreePlay } from '../../protocols/free-play.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { notesOf } from '../forecast/notes.ts';
-import { requestedIn } from '../forecast/retained-events.ts';
+import { notesOf } from '../lookahead/notes.ts';
+import { requestedIn } from '../lookahead/retained-events.ts';
 import type { FateClaim } from '../model/claim.ts';
 import { viewAt } from './current-view.ts';
 import { phasesFor } from './factual-phases.ts';

@@ -9,7 +9,7 @@ import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 import { isUpdate } from '../cluster/updates.ts';
-import { complete } from '../forecast/task.ts';
+import { complete } from '../lookahead/task.ts';
 import type { Claim, FateClaim } from '../model/claim.ts';
 import { isDropped, judge } from '../model/result.ts';
 import { PLAIN_STOP, type Stop } from '../model/stop.ts';

@@ -5,7 +5,7 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
 import { loadGuide } from '../episodes/load-guide.ts';
-import { complete } from '../forecast/task.ts';
+import { complete } from '../lookahead/task.ts';
 import { judge } from '../model/result.ts';
 import { changeSetup } from '../setup/setup.ts';
 import { findLosses } from './live-news.ts';

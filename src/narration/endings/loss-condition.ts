@@ -9,7 +9,7 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { joinedBy } from '../../text/lists.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
-import type { JudgedCluster } from '../forecast/durability.ts';
+import type { JudgedCluster } from '../lookahead/durability.ts';
 import type { FateClaim } from '../model/claim.ts';
 import { formatOutlook } from '../model/report.ts';
 import { judge } from '../model/result.ts';

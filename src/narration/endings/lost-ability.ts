@@ -1,4 +1,4 @@
-import type { Forecast } from '../forecast/forecast.ts';
+import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { Claim } from '../model/claim.ts';
 import { holdsIn } from '../model/evidence.ts';
 import { harmOf } from '../model/harm.ts';
@@ -21,7 +21,7 @@ export interface ActionContext {
  */
 export const describeLostAbility = (
   { earlierCondition: earlier, isQuiet, opening: fault }: ActionContext,
-  { log: { protocol, scenario }, world }: Forecast,
+  { log: { protocol, scenario }, world }: Lookahead,
   others: readonly Claim[],
 ): readonly Claim[] => {
   const evidence = fault?.claim?.evidence;

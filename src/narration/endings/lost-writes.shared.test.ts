@@ -8,8 +8,8 @@ import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
 import { tagReplies } from '../clients/reply-tags.ts';
 import { loadGuide } from '../episodes/load-guide.ts';
-import { forecastOf, viewOf } from '../forecast/forecast.ts';
-import { complete } from '../forecast/task.ts';
+import { lookaheadOf, viewOf } from '../lookahead/lookahead.ts';
+import { complete } from '../lookahead/task.ts';
 import { isDropped, judge } from '../model/result.ts';
 import { fatesOf } from './fates.ts';
 import { describeAlike } from './recap.ts';
@@ -48,7 +48,7 @@ export const appliesTo = (protocol) =>
 export const tests: SharedTests = async (protocol) => {
   const { phases } = await loadGuide(protocol);
 
-  /** Checks the cards, rows and sentences at a run's position, and those of a forecast of it. Returns the number of lost writes. */
+  /** Checks the cards, rows and sentences at a run's position, and those of a lookahead of it. Returns the number of lost writes. */
   const checkWords = (run, foreseen = []) => {
     const { ids, verdict } = lostWritesOf(run);
     const tags = tagReplies(run, phases, run.operations);
@@ -100,10 +100,10 @@ export const tests: SharedTests = async (protocol) => {
       run.advanceTo(START_MICROS);
       for (let step = 0; step < ACTIONS_PER_WALK; step++) {
         run.intervene(drawAction(run, choose, step));
-        const forecast = complete(forecastOf(run, run.eventCount, choose(WAITS_MICROS)));
-        forecast.world.advanceTo(forecast.untilMicros);
-        const foreseen = fatesOf(protocol, phases, viewOf(forecast, []));
-        run.advanceTo(forecast.untilMicros);
+        const lookahead = complete(lookaheadOf(run, run.eventCount, choose(WAITS_MICROS)));
+        lookahead.world.advanceTo(lookahead.untilMicros);
+        const foreseen = fatesOf(protocol, phases, viewOf(lookahead, []));
+        run.advanceTo(lookahead.untilMicros);
         checkWords(run, foreseen);
       }
     }

@@ -4,8 +4,8 @@
  */
 import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { lacksOlderLog, readOlderLog } from '../forecast/older-log.ts';
-import type { Task } from '../forecast/task.ts';
+import { lacksOlderLog, readOlderLog } from '../lookahead/older-log.ts';
+import type { Task } from '../lookahead/task.ts';
 import { outcomeLogOf } from '../outcomes/run-outcomes.ts';
 import { countFollowedEvents, followResults, resultsOf } from './result-history.ts';
 

@@ -10,7 +10,7 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { ClusterView } from '../../sim/protocol/phases.ts';
 import { withoutSlowWrites } from '../../sim/protocol/slow-disks.ts';
 import { isUpdate } from '../cluster/updates.ts';
-import { savedWorldOf } from '../forecast/saved-world.ts';
+import { savedWorldOf } from '../lookahead/saved-world.ts';
 import type { FateClaim } from '../model/claim.ts';
 import { isDropped, type RequestResult } from '../model/result.ts';
 

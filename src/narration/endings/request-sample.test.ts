@@ -3,7 +3,7 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { Run } from '../../sim/run/run.ts';
 import { loadGuide } from '../episodes/load-guide.ts';
-import { complete } from '../forecast/task.ts';
+import { complete } from '../lookahead/task.ts';
 import { judge } from '../model/result.ts';
 import { changeSetup } from '../setup/setup.ts';
 import { findLosses } from './live-news.ts';

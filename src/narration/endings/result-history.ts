@@ -2,9 +2,9 @@ import { isFreePlay } from '../../protocols/free-play.ts';
 import type { OperationId } from '../../sim/data/identifiers.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { createRunJudge, indexDurability } from '../forecast/durability.ts';
-import { MAX_PAST_EVENTS, retainEvents, retainedSoFar } from '../forecast/retained-events.ts';
-import { complete, type Task } from '../forecast/task.ts';
+import { createRunJudge, indexDurability } from '../lookahead/durability.ts';
+import { MAX_PAST_EVENTS, retainEvents, retainedSoFar } from '../lookahead/retained-events.ts';
+import { complete, type Task } from '../lookahead/task.ts';
 import type { FateClaim } from '../model/claim.ts';
 import { hasWorkload } from '../outcomes/run-outcomes.ts';
 import {

@@ -8,7 +8,7 @@ import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
 import { namedOperationsOf, operationFor } from '../cluster/named-operations.ts';
 import { loadGuide } from '../episodes/load-guide.ts';
-import { createRunJudge } from '../forecast/durability.ts';
+import { createRunJudge } from '../lookahead/durability.ts';
 import { currentView } from './current-view.ts';
 import { fatesOf } from './fates.ts';
 import { resultsOf } from './result-history.ts';

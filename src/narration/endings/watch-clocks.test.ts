@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { Run } from '../../sim/run/run.ts';
-import { viewOf } from '../forecast/forecast.ts';
+import { viewOf } from '../lookahead/lookahead.ts';
 import { watchClocks } from './watch-clocks.ts';
 
 it.each([

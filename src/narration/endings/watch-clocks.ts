@@ -1,5 +1,5 @@
 import type { NodeView, WorldView } from '../../sim/protocol/world-view.ts';
-import type { JudgedCluster } from '../forecast/durability.ts';
+import type { JudgedCluster } from '../lookahead/durability.ts';
 
 /**
  * Wraps a cluster so that `onRead` is called whenever the time or a server's clock is read. It is also called at once

@@ -3,7 +3,7 @@ import type { Phases } from '../../sim/protocol/phases.ts';
 import type { InterventionRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { ExperimentProgress } from '../experiments/experiment.ts';
-import type { Forecast } from '../forecast/forecast.ts';
+import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { Episode } from '../model/stop.ts';
 import type { TransitionFinder } from '../phases/transitions.ts';
 
@@ -30,5 +30,5 @@ export interface EpisodeContext extends Pick<Episode, 'firstAction'> {
 export interface Outlook {
   readonly run: Run;
   readonly phases: Phases<never>;
-  readonly forecast: Forecast;
+  readonly lookahead: Lookahead;
 }

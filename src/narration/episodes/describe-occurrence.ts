@@ -2,8 +2,8 @@ import { toSentence } from '../../kit/presentation/words.ts';
 import { inNodeOrder } from '../../kit/replica/quorum.ts';
 import type { Subject } from '../../scenario/stories/subject.ts';
 import type { ClusterView, Phases } from '../../sim/protocol/phases.ts';
-import type { Forecast } from '../forecast/forecast.ts';
-import type { RecordedNote } from '../forecast/notes.ts';
+import type { Lookahead } from '../lookahead/lookahead.ts';
+import type { RecordedNote } from '../lookahead/notes.ts';
 import type { Outcome } from '../model/outcome.ts';
 import type { Proof } from '../model/proof.ts';
 import { PLAIN_STOP, type Stop } from '../model/stop.ts';
@@ -11,10 +11,10 @@ import { joinSubjects, messagesOfStep, subjectOfNote } from '../model/subjects.t
 import type { Occurrence } from '../phases/occurrences.ts';
 import { wordWithDisks } from '../phases/pending-steps.ts';
 
-const proofOf = ({ notes }: Occurrence, { log }: Forecast): Proof | undefined =>
+const proofOf = ({ notes }: Occurrence, { log }: Lookahead): Proof | undefined =>
   notes.flatMap(({ record }) => log.proofs.get(record.index) ?? []).at(-1);
 
-const subjectOf = ({ notes }: Occurrence, { log, records, requests }: Forecast): Subject => {
+const subjectOf = ({ notes }: Occurrence, { log, records, requests }: Lookahead): Subject => {
   const steps = notes.map(({ record }) => record);
   const writes = records.filter(
     ({ cause, kind }) => kind === 'diskDone' && steps.some(({ index }) => index === cause),
@@ -42,7 +42,7 @@ export const describeOccurrence = (
   one: Occurrence,
   phases: Phases<never>,
   cluster: ClusterView<never>,
-  forecast: Forecast,
+  lookahead: Lookahead,
 ): Stop | null => {
   const { id, last, notes, phase } = one;
   const { effect, node } = last;
@@ -64,9 +64,9 @@ export const describeOccurrence = (
     atMicros: nowMicros,
     beganAtMicros: notes[0].atMicros,
     node,
-    text: wordWithDisks(one, word, phases, forecast) ?? text,
-    subject: subjectOf(one, forecast),
-    proof: proofOf(one, forecast),
+    text: wordWithDisks(one, word, phases, lookahead) ?? text,
+    subject: subjectOf(one, lookahead),
+    proof: proofOf(one, lookahead),
   };
   if (phase === null) return { ...outcome, type: 'outcome' };
   return {

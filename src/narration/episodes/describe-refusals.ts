@@ -1,6 +1,6 @@
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { ClusterView, Phases } from '../../sim/protocol/phases.ts';
-import { type Forecast, viewOf } from '../forecast/forecast.ts';
+import { type Lookahead, viewOf } from '../lookahead/lookahead.ts';
 import { isMootRefusal } from '../phases/election-steps.ts';
 import { createClassifier, type Occurrence } from '../phases/occurrences.ts';
 import { describeOccurrence } from './describe-occurrence.ts';
@@ -9,9 +9,9 @@ import { describeOccurrence } from './describe-occurrence.ts';
  * Returns the view of the cluster for a phase's caption in By hand mode. Held messages do not make a server unreachable
  * there, because the user can deliver them.
  */
-const viewByHand = (forecast: Forecast): ClusterView<never> => {
-  const { world } = forecast;
-  const cluster = viewOf(forecast, []);
+const viewByHand = (lookahead: Lookahead): ClusterView<never> => {
+  const { world } = lookahead;
+  const cluster = viewOf(lookahead, []);
   const reachableFrom = (from: NodeId): readonly NodeId[] =>
     cluster.running
       .map(({ id }) => id)
@@ -25,11 +25,11 @@ const viewByHand = (forecast: Forecast): ClusterView<never> => {
  */
 export const describeRefusals = (
   phases: Phases<never>,
-  forecast: Forecast,
+  lookahead: Lookahead,
   fromEvent: number,
 ): string | undefined => {
   const classify = createClassifier(phases);
-  const { log, notes, world } = forecast;
+  const { log, notes, world } = lookahead;
   const steps = notes.map((note) => ({ note, ...classify(note) }));
   const since = steps.findLastIndex(
     ({ note, phase }) => phase?.election === 'start' || note.effect.outcome === 'elected',
@@ -48,5 +48,5 @@ export const describeRefusals = (
     each.id === id && each.subject === subject ? each.note : [],
   );
   const occurrence: Occurrence = { id, phase, subject, notes: [first, ...others], last };
-  return describeOccurrence(occurrence, phases, viewByHand(forecast), forecast)?.text;
+  return describeOccurrence(occurrence, phases, viewByHand(lookahead), lookahead)?.text;
 };

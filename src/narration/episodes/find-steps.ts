@@ -1,5 +1,5 @@
 import { isPlaced } from '../../sim/scenario/regions.ts';
-import type { Task } from '../forecast/task.ts';
+import type { Task } from '../lookahead/task.ts';
 import { followsBadNetwork, withLateMessages, withLongFlights } from '../mishaps/late-messages.ts';
 import { beginMishapSearch, findMishapStop } from '../mishaps/mishap-stops.ts';
 import { hasMishapStops } from '../mishaps/mishaps.ts';
@@ -20,17 +20,17 @@ export interface Steps {
 }
 
 /** Returns the occurrences of phases from `firstEvent` on. Repeated elections are taken out, to be counted instead. */
-export const findSteps = ({ forecast, phases, run }: Outlook, firstEvent: number): Steps => {
+export const findSteps = ({ lookahead, phases, run }: Outlook, firstEvent: number): Steps => {
   const {
     events: narrated,
     occurrences: all,
     recurring,
-  } = findOccurrences(phases, forecast, firstEvent);
-  const fold = foldElections(phases, forecast, all);
-  const isBad = followsBadNetwork(forecast);
+  } = findOccurrences(phases, lookahead, firstEvent);
+  const fold = foldElections(phases, lookahead, all);
+  const isBad = followsBadNetwork(lookahead);
   const occurrences = fold.occurrences.map((one) => {
-    if (isBad) return withLateMessages(one, phases, forecast);
-    return isPlaced(run.scenario) ? withLongFlights(one, phases, forecast) : one;
+    if (isBad) return withLateMessages(one, phases, lookahead);
+    return isPlaced(run.scenario) ? withLongFlights(one, phases, lookahead) : one;
   });
   return { fold, narrated, occurrences, recurring };
 };
@@ -52,18 +52,18 @@ export interface Incidents {
 
 /** Finds the clients' retries, the changes of state in a user's machine, and the effects of lost or late messages. */
 export function* findIncidents(
-  { forecast, run }: Outlook,
+  { lookahead, run }: Outlook,
   occurrences: readonly Occurrence[],
   firstEvent: number,
   findTransitions: EpisodeContext['findTransitions'],
 ): Task<Incidents> {
-  const retries = findRetryStops(forecast);
-  const transitions = findTransitions && (yield* findTransitions(run, forecast, firstEvent));
-  const search = beginMishapSearch(run, forecast);
-  const mishapStop = search && (yield* findMishapStop(search, forecast, occurrences, retries));
-  const mishaps = mishapStop && hasMishapStops(forecast) ? [mishapStop] : [];
+  const retries = findRetryStops(lookahead);
+  const transitions = findTransitions && (yield* findTransitions(run, lookahead, firstEvent));
+  const search = beginMishapSearch(run, lookahead);
+  const mishapStop = search && (yield* findMishapStop(search, lookahead, occurrences, retries));
+  const mishaps = mishapStop && hasMishapStops(lookahead) ? [mishapStop] : [];
   const cause =
     mishapStop ??
-    (search && (yield* findMishapStop(search, forecast, [], transitions?.stops ?? [])));
+    (search && (yield* findMishapStop(search, lookahead, [], transitions?.stops ?? [])));
   return { cause, mishaps, retries, search, transitions };
 }

@@ -4,7 +4,7 @@ import type { Run } from '../../sim/run/run.ts';
 import { outgoingMessages } from '../cluster/broadcast.ts';
 import { withoutRoutine } from '../cluster/routine-messages.ts';
 import { withTurn } from '../endings/ending-caption.ts';
-import type { Forecast } from '../forecast/forecast.ts';
+import type { Lookahead } from '../lookahead/lookahead.ts';
 import { PLAIN_STOP, type Stop } from '../model/stop.ts';
 import { joinSubjects } from '../model/subjects.ts';
 import type { OutcomeLog } from '../outcomes/outcome-log.ts';
@@ -70,17 +70,18 @@ export const actionStops = (
  */
 export const openingOf = (
   run: Run,
-  forecast: Forecast,
+  lookahead: Lookahead,
   { firstAction, progress }: EpisodeContext,
 ): readonly Stop[] => {
-  const { fromEvent, fromMicros, log } = forecast;
-  const action = actionStops(run, firstAction?.index ?? 0, log, forecast.world);
+  const { fromEvent, fromMicros, log } = lookahead;
+  const action = actionStops(run, firstAction?.index ?? 0, log, lookahead.world);
   if (!progress?.scene) return action;
   const { atMicros, text, turn } = progress.scene;
-  const event = fromEvent - 1 + forecast.records.filter((each) => each.atMicros <= atMicros).length;
+  const event =
+    fromEvent - 1 + lookahead.records.filter((each) => each.atMicros <= atMicros).length;
   const inFlight = [
-    ...forecast.world.messages(),
-    ...forecast.records.flatMap(({ sent }) => sent),
+    ...lookahead.world.messages(),
+    ...lookahead.records.flatMap(({ sent }) => sent),
   ].filter(
     (each) =>
       each.sentAtMicros <= atMicros && atMicros < (each.diesAtMicros ?? each.arrivesAtMicros),

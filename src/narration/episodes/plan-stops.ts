@@ -2,9 +2,9 @@ import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { CommonStop, Phases } from '../../sim/protocol/phases.ts';
 import type { InterventionRecord } from '../../sim/run/record.ts';
-import { causesOf } from '../forecast/causes.ts';
-import { type Forecast, viewOf } from '../forecast/forecast.ts';
-import type { Task } from '../forecast/task.ts';
+import { causesOf } from '../lookahead/causes.ts';
+import { type Lookahead, viewOf } from '../lookahead/lookahead.ts';
+import type { Task } from '../lookahead/task.ts';
 import { joinArrival } from '../messages/arrivals.ts';
 import { FLIGHT_SHARE, MIN_GAP_MICROS, type Stop } from '../model/stop.ts';
 import type { Occurrence } from '../phases/occurrences.ts';
@@ -43,27 +43,31 @@ interface Scheduled {
 }
 
 /** Returns the scripted action that comes next, if there is one. */
-export const nextActionOf = ({ records }: Forecast) =>
+export const nextActionOf = ({ records }: Lookahead) =>
   records.find(({ kind }) => kind === 'intervention');
 
 /**
  * Returns the time for a step's stop: when the step is on disk and its messages are visibly in flight, or earlier if
  * the next step comes first.
  */
-const stopTimeOf = (one: Occurrence, next: Occurrence | undefined, forecast: Forecast): Micros => {
+const stopTimeOf = (
+  one: Occurrence,
+  next: Occurrence | undefined,
+  lookahead: Lookahead,
+): Micros => {
   const { record } = one.last;
   const { atMicros, sent } =
-    forecast.records.find(({ cause, kind }) => kind === 'diskDone' && cause === record.index) ??
+    lookahead.records.find(({ cause, kind }) => kind === 'diskDone' && cause === record.index) ??
     record;
   const flightMicros = Math.min(
-    forecast.log.delayMicros,
+    lookahead.log.delayMicros,
     ...sent.map((each) => (each.diesAtMicros ?? each.arrivesAtMicros) - atMicros),
   );
   const waitMicros =
     sent.length === 0 || one.phase === null ? 0 : Math.floor(flightMicros * FLIGHT_SHARE);
   const nextMicros = Math.min(
-    next?.notes.find((each) => each.atMicros > record.atMicros)?.atMicros ?? forecast.untilMicros,
-    one.overtakenAtMicros ?? forecast.untilMicros,
+    next?.notes.find((each) => each.atMicros > record.atMicros)?.atMicros ?? lookahead.untilMicros,
+    one.overtakenAtMicros ?? lookahead.untilMicros,
   );
   return Math.max(record.atMicros, Math.min(atMicros + waitMicros, nextMicros - MARGIN_MICROS));
 };
@@ -71,17 +75,17 @@ const stopTimeOf = (one: Occurrence, next: Occurrence | undefined, forecast: For
 /** Gives each occurrence the time of its stop, keeping their order. */
 const scheduleStops = (
   occurrences: readonly Occurrence[],
-  forecast: Forecast,
+  lookahead: Lookahead,
 ): readonly Scheduled[] => {
   const planned: Scheduled[] = [];
   for (const one of occurrences) {
     const next = occurrences.find(({ last }) => last.atMicros > one.last.atMicros);
     const earliestMicros = planned.at(-1)?.atMicros ?? 0;
-    planned.push({ one, atMicros: Math.max(earliestMicros, stopTimeOf(one, next, forecast)) });
+    planned.push({ one, atMicros: Math.max(earliestMicros, stopTimeOf(one, next, lookahead)) });
   }
   // A scripted action that waits for a message happens as that message is sent, which is before the phase's usual stop.
   // Move such a stop ahead of the action.
-  const nextAction = nextActionOf(forecast);
+  const nextAction = nextActionOf(lookahead);
   return planned.map(({ atMicros, one }) => ({
     one,
     atMicros:
@@ -95,8 +99,12 @@ const scheduleStops = (
  * Delays a stop until after the stops of the phases before it. A phase's stop waits for its messages to leave, so a
  * later step could otherwise be shown first.
  */
-const afterItsCauses = (stop: Stop, scheduled: readonly Scheduled[], forecast: Forecast): Stop => {
-  const chain = causesOf(stop.event, forecast);
+const afterItsCauses = (
+  stop: Stop,
+  scheduled: readonly Scheduled[],
+  lookahead: Lookahead,
+): Stop => {
+  const chain = causesOf(stop.event, lookahead);
   const before = scheduled.filter(
     ({ one }) =>
       one.last.record.index < stop.event || one.notes.some(({ record }) => chain.includes(record)),
@@ -113,7 +121,7 @@ const afterItsCauses = (stop: Stop, scheduled: readonly Scheduled[], forecast: F
  */
 const commonStopsOf = (
   phases: Phases<never>,
-  { log }: Forecast,
+  { log }: Lookahead,
   afterMicros: Micros,
 ): readonly Stop[] => {
   const kinds: readonly string[] =
@@ -140,22 +148,22 @@ interface PlanStart {
 
 /** Lists every candidate for a stop, in order of time. */
 export const planStops = (
-  { forecast, phases }: Outlook,
+  { lookahead, phases }: Outlook,
   { narrated, occurrences }: Pick<Steps, 'narrated' | 'occurrences'>,
   { mishaps, retries, transitions }: Pick<Incidents, 'mishaps' | 'retries' | 'transitions'>,
   { afterMicros, firstEvent, recovery, untoldActions }: PlanStart,
 ): readonly (Scheduled | Stop)[] => {
-  const scheduled = scheduleStops(occurrences, forecast);
-  const derived = [...findRecoveryStops(recovery, forecast, narrated), ...retries, ...mishaps]
+  const scheduled = scheduleStops(occurrences, lookahead);
+  const derived = [...findRecoveryStops(recovery, lookahead, narrated), ...retries, ...mishaps]
     .filter(({ event }) => event >= firstEvent)
-    .map((stop) => afterItsCauses(stop, scheduled, forecast));
-  const arrivals = scheduleArrivals(forecast, untoldActions, scheduled);
+    .map((stop) => afterItsCauses(stop, scheduled, lookahead));
+  const arrivals = scheduleArrivals(lookahead, untoldActions, scheduled);
   return [
-    ...forecast.log.outcomes.filter(({ decidingEvent = -1 }) => decidingEvent >= firstEvent),
+    ...lookahead.log.outcomes.filter(({ decidingEvent = -1 }) => decidingEvent >= firstEvent),
     ...arrivals,
     ...scheduled,
-    ...commonStopsOf(phases, forecast, afterMicros).filter(
-      (stop) => !isPassingWait(stop, forecast),
+    ...commonStopsOf(phases, lookahead, afterMicros).filter(
+      (stop) => !isPassingWait(stop, lookahead),
     ),
     ...derived.filter(
       (each) => !each.recovery || !arrivals.some(({ event }) => event === each.event),
@@ -195,8 +203,8 @@ const isOutdatedAt = (each: Scheduled | Stop, atMicros: Micros): boolean =>
     : 'claim' in each && atMicros > each.atMicros;
 
 /** Advances the lookahead's world to a time, but not past a scripted action at that time. */
-const advanceTo = (forecast: Forecast, atMicros: Micros): void => {
-  const [{ world }, action] = [forecast, nextActionOf(forecast)];
+const advanceTo = (lookahead: Lookahead, atMicros: Micros): void => {
+  const [{ world }, action] = [lookahead, nextActionOf(lookahead)];
   if (action?.atMicros === atMicros)
     while (world.eventCount < action.index && world.step(atMicros));
   else world.advanceTo(atMicros);
@@ -220,7 +228,7 @@ const withStop = (
  * `opening` stops.
  */
 export function* wordStops(
-  { forecast, phases }: Outlook,
+  { lookahead, phases }: Outlook,
   opening: readonly Stop[],
   planned: readonly (Scheduled | Stop)[],
   recurring: Steps['recurring'],
@@ -229,15 +237,19 @@ export function* wordStops(
   let stops = opening;
   for (const each of planned) {
     yield;
-    const lastMicros = stops.at(-1)?.atMicros ?? forecast.fromMicros;
-    const atMicros = Math.max(each.atMicros, lastMicros + MIN_GAP_MICROS, forecast.world.nowMicros);
+    const lastMicros = stops.at(-1)?.atMicros ?? lookahead.fromMicros;
+    const atMicros = Math.max(
+      each.atMicros,
+      lastMicros + MIN_GAP_MICROS,
+      lookahead.world.nowMicros,
+    );
     if (atMicros >= untilMicros) break;
     if (isOutdatedAt(each, atMicros)) continue;
-    advanceTo(forecast, atMicros);
+    advanceTo(lookahead, atMicros);
     const stop =
       'one' in each
-        ? describeOccurrence(each.one, phases, viewOf(forecast, recurring), forecast)
-        : withPendingSteps({ ...each, atMicros }, forecast);
+        ? describeOccurrence(each.one, phases, viewOf(lookahead, recurring), lookahead)
+        : withPendingSteps({ ...each, atMicros }, lookahead);
     if (stop !== null)
       stops = withStop(stops, stop, 'one' in each ? each.one.last.record.index : null);
   }

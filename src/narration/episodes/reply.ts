@@ -3,7 +3,7 @@ import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { type NodeId, operationIdOf } from '../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { isUpdate } from '../cluster/updates.ts';
-import type { Forecast } from '../forecast/forecast.ts';
+import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { Claim } from '../model/claim.ts';
 import { harmOf } from '../model/harm.ts';
 
@@ -46,7 +46,7 @@ const listAnswerers = ({ client, id }: OperationRecord, records: readonly EventR
  */
 export const describeReply = (
   claims: readonly Claim[],
-  { fromEvent, log, records }: Forecast,
+  { fromEvent, log, records }: Lookahead,
 ): string | undefined => {
   const [fate, other] = claims.filter(({ request }) => request);
   if (other || fate?.source !== 'fate' || claims.some(harmOf)) return undefined;

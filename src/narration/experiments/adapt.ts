@@ -7,7 +7,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { InvariantError, ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { notesOf } from '../forecast/notes.ts';
+import { notesOf } from '../lookahead/notes.ts';
 import { type Counterparts, findCounterparts } from '../replay/counterparts.ts';
 import { rolesOf } from '../replay/roles.ts';
 import { readStep } from '../replay/step.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { paxos } from '../../protocols/paxos/index.ts';
 import { loadGuide } from '../episodes/load-guide.ts';
-import { complete } from '../forecast/task.ts';
+import { complete } from '../lookahead/task.ts';
 import { setupOf } from '../setup/setup.ts';
 import { askAgainInSteps } from './ask-again.ts';
 import { findExperiment } from './experiment.ts';

@@ -11,7 +11,7 @@ import { isManualWait } from '../../sim/scenario/manual-timeouts.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import { World } from '../../sim/world/world.ts';
 import { loadGuide } from '../episodes/load-guide.ts';
-import { complete } from '../forecast/task.ts';
+import { complete } from '../lookahead/task.ts';
 import { differencesOf } from '../setup/differences.ts';
 import { applicableRulesOf, sizesOf, variantsOf } from '../setup/modes.ts';
 import { canChange, changeSetup, setRule, setupOf } from '../setup/setup.ts';

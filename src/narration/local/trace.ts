@@ -5,7 +5,7 @@ import { hashOf } from '../../sim/run/fingerprint.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
-import { notesOf } from '../forecast/notes.ts';
+import { notesOf } from '../lookahead/notes.ts';
 import type { Viewpoint } from './twin.ts';
 
 type Timed = Pick<EventRecord, 'index' | 'atMicros'>;

@@ -14,7 +14,7 @@ const sent = [
   diesAtMicros,
   lossReason: diesAtMicros && 'loss',
 }));
-const forecast = {
+const lookahead = {
   records: [{ atMicros: 0, sent }],
   untilMicros: 50_000,
   world: { scenario: { nodes: 2 } },
@@ -28,5 +28,5 @@ it.each([
   [10_000, 'Meanwhile, the lossy network lost 1 of 3 messages (“PREPARE”).'],
   [30_000, 'Meanwhile, the lossy network lost 2 of 3 messages.'],
 ])('counts only the messages that have been lost by %i µs', (endMicros, sentence) => {
-  expect(countSinceFault(forecast, lossy, { endMicros, isUnharmed: true })).toBe(sentence);
+  expect(countSinceFault(lookahead, lossy, { endMicros, isUnharmed: true })).toBe(sentence);
 });

@@ -17,8 +17,8 @@ import { underRules } from '../../sim/protocol/under-rules.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { clientSettingsOf } from '../../sim/world/nodes.ts';
 import { delayLimitOf } from '../dial/limit.ts';
-import { causesOf } from '../forecast/causes.ts';
-import type { Forecast } from '../forecast/forecast.ts';
+import { causesOf } from '../lookahead/causes.ts';
+import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { Claim } from '../model/claim.ts';
 import { isGrave, selectResult } from '../model/harm.ts';
 import type { NetworkReason } from '../model/stop.ts';
@@ -62,7 +62,11 @@ const nameDisks = (writes: readonly SlowWrite[]): string =>
   formatServers(inNodeOrder([...new Set(writes.map(({ node }) => node))]));
 
 /** Returns the disk writes that began before an event, and whose waiting messages cannot have arrived by then. */
-const unfinishedAt = (writes: readonly SlowWrite[], { atMicros }: EventRecord, { log }: Forecast) =>
+const unfinishedAt = (
+  writes: readonly SlowWrite[],
+  { atMicros }: EventRecord,
+  { log }: Lookahead,
+) =>
   writes.filter(
     ({ dueMicros, startMicros }) =>
       startMicros < atMicros && atMicros < dueMicros + log.delayMicros,
@@ -71,7 +75,7 @@ const unfinishedAt = (writes: readonly SlowWrite[], { atMicros }: EventRecord, {
 /** Returns the timeout settings that may have set a server's timer, because their value equals its duration. */
 const settingsOf = (
   record: EventRecord,
-  { log: { protocol }, world: { scenario } }: Forecast,
+  { log: { protocol }, world: { scenario } }: Lookahead,
   eventAt: EventAt,
 ): readonly TimeoutNeed[] => {
   const start = eventAt(record.cause)?.effects.findLast(
@@ -88,27 +92,27 @@ const settingsOf = (
  * timeouts whose step gets a caption are included.
  */
 const listServerExpiries = (
-  forecast: Forecast,
+  lookahead: Lookahead,
   { eventCount, phases }: DiskReasonInput,
   all: readonly SlowWrite[],
   eventAt: EventAt,
 ): readonly Expiry[] => {
   const classify = createClassifier(phases);
-  const { protocol } = forecast.log;
+  const { protocol } = lookahead.log;
   const timeouts = manualValuesOf(protocol);
-  const limit = delayLimitOf(protocol, forecast.world.scenario);
-  return forecast.notes.flatMap((note) => {
+  const limit = delayLimitOf(protocol, lookahead.world.scenario);
+  return lookahead.notes.flatMap((note) => {
     const { effect, node, record } = note;
-    if (record.kind !== 'timer' || record.index < forecast.fromEvent || record.index >= eventCount)
+    if (record.kind !== 'timer' || record.index < lookahead.fromEvent || record.index >= eventCount)
       return [];
     const step = classify(note);
-    const writes = unfinishedAt(all, record, forecast).filter(
+    const writes = unfinishedAt(all, record, lookahead).filter(
       (write) => write.node === node || write.recipients.includes(node),
     );
     if (writes.length === 0 || !(step || effect.outcome)) return [];
     const isSuspicion = step?.phase?.election === 'start' || effect.outcome === 'suspected';
     const hasOutcome = isSuspicion || effect.outcome !== undefined;
-    const settings = settingsOf(record, forecast, eventAt);
+    const settings = settingsOf(record, lookahead, eventAt);
     // The timeout behind a suspicion may be random or doubled, or be enforced by a periodic check.
     const timeout =
       settings.find(({ name }) => name === record.timer && name in timeouts) ??
@@ -124,11 +128,11 @@ const listServerExpiries = (
 };
 
 const listClientExpiries = (
-  forecast: Forecast,
+  lookahead: Lookahead,
   { client, completedByEvent, id, invokedByEvent }: OperationRecord,
   all: readonly SlowWrite[],
 ): readonly Expiry[] => {
-  const { log, records, world } = forecast;
+  const { log, records, world } = lookahead;
   const { timeoutMicros: micros } = clientSettingsOf(log.protocol, world.scenario);
   return records.flatMap((record) => {
     const isOwn =
@@ -151,7 +155,7 @@ const isOutlasted = ({ micros, writes }: Expiry): boolean => longestOf(writes) >
  * Returns phrases that name some slow writes and their duration. If the disk has since been made fast again, the write
  * is called “an earlier” one.
  */
-const wordWrites = (writes: readonly SlowWrite[], { world }: Forecast) => {
+const wordWrites = (writes: readonly SlowWrite[], { world }: Lookahead) => {
   const isSlow = writes.some(({ node }) => hasSlowDisk(world.node(node)));
   return {
     write: `${isSlow ? 'a' : 'an earlier'} disk write on ${nameDisks(writes)}`,
@@ -159,9 +163,9 @@ const wordWrites = (writes: readonly SlowWrite[], { world }: Forecast) => {
   };
 };
 
-const describeExpiry = (forecast: Forecast, expiry: Expiry, all: readonly Expiry[]): string => {
+const describeExpiry = (lookahead: Lookahead, expiry: Expiry, all: readonly Expiry[]): string => {
   const writes = all.flatMap((each) => (each.label === expiry.label ? each.writes : []));
-  const { takes, write } = wordWrites(writes, forecast);
+  const { takes, write } = wordWrites(writes, lookahead);
   const setting = `“${expiry.label}” is ${formatDuration(expiry.micros)}`;
   return isOutlasted(expiry)
     ? `${setting}, but ${write} ${takes}.`
@@ -170,20 +174,20 @@ const describeExpiry = (forecast: Forecast, expiry: Expiry, all: readonly Expiry
 
 /** Returns a sentence that says how long a reply took, if it waited for slow disk writes. */
 const describeDelay = (
-  forecast: Forecast,
+  lookahead: Lookahead,
   { completedAtMicros, completedByEvent, invokedAtMicros }: OperationRecord,
   all: readonly SlowWrite[],
 ): string | undefined => {
-  const chain = causesOf(completedByEvent ?? -1, forecast);
+  const chain = causesOf(completedByEvent ?? -1, lookahead);
   const writes = all.filter(({ done }) => done && chain.includes(done));
   if (completedAtMicros === null || writes.length === 0) return undefined;
   const time = formatDuration(completedAtMicros - invokedAtMicros);
-  const { takes, write } = wordWrites(writes, forecast);
+  const { takes, write } = wordWrites(writes, lookahead);
   return `The reply took ${time}, because ${write} ${takes}.`;
 };
 
 /** Whether a server suspects another, or a new leader is elected, between the action and the event `eventCount`. */
-const hasSuspicion = ({ fromEvent, notes }: Forecast, eventCount: number): boolean =>
+const hasSuspicion = ({ fromEvent, notes }: Lookahead, eventCount: number): boolean =>
   notes.some(
     ({ effect: { outcome }, record: { index } }) =>
       index >= fromEvent &&
@@ -195,7 +199,11 @@ const hasSuspicion = ({ fromEvent, notes }: Forecast, eventCount: number): boole
  * Whether a server's side of the network could serve requests if its disks were fast. If not, a crash or a cut explains
  * its failures.
  */
-const canServe = ({ log, world }: Forecast, cluster: ClusterView<never>, node: NodeId): boolean => {
+const canServe = (
+  { log, world }: Lookahead,
+  cluster: ClusterView<never>,
+  node: NodeId,
+): boolean => {
   const states = cluster.reachableFrom(node).map((id) => world.node(id).state);
   const { length } = cluster.servers;
   const { describePart } = underRules(log.protocol, world.scenario, [], world.nowMicros);
@@ -205,24 +213,24 @@ const canServe = ({ log, world }: Forecast, cluster: ClusterView<never>, node: N
 /**
  * Returns a sentence that names the slow disks, and either the timeout that they exceed or the reply that they delay.
  */
-const describeDisks = (forecast: Forecast, input: DiskReasonInput): string | undefined => {
+const describeDisks = (lookahead: Lookahead, input: DiskReasonInput): string | undefined => {
   const events = lazy(
-    () => new Map([...forecast.eventsBefore(Infinity)].map((each) => [each.index, each])),
+    () => new Map([...lookahead.eventsBefore(Infinity)].map((each) => [each.index, each])),
   );
   const eventAt: EventAt = (index) =>
-    forecast.records[index - forecast.fromEvent] ?? events().get(index);
-  const writes = listSlowWrites(forecast, eventAt);
+    lookahead.records[index - lookahead.fromEvent] ?? events().get(index);
+  const writes = listSlowWrites(lookahead, eventAt);
   if (writes.length === 0) return undefined;
   const { claims, fate } = selectResult(input.claims);
   const request = fate?.request;
   const hasFailed = (request?.outcome ?? 'ok') !== 'ok' || claims.some(isGrave);
   const relevant = writes.filter(
-    ({ node }) => !hasFailed || canServe(forecast, input.cluster, node),
+    ({ node }) => !hasFailed || canServe(lookahead, input.cluster, node),
   );
-  const ofClient = request ? listClientExpiries(forecast, request, relevant) : [];
+  const ofClient = request ? listClientExpiries(lookahead, request, relevant) : [];
   const ofServers =
-    hasFailed || hasSuspicion(forecast, input.eventCount)
-      ? listServerExpiries(forecast, input, relevant, eventAt)
+    hasFailed || hasSuspicion(lookahead, input.eventCount)
+      ? listServerExpiries(lookahead, input, relevant, eventAt)
       : [];
   // If there is another fault too, blame the disk only for a timeout that the write exceeds. Any other timeout might
   // have expired anyway.
@@ -230,10 +238,10 @@ const describeDisks = (forecast: Forecast, input: DiskReasonInput): string | und
     ...ofServers.filter(({ givesUp }) => givesUp),
     ...ofClient,
     ...ofServers,
-  ].filter((each) => !hasOtherFault(forecast) || isOutlasted(each));
+  ].filter((each) => !hasOtherFault(lookahead) || isOutlasted(each));
   const first = expiries.find(isOutlasted) ?? expiries[0];
-  if (first === undefined) return request && describeDelay(forecast, request, writes);
-  const reason = describeExpiry(forecast, first, expiries);
+  if (first === undefined) return request && describeDelay(lookahead, request, writes);
+  const reason = describeExpiry(lookahead, first, expiries);
   // If the request succeeded, also say that a timeout expired, since no other sentence does.
   const expiry = first.suspects
     ? `${first.node} suspected another server`
@@ -247,10 +255,10 @@ const describeDisks = (forecast: Forecast, input: DiskReasonInput): string | und
  */
 export const withDiskReason = (
   network: NetworkReason | undefined,
-  forecast: Forecast,
+  lookahead: Lookahead,
   input: DiskReasonInput,
 ): NetworkReason | undefined => {
-  const disks = describeDisks(forecast, input) ?? warnOfSlowDisks(forecast, input.claims);
+  const disks = describeDisks(lookahead, input) ?? warnOfSlowDisks(lookahead, input.claims);
   if (disks === undefined) return network;
   return network && network.kind !== 'count'
     ? { ...network, disks, recollection: `${network.recollection} ${disks}` }

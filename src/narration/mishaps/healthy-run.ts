@@ -10,9 +10,9 @@ import { ScenarioError } from '../../sim/scenario/errors.ts';
 import { sceneryOf } from '../../sim/scenario/link-condition.ts';
 import type { World } from '../../sim/world/world.ts';
 import { currentLeader } from '../cluster/leader.ts';
-import { type Forecast, viewOf } from '../forecast/forecast.ts';
-import { notesOf } from '../forecast/notes.ts';
-import type { Task } from '../forecast/task.ts';
+import { type Lookahead, viewOf } from '../lookahead/lookahead.ts';
+import { notesOf } from '../lookahead/notes.ts';
+import type { Task } from '../lookahead/task.ts';
 import type { RequestResult } from '../model/result.ts';
 import { isMishap } from './mishaps.ts';
 import { serves } from './request-cause.ts';
@@ -45,7 +45,7 @@ function* advance(world: World, untilMicros: Micros, isOver: () => boolean): Tas
  * Advances until late messages have arrived and there is a leader, since the request would otherwise still wait for
  * those. Returns whether the cluster has recovered.
  */
-function* recover(world: World, { log }: Forecast, isOver: () => boolean): Task<boolean> {
+function* recover(world: World, { log }: Lookahead, isOver: () => boolean): Task<boolean> {
   const { delayMicros, protocol } = log;
   const isLed = (): boolean => !protocol.needsLeader || currentLeader({ protocol, world }) !== null;
   for (let round = 0; round < MAX_ROUNDS; round++) {
@@ -63,7 +63,7 @@ function* recover(world: World, { log }: Forecast, isOver: () => boolean): Task<
 /** Returns a view of the cluster that has only this request, and the events since it was sent. */
 const clusterOf = (
   { protocol }: Run,
-  forecast: Forecast,
+  lookahead: Lookahead,
   records: readonly EventRecord[],
   { id }: OperationRecord,
 ): ClusterView<never> => {
@@ -71,7 +71,7 @@ const clusterOf = (
   for (const record of records) log.observe(record);
   const requests = log.records.filter((each) => each.id === id);
   const notes = records.flatMap(notesOf);
-  const { judgeDurability: _judge, ...rest } = forecast;
+  const { judgeDurability: _judge, ...rest } = lookahead;
   return viewOf({ ...rest, notes, requests, history: requests, eventsBefore: () => records }, []);
 };
 
@@ -82,10 +82,10 @@ const clusterOf = (
 export function* findHealthyRun(
   run: Run,
   judge: ResultJudge,
-  forecast: Forecast,
+  lookahead: Lookahead,
   request: OperationRecord,
 ): Task<HealthyRun | undefined> {
-  const { fromEvent, fromMicros, untilMicros } = forecast;
+  const { fromEvent, fromMicros, untilMicros } = lookahead;
   const actions = run.interventions.filter(
     ({ atMicros, entry, index }) =>
       atMicros === fromMicros && index < fromEvent && entry.intervention.kind === 'operation',
@@ -93,8 +93,8 @@ export function* findHealthyRun(
   const [first] = actions;
   if (!first || request.invokedAtMicros !== fromMicros) return undefined;
   const world = run.fork(first.index);
-  const limit = fromEvent + forecast.records.length + EXTRA_EVENTS;
-  const hasSuffered = [...forecast.eventsBefore(first.index)].some(({ sent }) =>
+  const limit = fromEvent + lookahead.records.length + EXTRA_EVENTS;
+  const hasSuffered = [...lookahead.eventsBefore(first.index)].some(({ sent }) =>
     sent.some((each) => isMishap(run.scenario, each)),
   );
   const repairs = [
@@ -108,7 +108,7 @@ export function* findHealthyRun(
     world.cancelScript();
     world.moveTo(fromMicros);
     for (const repair of repairs) world.intervene(world.entryFor(repair), []);
-    if (hasSuffered && !(yield* recover(world, forecast, () => world.eventCount >= limit)))
+    if (hasSuffered && !(yield* recover(world, lookahead, () => world.eventCount >= limit)))
       return undefined;
     const { nowMicros } = world;
     const endMicros = nowMicros + untilMicros - fromMicros;
@@ -117,7 +117,7 @@ export function* findHealthyRun(
     for (const { entry } of actions) world.intervene(world.entryFor(entry.intervention), []);
     yield* advance(world, endMicros, () => isServed() || world.eventCount >= limit);
     if (!isServed()) return undefined;
-    const result = judge(clusterOf(run, { ...forecast, world }, records, request));
+    const result = judge(clusterOf(run, { ...lookahead, world }, records, request));
     return { replyMicros: world.nowMicros - nowMicros, result };
   } catch (error) {
     // Ignore an error that a user's protocol throws in this other run, since it does not affect the run shown.

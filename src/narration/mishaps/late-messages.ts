@@ -1,8 +1,8 @@
 import type { Phases } from '../../sim/protocol/phases.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { degradationIn } from '../../sim/scenario/degradation.ts';
-import type { Forecast } from '../forecast/forecast.ts';
-import type { RecordedNote } from '../forecast/notes.ts';
+import type { Lookahead } from '../lookahead/lookahead.ts';
+import type { RecordedNote } from '../lookahead/notes.ts';
 import type { Occurrence } from '../phases/occurrences.ts';
 import { hasMishapStops } from './mishaps.ts';
 
@@ -35,7 +35,7 @@ const createUndoTest = (
 export const withLongFlights = (
   one: Occurrence,
   phases: Phases<never>,
-  { fromEvent, notes, records, untilMicros }: Forecast,
+  { fromEvent, notes, records, untilMicros }: Lookahead,
 ): Occurrence => {
   const { last, overtakenAtMicros = untilMicros } = one;
   const undoes = createUndoTest(one, phases, notes);
@@ -69,7 +69,7 @@ export const withLongFlights = (
 export const withLateMessages = (
   one: Occurrence,
   phases: Phases<never>,
-  { notes, records, untilMicros }: Forecast,
+  { notes, records, untilMicros }: Lookahead,
 ): Occurrence => {
   const { last, overtakenAtMicros = untilMicros } = one;
   const undoes = createUndoTest(one, phases, notes);
@@ -118,6 +118,6 @@ export const withLateMessages = (
  * Whether the network has been made lossy or slow before a lookahead. Only such runs get `withLateMessages`. Other runs
  * must keep their stops, whose times are in published share links.
  */
-export const followsBadNetwork = (forecast: Forecast): boolean =>
-  hasMishapStops(forecast) ||
-  forecast.log.outcomes.some(({ action }) => action && degradationIn(action.intervention));
+export const followsBadNetwork = (lookahead: Lookahead): boolean =>
+  hasMishapStops(lookahead) ||
+  lookahead.log.outcomes.some(({ action }) => action && degradationIn(action.intervention));

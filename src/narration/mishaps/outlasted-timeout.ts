@@ -5,7 +5,7 @@ import { slowestRoundTripMicros } from '../../sim/scenario/round-trip.ts';
 import type { World } from '../../sim/world/world.ts';
 import { delayLimitOf } from '../dial/limit.ts';
 import { findSufficientScale } from '../dial/longer-timeouts.ts';
-import type { Forecast } from '../forecast/forecast.ts';
+import type { Lookahead } from '../lookahead/lookahead.ts';
 import { nameBadLinks } from '../text/bad-network.ts';
 
 /**
@@ -36,7 +36,7 @@ export const findOutlastedTimeout = ({
   log,
   requests,
   world,
-}: Forecast): { readonly text: string; readonly factor: number | undefined } | undefined => {
+}: Lookahead): { readonly text: string; readonly factor: number | undefined } | undefined => {
   const { badNetwork, scenario } = world;
   const limit = delayLimitOf(log.protocol, scenario);
   if (!limit || !badNetwork?.extraDelayMicros) return undefined;

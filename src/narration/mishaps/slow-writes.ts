@@ -3,7 +3,7 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { AnyEffect } from '../../sim/machine/effect.ts';
 import { isSlowWrite } from '../../sim/protocol/slow-disks.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
-import type { Forecast } from '../forecast/forecast.ts';
+import type { Lookahead } from '../lookahead/lookahead.ts';
 
 /** A slow disk write that delays messages to running nodes. */
 export interface SlowWrite {
@@ -22,7 +22,7 @@ export interface SlowWrite {
  * its horizon.
  */
 export const listSlowWrites = (
-  { records, world }: Forecast,
+  { records, world }: Lookahead,
   eventAt: (index: number) => EventRecord | undefined,
 ): readonly SlowWrite[] => {
   const recipientsOf = (node: NodeId, held: readonly AnyEffect[]): readonly NodeId[] =>

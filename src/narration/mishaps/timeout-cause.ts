@@ -9,7 +9,7 @@ import { type EventRecord, type MessageInFlight, messageIdOf } from '../../sim/r
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { BadNetwork } from '../../sim/scenario/link-condition.ts';
 import type { World } from '../../sim/world/world.ts';
-import type { Task } from '../forecast/task.ts';
+import type { Task } from '../lookahead/task.ts';
 import { dueMicrosOf, isLost, isMishap, streamOf } from './mishaps.ts';
 
 /** The most groups of suspected messages to test. Each costs a short simulation. */

@@ -6,7 +6,7 @@
 import { formatCount, formatWithVerb } from '../../kit/presentation/words.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
-import type { Forecast } from '../forecast/forecast.ts';
+import type { Lookahead } from '../lookahead/lookahead.ts';
 import { nameMessages, recallMishaps } from './describe-mishaps.ts';
 import { isLost } from './mishaps.ts';
 
@@ -25,7 +25,7 @@ const areRelated = (one: MessageInFlight, other: MessageInFlight, round?: EventR
  * Returns a clause that names the unreachable servers, which could otherwise have replaced the sender or receiver of a
  * lost message in a quorum.
  */
-const describeAbsence = ({ log, world }: Forecast, { from, to }: MessageInFlight): string => {
+const describeAbsence = ({ log, world }: Lookahead, { from, to }: MessageInFlight): string => {
   if (!log.protocol.quorumPairing || ![from, to].every(isServerId)) return '';
   const absent = world.nodeIds.filter(
     (id) =>
@@ -36,7 +36,7 @@ const describeAbsence = ({ log, world }: Forecast, { from, to }: MessageInFlight
 };
 
 /** Returns the step that set a timer, if it sent a broadcast whose replies the timer awaited. */
-const roundOf = ({ fromEvent, records }: Forecast, step: EventRecord): EventRecord | undefined => {
+const roundOf = ({ fromEvent, records }: Lookahead, step: EventRecord): EventRecord | undefined => {
   const setter = step.kind === 'timer' ? records[step.cause - fromEvent] : undefined;
   return setter && setter.sent.length > 1 ? setter : undefined;
 };
@@ -46,15 +46,15 @@ const roundOf = ({ fromEvent, records }: Forecast, step: EventRecord): EventReco
  * the step, and names any unreachable servers.
  */
 export const recallWholeReason = (
-  forecast: Forecast,
+  lookahead: Lookahead,
   blamed: readonly MessageInFlight[],
   mishaps: readonly MessageInFlight[],
   step: EventRecord,
 ): string => {
-  const { protocol } = forecast.log;
+  const { protocol } = lookahead.log;
   const [first] = blamed;
   if (!first || !blamed.every(isLost)) return recallMishaps(protocol, blamed);
-  const round = roundOf(forecast, step);
+  const round = roundOf(lookahead, step);
   const { length } = mishaps.filter(
     (each) =>
       isLost(each) &&
@@ -66,5 +66,5 @@ export const recallWholeReason = (
     length > 0
       ? `${nameMessages(protocol, blamed)} and ${formatCount(length, 'other message')} were lost`
       : recallMishaps(protocol, blamed);
-  return first.operation === null && !round ? losses : losses + describeAbsence(forecast, first);
+  return first.operation === null && !round ? losses : losses + describeAbsence(lookahead, first);
 };

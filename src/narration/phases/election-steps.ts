@@ -5,7 +5,7 @@
 
 import type { Phase } from '../../sim/protocol/phases.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
-import type { RecordedNote } from '../forecast/notes.ts';
+import type { RecordedNote } from '../lookahead/notes.ts';
 import type { OutcomeLog } from '../outcomes/outcome-log.ts';
 
 /** Whether a note's server was in a minority that could not have elected anyone, however it voted. */

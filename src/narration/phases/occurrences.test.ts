@@ -14,7 +14,7 @@ const bookings = (between) => {
     operation: null,
     record,
   }));
-  const forecast = {
+  const lookahead = {
     records,
     notes,
     fromEvent: 0,
@@ -22,7 +22,7 @@ const bookings = (between) => {
     untilMicros: 1_000,
     log: { delayMicros: 10, outcomes: [] },
   };
-  return findOccurrences({ stops: { book: { text: () => '' } } }, forecast, 0).occurrences.map(
+  return findOccurrences({ stops: { book: { text: () => '' } } }, lookahead, 0).occurrences.map(
     ({ last }) => last.node,
   );
 };

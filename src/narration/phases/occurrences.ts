@@ -1,9 +1,9 @@
 import { groupBy } from '../../check/replicas/difference.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Phase, Phases } from '../../sim/protocol/phases.ts';
-import { causesOf } from '../forecast/causes.ts';
-import type { Forecast } from '../forecast/forecast.ts';
-import type { RecordedNote } from '../forecast/notes.ts';
+import { causesOf } from '../lookahead/causes.ts';
+import type { Lookahead } from '../lookahead/lookahead.ts';
+import type { RecordedNote } from '../lookahead/notes.ts';
 
 const MAX_STOPS = 4;
 const MAX_RECURRING_STOPS = 2;
@@ -68,7 +68,7 @@ export const createClassifier = ({ skippedNotes = [], stops = {} }: Phases<never
   };
 };
 
-const gapOf = ({ phase }: Classification, { log }: Forecast): Micros =>
+const gapOf = ({ phase }: Classification, { log }: Lookahead): Micros =>
   phase?.gapMicros ?? log.delayMicros;
 
 /**
@@ -78,7 +78,7 @@ const gapOf = ({ phase }: Classification, { log }: Forecast): Micros =>
 const groupNotes = (
   notes: readonly RecordedNote[],
   phases: Phases<never>,
-  forecast: Forecast,
+  lookahead: Lookahead,
 ): readonly Occurrence[] => {
   const classify = createClassifier(phases);
   const occurrences: Occurrence[] = [];
@@ -89,7 +89,7 @@ const groupNotes = (
     const found = classify(note);
     if (found === null) continue;
     const { cause, index } = note.record;
-    const sender = forecast.records[cause - forecast.fromEvent];
+    const sender = lookahead.records[cause - lookahead.fromEvent];
     const earlier = byEvent.get(sender?.kind === 'diskDone' ? sender.cause : cause);
     if (earlier !== undefined && earlier.id !== found.id && found.phase !== null)
       closed.add(earlier);
@@ -98,10 +98,10 @@ const groupNotes = (
     if (
       current === undefined ||
       closed.has(current) ||
-      note.atMicros - current.last.atMicros > gapOf(found, forecast) ||
+      note.atMicros - current.last.atMicros > gapOf(found, lookahead) ||
       current.notes.some(
         ({ atMicros, node }) =>
-          node === note.node && note.atMicros - atMicros > gapOf(found, forecast),
+          node === note.node && note.atMicros - atMicros > gapOf(found, lookahead),
       )
     ) {
       current = { ...found, notes: [note], last: note };
@@ -117,9 +117,9 @@ const groupNotes = (
 };
 
 /** Whether a chain of messages, with no timeout in it, leads from the `earlier` occurrence to the `later` one. */
-const triggers = (earlier: Occurrence, later: Occurrence, forecast: Forecast): boolean => {
+const triggers = (earlier: Occurrence, later: Occurrence, lookahead: Lookahead): boolean => {
   const events = new Set(earlier.notes.map(({ record }) => record.index));
-  const link = causesOf(later.notes[0].record.index, forecast).find(
+  const link = causesOf(later.notes[0].record.index, lookahead).find(
     ({ cause, kind }) => kind === 'timer' || events.has(cause),
   );
   return link !== undefined && link.kind !== 'timer';
@@ -132,13 +132,13 @@ const triggers = (earlier: Occurrence, later: Occurrence, forecast: Forecast): b
 const isRepetition = (
   one: Occurrence,
   earlier: readonly Occurrence[],
-  forecast: Forecast,
+  lookahead: Lookahead,
 ): boolean =>
   earlier.some(
     ({ last, notes, subject }) =>
       subject === one.subject &&
       (one.phase === null ||
-        one.notes[0].atMicros - last.atMicros <= GAPS_TO_BE_LATE * gapOf(one, forecast) ||
+        one.notes[0].atMicros - last.atMicros <= GAPS_TO_BE_LATE * gapOf(one, lookahead) ||
         notes.some(({ node }) => one.notes.some((each) => each.node === node))),
   );
 
@@ -149,9 +149,9 @@ const isRepetition = (
 const selectOfPhase = (
   all: readonly Occurrence[],
   past: readonly Occurrence[],
-  forecast: Forecast,
+  lookahead: Lookahead,
 ) => {
-  const { fromMicros, untilMicros } = forecast;
+  const { fromMicros, untilMicros } = lookahead;
   const lateMicros = untilMicros - (untilMicros - fromMicros) / 3;
   const late =
     all.length < MIN_RECURRENCES ? [] : all.filter(({ last }) => last.atMicros > lateMicros);
@@ -160,7 +160,7 @@ const selectOfPhase = (
   // A phase that was already recurring before the action is not a consequence of the action.
   const isBackground = past.filter(recurs).length >= MAX_RECURRING_STOPS;
   const isRequested = ({ last }: Occurrence): boolean =>
-    forecast.requests.some(
+    lookahead.requests.some(
       ({ completedAtMicros, id }) =>
         id === last.operation && last.atMicros <= (completedAtMicros ?? untilMicros),
     );
@@ -174,8 +174,8 @@ const selectOfPhase = (
     }
     const previous = selected.at(-1);
     const isNextStep =
-      one.phase !== null && previous !== undefined && triggers(previous, one, forecast);
-    if (isNextStep || !isRepetition(one, all.slice(0, index), forecast)) selected.push(one);
+      one.phase !== null && previous !== undefined && triggers(previous, one, lookahead);
+    if (isNextStep || !isRepetition(one, all.slice(0, index), lookahead)) selected.push(one);
   }
   return { selected, recurring: late.slice(0, 1).map(({ id }) => id) };
 };
@@ -187,11 +187,11 @@ const selectOfPhase = (
 const withTriggers = (
   selected: readonly Occurrence[],
   all: readonly Occurrence[],
-  forecast: Forecast,
+  lookahead: Lookahead,
 ): readonly Occurrence[] =>
   selected.reduce((kept, one) => {
     const { atMicros, record } = one.notes[0];
-    const sender = causesOf(record.cause, forecast).find(({ kind }) => kind !== 'diskDone');
+    const sender = causesOf(record.cause, lookahead).find(({ kind }) => kind !== 'diskDone');
     const trigger = all.find(
       ({ notes, phase }) => phase && notes.some((note) => note.record === sender),
     );
@@ -206,9 +206,9 @@ const withTriggers = (
  * Orders occurrences by the time of their last notes, but puts each after its causes. If some servers take the causing
  * step only after its effect, their notes are removed from the cause.
  */
-const inCausalOrder = (all: readonly Occurrence[], forecast: Forecast): readonly Occurrence[] => {
+const inCausalOrder = (all: readonly Occurrence[], lookahead: Lookahead): readonly Occurrence[] => {
   const byIndex = (a: RecordedNote, b: RecordedNote): number =>
-    forecast.notes.indexOf(a) - forecast.notes.indexOf(b);
+    lookahead.notes.indexOf(a) - lookahead.notes.indexOf(b);
   const pending = new Set(all.toSorted((a, b) => byIndex(a.last, b.last)));
   const ordered: Occurrence[] = [];
   const add = (one: Occurrence, untilMicros: Micros): void => {
@@ -217,7 +217,7 @@ const inCausalOrder = (all: readonly Occurrence[], forecast: Forecast): readonly
     const kept = later.filter(({ atMicros }) => atMicros <= untilMicros);
     const last = kept.at(-1) ?? first;
     const chain = new Set(
-      causesOf(first.record.index, forecast).slice(one.phase?.isNotedLate ? 1 : 0),
+      causesOf(first.record.index, lookahead).slice(one.phase?.isNotedLate ? 1 : 0),
     );
     for (const other of pending)
       if (other.notes.some((note) => chain.has(note.record) && byIndex(note, first) < 0))
@@ -252,7 +252,7 @@ export const narratedNotes = ({
   log,
   notes,
   records,
-}: Forecast): readonly RecordedNote[] => {
+}: Lookahead): readonly RecordedNote[] => {
   const last = log.outcomes.findLast(({ action, event }) => action && event < fromEvent);
   const background = new Set<number>();
   const isMachineInput = records.some((each) => each.kind === 'timer' && each.isInput);
@@ -275,38 +275,38 @@ export const narratedNotes = ({
  */
 export const findOccurrences = (
   phases: Phases<never>,
-  forecast: Forecast,
+  lookahead: Lookahead,
   fromEvent: number,
 ): {
   readonly occurrences: readonly Occurrence[];
   readonly events: ReadonlySet<number>;
   readonly recurring: readonly string[];
 } => {
-  const notes = narratedNotes(forecast);
+  const notes = narratedNotes(lookahead);
   const past = groupNotes(
-    notes.filter(({ record }) => record.index < forecast.fromEvent),
+    notes.filter(({ record }) => record.index < lookahead.fromEvent),
     phases,
-    forecast,
+    lookahead,
   );
   const ahead = groupNotes(
     notes.filter(({ record }) => record.index >= fromEvent),
     phases,
-    forecast,
+    lookahead,
   );
   const results = groupBy(ahead, ({ id }) => id).map((all) =>
     selectOfPhase(
       all,
       past.filter(({ id }) => id === all[0]?.id),
-      forecast,
+      lookahead,
     ),
   );
   const chosen = withTriggers(
     results.flatMap(({ selected }) => selected),
     ahead,
-    forecast,
+    lookahead,
   );
   return {
-    occurrences: inCausalOrder(chosen, forecast).map((one) => withOvertaking(one, ahead)),
+    occurrences: inCausalOrder(chosen, lookahead).map((one) => withOvertaking(one, ahead)),
     events: new Set(chosen.flatMap((one) => one.notes.map(({ record }) => record.index))),
     recurring: results.flatMap(({ recurring }) => recurring),
   };

@@ -11,8 +11,8 @@ import type { Phases } from '../../sim/protocol/phases.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { sentencesOf } from '../../text/prose.ts';
 import { writtenBy } from '../cluster/written-values.ts';
-import type { Forecast } from '../forecast/forecast.ts';
-import type { RecordedNote } from '../forecast/notes.ts';
+import type { Lookahead } from '../lookahead/lookahead.ts';
+import type { RecordedNote } from '../lookahead/notes.ts';
 import type { Stop } from '../model/stop.ts';
 import { nameMessage } from '../text/message-name.ts';
 import { taskIn } from '../text/operations.ts';
@@ -50,8 +50,8 @@ const unique = <Item>(items: readonly Item[]): readonly Item[] => [...new Set(it
  * Whether a later step has already sent the same message without waiting, as when a heartbeat carries a leader's new
  * entry.
  */
-const isOvertaken = (effect: Outgoing, step: EventRecord, forecast: Forecast): boolean => {
-  const { fromEvent, log, records, world } = forecast;
+const isOvertaken = (effect: Outgoing, step: EventRecord, lookahead: Lookahead): boolean => {
+  const { fromEvent, log, records, world } = lookahead;
   if (effect.kind === 'reply') return false;
   const label = nameMessage(log.protocol, effect.message);
   return records
@@ -67,17 +67,17 @@ const isOvertaken = (effect: Outgoing, step: EventRecord, forecast: Forecast): b
  */
 const findPendingSteps = (
   records: readonly EventRecord[],
-  forecast: Forecast,
+  lookahead: Lookahead,
 ): readonly PendingStep[] =>
   records.flatMap((record) => {
     const { effects, index, kind, node, sent } = record;
-    const all = node === null || kind === 'diskDone' ? [] : forecast.world.node(node).slowWrites;
+    const all = node === null || kind === 'diskDone' ? [] : lookahead.world.node(node).slowWrites;
     const writes = all?.filter(({ cause }) => cause <= index) ?? [];
     const [first, last] = [writes[0], writes.at(-1)];
     if (first === undefined || last === undefined) return [];
     const start = first.cause < index ? 0 : effects.findIndex((each) => each.kind === 'persist');
     const waiting = effects.slice(start).filter(canWait);
-    const held = waiting.filter((each) => !isOvertaken(each, record, forecast));
+    const held = waiting.filter((each) => !isOvertaken(each, record, lookahead));
     const hasSent = sent.length > 0 || held.length < waiting.length;
     return held.length > 0 || last.cause === index
       ? { record, held, hasSent, dueMicros: last.dueMicros }
@@ -88,7 +88,7 @@ const nodesOf = (steps: readonly PendingStep[]): readonly string[] =>
   inNodeOrder(unique(steps.flatMap(({ record }) => record.node ?? [])));
 
 /** Names the messages that wait: `its reply (YES)`, `its messages (UPDATE x=1) and its reply to c1`. */
-const describeHeld = (steps: readonly PendingStep[], { log }: Forecast): string => {
+const describeHeld = (steps: readonly PendingStep[], { log }: Lookahead): string => {
   const owner = nodesOf(steps).length > 1 ? 'their' : 'its';
   const sends = steps.flatMap(({ held, record }) =>
     held.flatMap((effect) => {
@@ -115,17 +115,17 @@ const describeHeld = (steps: readonly PendingStep[], { log }: Forecast): string 
 /**
  * Returns the end of a sentence about pending steps: `writing to disk, so their replies (ACK) must wait until 5.130 s.`
  */
-const describeWait = (steps: readonly PendingStep[], forecast: Forecast): string => {
-  const held = describeHeld(steps, forecast);
+const describeWait = (steps: readonly PendingStep[], lookahead: Lookahead): string => {
+  const held = describeHeld(steps, lookahead);
   const due = formatTime(Math.max(...steps.map(({ dueMicros }) => dueMicros)));
   return `writing to disk${held && `, so ${held} must wait`} until ${due}.`;
 };
 
-const describeWriting = (steps: readonly PendingStep[], forecast: Forecast): string =>
-  `${formatServers(nodesOf(steps), 'is', 'are')} ${describeWait(steps, forecast)}`;
+const describeWriting = (steps: readonly PendingStep[], lookahead: Lookahead): string =>
+  `${formatServers(nodesOf(steps), 'is', 'are')} ${describeWait(steps, lookahead)}`;
 
 /** Names the message that began a step, or returns an empty string. */
-const nameReceived = (record: EventRecord, { history, log }: Forecast): string => {
+const nameReceived = (record: EventRecord, { history, log }: Lookahead): string => {
   if (record.kind !== 'deliver') return '';
   const { message } = record.message;
   const request = message.type === 'request' && history.find(({ id }) => id === record.operation);
@@ -138,18 +138,18 @@ const nameReceived = (record: EventRecord, { history, log }: Forecast): string =
  * Returns the sentence that replaces the usual caption of pending steps. It begins with the message or timer that
  * triggered them, if they share one.
  */
-const describePending = (steps: readonly PendingStep[], forecast: Forecast): string => {
+const describePending = (steps: readonly PendingStep[], lookahead: Lookahead): string => {
   const shared = (name: (record: EventRecord) => string): string => {
     const [first = '', other] = unique(steps.map(({ record }) => name(record)));
     return other === undefined ? first : '';
   };
-  const received = shared((record) => nameReceived(record, forecast));
+  const received = shared((record) => nameReceived(record, lookahead));
   const timer = shared((each) =>
     each.kind === 'timer' ? timerName({ node: each.node ?? '', timer: each.timer }) : '',
   );
-  if (!received) return `${timer && `After the ${timer}, `}${describeWriting(steps, forecast)}`;
+  if (!received) return `${timer && `After the ${timer}, `}${describeWriting(steps, lookahead)}`;
   const nodes = nodesOf(steps);
-  return `${formatServers(nodes, 'has', 'have')} received ${received} and ${nodes.length > 1 ? 'are' : 'is'} ${describeWait(steps, forecast)}`;
+  return `${formatServers(nodes, 'has', 'have')} received ${received} and ${nodes.length > 1 ? 'are' : 'is'} ${describeWait(steps, lookahead)}`;
 };
 
 /**
@@ -161,26 +161,26 @@ export const wordWithDisks = (
   { id, last, notes, phase }: Occurrence,
   word: (notes: readonly RecordedNote[]) => string | null,
   { decisions = [] }: Phases<never>,
-  forecast: Forecast,
+  lookahead: Lookahead,
 ): string | null => {
-  const pending = findPendingSteps(unique(notes.map(({ record }) => record)), forecast);
+  const pending = findPendingSteps(unique(notes.map(({ record }) => record)), lookahead);
   if (pending.length === 0) return null;
   const isDecision = phase ? decisions.includes(id) : DECISIONS.includes(last.effect.outcome);
   // The usual caption is true of a server whose messages have all left, as when a leader sends an entry while it writes
   // its own copy.
   const isTrue = isDecision || pending.every(({ hasSent, held }) => hasSent && held.length === 0);
   const own = word(isTrue ? notes : notes.filter(({ node }) => !nodesOf(pending).includes(node)));
-  const writes = forecast.history.flatMap(({ operation }) => writtenBy(operation));
+  const writes = lookahead.history.flatMap(({ operation }) => writtenBy(operation));
   return own
-    ? `${sentencesOf(own, writes)[0]} ${describeWriting(pending, forecast)}`
-    : describePending(pending, forecast);
+    ? `${sentencesOf(own, writes)[0]} ${describeWriting(pending, lookahead)}`
+    : describePending(pending, lookahead);
 };
 
 /**
  * Rewords the caption of a recovery or of a message's arrival if its step is waiting for a slow disk. These captions
  * come at the instant of the step, so they do not wait for the write.
  */
-export const withPendingSteps = (stop: Stop, forecast: Forecast): Stop => {
+export const withPendingSteps = (stop: Stop, lookahead: Lookahead): Stop => {
   const { arrival, beganAtMicros = stop.atMicros, event, recovery, subject } = stop;
   if (!arrival && !recovery) return stop;
   const isTold = (record: EventRecord): boolean =>
@@ -188,12 +188,12 @@ export const withPendingSteps = (stop: Stop, forecast: Forecast): Stop => {
     (record.kind === 'deliver' &&
       record.atMicros >= beganAtMicros &&
       subject.messages.includes(record.message));
-  const steps = findPendingSteps(forecast.records.filter(isTold), forecast);
+  const steps = findPendingSteps(lookahead.records.filter(isTold), lookahead);
   if (steps.length === 0) return stop;
   return {
     ...stop,
     text: arrival
-      ? `${arrival.sentence} ${describeWriting(steps, forecast)}`
-      : describePending(steps, forecast),
+      ? `${arrival.sentence} ${describeWriting(steps, lookahead)}`
+      : describePending(steps, lookahead),
   };
 };

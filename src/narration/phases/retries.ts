@@ -2,7 +2,7 @@ import { describeClient, describeTarget, type OpenOperation } from '../../sim/cl
 import { keysOf, type OperationRecord } from '../../sim/clients/operation.ts';
 import { operationIdOf } from '../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
-import type { Forecast } from '../forecast/forecast.ts';
+import type { Lookahead } from '../lookahead/lookahead.ts';
 import { FLIGHT_SHARE, PLAIN_STOP, type Stop } from '../model/stop.ts';
 import { taskText } from '../text/operations.ts';
 
@@ -31,7 +31,7 @@ interface Retry {
   readonly open: OpenOperation;
 }
 
-const retriesOf = ({ client, id }: OperationRecord, { records }: Forecast): readonly Retry[] =>
+const retriesOf = ({ client, id }: OperationRecord, { records }: Lookahead): readonly Retry[] =>
   records.flatMap((record) => {
     const { after, before, node } = record;
     if (node !== client || before === null || after === null) return [];
@@ -76,20 +76,21 @@ const changesTarget = ({ old, open }: Retry): boolean =>
  * Returns at most one stop (a moment at which Next pauses) for each request's retries: the retry that reaches the
  * server which replies, or the first retry if no server replies.
  */
-export const findRetryStops = (forecast: Forecast): readonly Stop[] =>
-  forecast.requests
+export const findRetryStops = (lookahead: Lookahead): readonly Stop[] =>
+  lookahead.requests
     .filter(
-      ({ completedByEvent }) => completedByEvent === null || completedByEvent >= forecast.fromEvent,
+      ({ completedByEvent }) =>
+        completedByEvent === null || completedByEvent >= lookahead.fromEvent,
     )
     .flatMap((request) => {
-      const all = retriesOf(request, forecast);
+      const all = retriesOf(request, lookahead);
       const told =
         request.answeredBy === null ? all[0] : (all.findLast(changesTarget) ?? all.at(-1));
       return told === undefined ? [] : toStop(told, told === all[0]);
     });
 
 /** Whether a stop says that a client is waiting for a request that later succeeds. */
-export const isPassingWait = ({ claim }: Stop, { requests }: Forecast): boolean => {
+export const isPassingWait = ({ claim }: Stop, { requests }: Lookahead): boolean => {
   const evidence = claim?.evidence;
   return (
     evidence?.kind === 'waiting' &&

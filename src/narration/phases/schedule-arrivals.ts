@@ -1,8 +1,8 @@
 import { type Micros, seconds } from '../../sim/data/time.ts';
 import type { InterventionRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { causesOf } from '../forecast/causes.ts';
-import type { Forecast } from '../forecast/forecast.ts';
+import { causesOf } from '../lookahead/causes.ts';
+import type { Lookahead } from '../lookahead/lookahead.ts';
 import { touchedBy } from '../messages/arrivals.ts';
 import type { Stop } from '../model/stop.ts';
 import type { Occurrence } from './occurrences.ts';
@@ -38,19 +38,19 @@ export const extraWaitMicros = (
  * phases that precede it.
  */
 export const scheduleArrivals = (
-  forecast: Forecast,
+  lookahead: Lookahead,
   actions: readonly InterventionRecord[],
   phases: readonly { readonly one: Occurrence; readonly atMicros: Micros }[],
 ): readonly Stop[] =>
-  forecast.log.outcomes
+  lookahead.log.outcomes
     .filter(
       ({ arrival, event }) =>
         arrival &&
-        event >= forecast.fromEvent &&
+        event >= lookahead.fromEvent &&
         actions.some(({ index }) => index === arrival.actionEvent),
     )
     .map((stop) => {
-      const causes = causesOf(stop.event, forecast).slice(1);
+      const causes = causesOf(stop.event, lookahead).slice(1);
       const before = phases.filter(
         ({ one }) =>
           one.last.record.index < stop.event ||

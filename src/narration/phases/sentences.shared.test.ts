@@ -9,8 +9,8 @@ import { shownClaim } from '../../session/testing/check-stop.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { loadGuide } from '../episodes/load-guide.ts';
-import { viewOf } from '../forecast/forecast.ts';
-import { notesOf } from '../forecast/notes.ts';
+import { viewOf } from '../lookahead/lookahead.ts';
+import { notesOf } from '../lookahead/notes.ts';
 
 const checkFiles = import.meta.glob('../../protocols/*/testing/{claims,notes}.testing.ts');
 

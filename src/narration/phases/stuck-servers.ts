@@ -15,8 +15,8 @@ import type { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import { World } from '../../sim/world/world.ts';
-import type { Forecast } from '../forecast/forecast.ts';
-import type { Task } from '../forecast/task.ts';
+import type { Lookahead } from '../lookahead/lookahead.ts';
+import type { Task } from '../lookahead/task.ts';
 import type { Claim } from '../model/claim.ts';
 
 /** The run without faults is cut short after this many events. */
@@ -67,7 +67,7 @@ interface Steps {
 /** Simulates the run without its faults, so that the clients' requests are its only actions. */
 function* simulateWithoutFaults(
   { protocol, scenario }: Run,
-  { fromMicros, untilMicros }: Forecast,
+  { fromMicros, untilMicros }: Lookahead,
 ): Task<Steps> {
   const steps: EventRecord[] = [];
   const script = scenario.script.filter((each) => !isFault(each) && each.atMicros <= fromMicros);
@@ -103,13 +103,13 @@ const listEntries = (changes: StateChanges, { lateMicros, steps }: Steps): reado
 function* findLivelock(
   changes: StateChanges,
   run: Run,
-  forecast: Forecast,
+  lookahead: Lookahead,
 ): Task<readonly Claim[]> {
-  const { fromMicros, records: steps, requests, untilMicros } = forecast;
+  const { fromMicros, records: steps, requests, untilMicros } = lookahead;
   const entries = listEntries(changes, { steps, lateMicros: (fromMicros + untilMicros) / 2 });
   // Skip a run with requests, whose states are entered only as often as clients send one.
   if (entries.length === 0 || requests.length > 0) return [];
-  const usual = listEntries(changes, yield* simulateWithoutFaults(run, forecast));
+  const usual = listEntries(changes, yield* simulateWithoutFaults(run, lookahead));
   const names = groupBy(usual, (name) => name).flatMap(([name = '', ...others]) =>
     others.length + 1 >= MIN_ENTRIES && !entries.includes(name) ? `“${name}”` : [],
   );
@@ -121,8 +121,8 @@ function* findLivelock(
  * Lists the states in which servers wait for a message throughout the second half of the lookahead, with no timeout
  * that could free them.
  */
-const listWaits = (changes: StateChanges, forecast: Forecast): readonly Stay[] => {
-  const { fromMicros, records, untilMicros, world } = forecast;
+const listWaits = (changes: StateChanges, lookahead: Lookahead): readonly Stay[] => {
+  const { fromMicros, records, untilMicros, world } = lookahead;
   const lateMicros = (fromMicros + untilMicros) / 2;
   const servers = world.nodeIds.map((id) => world.node(id));
   const present = servers.map(({ id, state }) => ({
@@ -150,20 +150,20 @@ const listWaits = (changes: StateChanges, forecast: Forecast): readonly Stay[] =
 export function* findStuckServers(
   changes: StateChanges,
   run: Run,
-  forecast: Forecast,
+  lookahead: Lookahead,
 ): Task<readonly Claim[]> {
-  const { fromMicros, halt, requests, world } = forecast;
+  const { fromMicros, halt, requests, world } = lookahead;
   const hasFaults = run.scenario.script.some(
     (each) => isFault(each) && each.atMicros <= fromMicros,
   );
   const isUnanswered = requests.at(-1)?.outcome === 'unknown';
   if (halt !== undefined || world.isHolding || !(hasFaults || isUnanswered)) return [];
-  const waits = listWaits(changes, forecast);
-  if (waits.length === 0) return hasFaults ? yield* findLivelock(changes, run, forecast) : [];
+  const waits = listWaits(changes, lookahead);
+  if (waits.length === 0) return hasFaults ? yield* findLivelock(changes, run, lookahead) : [];
   // If the run has no faults, an unanswered request is the sign of trouble, and the servers' initial states count as
   // their normal resting states.
   const { lateMicros, steps } = hasFaults
-    ? yield* simulateWithoutFaults(run, forecast)
+    ? yield* simulateWithoutFaults(run, lookahead)
     : { steps: [...run.records.between(0, run.firstEventCount)], lateMicros: 0 };
   const rests = listStays(changes, steps, lateMicros);
   const stuck = waits.filter((wait) => !rests.some((rest) => waitOf(rest) === waitOf(wait)));
@@ -175,6 +175,6 @@ export function* findStuckServers(
   );
   const nodes = inNodeOrder([...new Set(stuck.map(({ node }) => node))]);
   const text = `${clauses.join('; ')}.`;
-  if (nodes.length === 0) return hasFaults ? yield* findLivelock(changes, run, forecast) : [];
+  if (nodes.length === 0) return hasFaults ? yield* findLivelock(changes, run, lookahead) : [];
   return [{ source: 'plain', kind: 'stuck', harm: 'blocked', nodes, text }];
 }

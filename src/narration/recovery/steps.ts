@@ -7,8 +7,8 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { NodeView } from '../../sim/protocol/world-view.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
-import type { Forecast } from '../forecast/forecast.ts';
-import { notesOf } from '../forecast/notes.ts';
+import type { Lookahead } from '../lookahead/lookahead.ts';
+import { notesOf } from '../lookahead/notes.ts';
 import { PLAIN_STOP, type Stop } from '../model/stop.ts';
 import { deliveredBy, joinSubjects, subjectOfNote } from '../model/subjects.ts';
 import { type Holding, replicatedItemsOf } from './holdings.ts';
@@ -33,7 +33,7 @@ interface RecoveryStep {
 /** Finds the events in which a server first learns of a later epoch, of missed data, and of a missed commit or abort. */
 const followServer = (
   { id: node, state }: NodeView,
-  { log: { protocol }, records }: Forecast,
+  { log: { protocol }, records }: Lookahead,
   cluster: { readonly epoch: number; readonly holdings: readonly Holding[] },
 ): readonly RecoveryStep[] => {
   const own = replicatedItemsOf(protocol, state);
@@ -75,7 +75,7 @@ const followServer = (
  */
 const hasLeftEpoch = (
   { epoch, node }: RecoveryStep,
-  { log, records }: Forecast,
+  { log, records }: Lookahead,
   atMicros: Micros,
 ): boolean => {
   if (epoch === null) return false;
@@ -127,18 +127,18 @@ const describeStep = (step: RecoveryStep, protocol: Protocol): string => {
  */
 export const findRecoveryStops = (
   { nodes, running }: Recovery,
-  forecast: Forecast,
+  lookahead: Lookahead,
   narrated: ReadonlySet<number>,
 ): readonly Stop[] => {
   if (nodes.length === 0) return [];
-  const { delayMicros, protocol } = forecast.log;
+  const { delayMicros, protocol } = lookahead.log;
   const cluster = {
     epoch: Math.max(...running.map(({ state }) => descriptionOf(protocol, state).epoch ?? 0)),
     holdings: running.flatMap(({ state }) => replicatedItemsOf(protocol, state)),
   };
   const steps = running
     .filter(({ id }) => nodes.slice(0, MAX_FOLLOWED).includes(id))
-    .flatMap((server) => followServer(server, forecast, cluster))
+    .flatMap((server) => followServer(server, lookahead, cluster))
     .filter(({ record }) => !narrated.has(record.index))
     .sort((one, other) => one.record.index - other.record.index);
   return groupBy(steps, ({ epoch, gained, record }) =>
@@ -156,7 +156,7 @@ export const findRecoveryStops = (
       const names = inNodeOrder(others.map(({ node }) => node));
       const likewise = names.length > 0 ? ` ${formatServers(names, 'does', 'do')} likewise.` : '';
       const { atMicros, index } = (others.at(-1) ?? first).record;
-      if ([first, ...others].some((step) => hasLeftEpoch(step, forecast, atMicros))) return [];
+      if ([first, ...others].some((step) => hasLeftEpoch(step, lookahead, atMicros))) return [];
       const records = [first, ...others].map(({ record }) => record);
       return {
         ...PLAIN_STOP,
@@ -183,7 +183,7 @@ export const findRecoveryStops = (
  */
 export const firstContactMicros = (
   { restarted }: Recovery,
-  { fromMicros, log, records }: Forecast,
+  { fromMicros, log, records }: Lookahead,
 ): Micros =>
   Math.max(
     fromMicros,

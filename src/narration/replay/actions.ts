@@ -4,7 +4,7 @@ import type { Run } from '../../sim/run/run.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import { parseMessagePattern } from '../../sim/scenario/message-pattern.ts';
 import { listInstants } from '../cluster/gestures.ts';
-import { complete, type Task } from '../forecast/task.ts';
+import { complete, type Task } from '../lookahead/task.ts';
 import { isSetupEntry } from '../setup/setup-entry.ts';
 import { prepareEpisodeAt } from '../stops/guide.ts';
 import { type Anchor, actorsAt, readAnchor, stretchAt } from './anchor.ts';

@@ -4,7 +4,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { scriptEntryOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { advanceInSteps, type Task } from '../forecast/task.ts';
+import { advanceInSteps, type Task } from '../lookahead/task.ts';
 import { episodeAt, prepareEpisodeAt } from '../stops/guide.ts';
 import { type Action, readActionsInSteps } from './actions.ts';
 import { readAnchor, stretchAt } from './anchor.ts';

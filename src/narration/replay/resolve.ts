@@ -6,7 +6,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { beginMove, finishMove } from '../../sim/run/by-hand.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { advanceInSteps, complete, type Task } from '../forecast/task.ts';
+import { advanceInSteps, complete, type Task } from '../lookahead/task.ts';
 import { prepareEpisodeAt } from '../stops/guide.ts';
 import { type Action, MAX_ANCHORED_ACTIONS } from './actions.ts';
 import { actorsAt, locateAnchor, stretchAt } from './anchor.ts';

@@ -7,7 +7,7 @@ import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { listInstants } from '../cluster/gestures.ts';
-import { advanceInSteps, type Task } from '../forecast/task.ts';
+import { advanceInSteps, type Task } from '../lookahead/task.ts';
 import { type Stop, stepOf } from '../model/stop.ts';
 import { episodeAt, prepareEpisodeAt } from '../stops/guide.ts';
 import { forReader, listCaptions } from '../stops/to-story.ts';

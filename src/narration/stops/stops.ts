@@ -1,7 +1,7 @@
 import type { Micros } from '../../sim/data/time.ts';
 import { findMoveEnd, hasMovesByHand } from '../../sim/run/by-hand.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { complete, type Task } from '../forecast/task.ts';
+import { complete, type Task } from '../lookahead/task.ts';
 import { hasHappened, type Outcome } from '../model/outcome.ts';
 import type { Stop } from '../model/stop.ts';
 import { stopsOf } from './current-stop.ts';

@@ -2,7 +2,7 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
 import { broadcastName, outgoingMessages } from '../cluster/broadcast.ts';
 import { withoutRoutine } from '../cluster/routine-messages.ts';
-import type { RecordedNote } from '../forecast/notes.ts';
+import type { RecordedNote } from '../lookahead/notes.ts';
 import type { Stop } from '../model/stop.ts';
 import { actorsOf, type Baseline } from './baseline.ts';
 

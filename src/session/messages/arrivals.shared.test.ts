@@ -17,7 +17,7 @@ const ACTIONS = [
   { kind: 'deliverNow' },
 ];
 const BAD_WORDING = /undefined|NaN|\[object|\.\.| {2}/;
-/** Shorter than the delay, so that the forecast has to be extended. */
+/** Shorter than the delay, so that the lookahead has to be extended. */
 const HORIZON_MICROS = 60_000;
 
 export const appliesTo = isFinished;

@@ -58,7 +58,7 @@ it.each([16, 100, 1_000])(
     const { run, session } = await openFreePlay(await loadProtocol('raft'));
     session.animate();
     session.play();
-    // Every reading of the clock now uses up a frame's budget, so the forecast takes many frames.
+    // Every reading of the clock now uses up a frame's budget, so the lookahead takes many frames.
     tickClock(50);
     startTour(session);
     const { nowMicros, world } = run();

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { currentLeader, membersOf } from '../../narration/cluster.ts';
-import { notesOf } from '../../narration/forecast/notes.ts';
 import { bulletinsSince, episodeAt, loadedPhases } from '../../narration/index.ts';
+import { notesOf } from '../../narration/lookahead/notes.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';

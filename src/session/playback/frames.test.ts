@@ -14,7 +14,7 @@ import { openFreePlay } from '../testing/open-free-play.ts';
 import { describeScreen } from '../testing/split-transcript.ts';
 import { requestRowsOf } from '../view/request-rows.ts';
 
-/** Opens the same run twice. Only the first is being drawn, so only its forecasts are deferred. */
+/** Opens the same run twice. Only the first is being drawn, so only its lookaheads are deferred. */
 const openBoth = async (id: string) => {
   const protocol = await loadProtocol(id);
   const both = [await openFreePlay(protocol), await openFreePlay(protocol)];

@@ -226,14 +226,14 @@ it('moves on during a slow forecast, and then tells the ending that it has passe
   session.onFrame(() => {});
   session.play();
   session.intervene({ kind: 'kill', node: 'n1' });
-  let forecastFrames = 0;
+  let lookaheadFrames = 0;
   for (let frames = 0; frames < 20 || isForecasting(run()); frames++) {
     const before = session.shownMicros();
     session.frame(FRAME_MILLIS);
     expect(session.shownMicros()).toBeGreaterThan(before);
-    forecastFrames += Number(isForecasting(run()));
+    lookaheadFrames += Number(isForecasting(run()));
   }
-  expect(forecastFrames).toBeGreaterThan(2);
+  expect(lookaheadFrames).toBeGreaterThan(2);
   expect(session.store.getState().playCaption).toMatch(/^n3 leads term 1/);
 });
 

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { notesOf } from '../../narration/forecast/notes.ts';
 import { type Stop, stepOf } from '../../narration/index.ts';
+import { notesOf } from '../../narration/lookahead/notes.ts';
 import { fatesAt } from '../../narration/results.ts';
 import { waitsOf } from '../../narration/text.ts';
 import { type Blank, blanksOf } from '../../sim/changes/blank.ts';

@@ -1,5 +1,5 @@
 import { matchesState } from 'xstate';
-import { notesOf } from '../../narration/forecast/notes.ts';
+import { notesOf } from '../../narration/lookahead/notes.ts';
 import {
   chartNotesOf,
   moveToken,

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { RecordedNote } from '../../narration/forecast/notes.ts';
+import type { RecordedNote } from '../../narration/lookahead/notes.ts';
 import { type Stop, stepOf } from '../../narration/model/stop.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';

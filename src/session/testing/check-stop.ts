@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { lostWritesOf } from '../../check/durability/run-lost-writes.ts';
 import { NOT_DURABLE } from '../../narration/endings/lost-writes.ts';
-import type { RecordedNote } from '../../narration/forecast/notes.ts';
+import type { RecordedNote } from '../../narration/lookahead/notes.ts';
 import type { Claim } from '../../narration/model/claim.ts';
 import { type Stop, stepOf } from '../../narration/model/stop.ts';
 import { timeoutScaleOf } from '../../narration/setup.ts';

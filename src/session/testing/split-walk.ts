@@ -1,8 +1,8 @@
 /** Checks what is said of a partition's writes against the clients' history and the servers' copies. */
 import { expect } from 'vitest';
 import { holdingsAt, membersOf } from '../../narration/cluster.ts';
-import { MAX_PAST_EVENTS } from '../../narration/forecast/retained-events.ts';
 import { bulletinsSince, episodeAt, loadGuide } from '../../narration/index.ts';
+import { MAX_PAST_EVENTS } from '../../narration/lookahead/retained-events.ts';
 import { headlineOf, judge, listHistory, resultsOf } from '../../narration/results.ts';
 import type { Operation, OperationRecord } from '../../sim/clients/operation.ts';
 import { streamKey } from '../../sim/data/random.ts';

@@ -19,7 +19,7 @@ const PROTOCOLS = [
 export const TEN_WRITES =
   '#/s/2/sfQMtdfLDcMwCAbgVToC5hFggW6Se9V7dy-JL7EiEykKV1_8CdBvkzXm_V3X16dnTu8Q46xFw1u44Q4HtN9_-fT2Yt4tyeMDHeqxyA108ebFgkiYuSBKpMLFgrh2LkBU5eoucCYgQLJqgaQCg6Yx_6WCWELmAhZSoWKBZgIhEK-eRMsEC4h55FGpwFOBAXl5IsFIOCX5vo30aIz_KP7-?t=1.754483';
 const [, SLOWED] = CPU_SLOWDOWNS;
-/** Long enough for everything that a click causes: the forecast, the side view and the new address. */
+/** Long enough for everything that a click causes: the lookahead, the side view and the new address. */
 const SETTLE_MILLIS = 2_500;
 
 const measureClick = async (

@@ -1,10 +1,10 @@
 import type { EventRecord } from '../../sim/run/record.ts';
-import type { Forecast } from './forecast.ts';
+import type { Lookahead } from './lookahead.ts';
 
 /** Lists an event and those that led to it since the action, latest first: senders, timers and disk writes. */
 export const causesOf = (
   event: number,
-  { fromEvent, records }: Forecast,
+  { fromEvent, records }: Lookahead,
 ): readonly EventRecord[] => {
   const chain: EventRecord[] = [];
   for (let record = records[event - fromEvent]; record; record = records[record.cause - fromEvent])

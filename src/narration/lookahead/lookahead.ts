@@ -14,7 +14,7 @@ import { logBefore, logFrom } from '../outcomes/log-from.ts';
 import type { OutcomeLog } from '../outcomes/outcome-log.ts';
 import { timeoutScaleOf } from '../setup/timeouts.ts';
 import {
-  createForecastJudge,
+  createLostWritesFinderForLookahead,
   type DurabilityJudge,
   indexDurability,
   type JudgedCluster,
@@ -40,7 +40,7 @@ const EVENTS_PER_STEP = 16;
 const COMPARED_WRITES = 10;
 
 /** A lookahead: a copy of a run, simulated from an action up to a time limit (the horizon) without any later action. */
-export interface Forecast {
+export interface Lookahead {
   /** The copy's world, rewound to just after the action. */
   readonly world: World;
   readonly fromEvent: number;
@@ -79,7 +79,7 @@ function* simulate(
   world: World,
   goalMicros: Micros,
   eventsPerStep: number,
-): Task<Pick<Forecast, 'halt' | 'untilMicros'>> {
+): Task<Pick<Lookahead, 'halt' | 'untilMicros'>> {
   const limit = world.eventCount + MAX_FUTURE_EVENTS;
   try {
     while (world.eventCount < limit) {
@@ -141,10 +141,10 @@ function* takeAll(log: OutcomeLog, records: readonly EventRecord[]): Task<void> 
 
 /**
  * Simulates `world`, a fork of the run, to the horizon and leaves it there. This is a cheaper lookahead than
- * `forecastOf`, enough for judging the final state: its outcome log is empty, and its requests include background
+ * `lookaheadOf`, enough for judging the final state: its outcome log is empty, and its requests include background
  * traffic.
  */
-export function* outlookOf(run: Run, world: World, horizonMicros: Micros): Task<Forecast> {
+export function* outlookOf(run: Run, world: World, horizonMicros: Micros): Task<Lookahead> {
   const { eventCount: fromEvent, nowMicros: fromMicros } = world;
   const past = yield* pastOf(run, fromEvent);
   const records: EventRecord[] = [];
@@ -188,7 +188,7 @@ export function* outlookOf(run: Run, world: World, horizonMicros: Micros): Task<
 }
 
 /** Returns a lookahead from the position after `fromEvent` events. The run itself does not move. */
-export function* forecastOf(run: Run, fromEvent: number, horizonMicros: Micros): Task<Forecast> {
+export function* lookaheadOf(run: Run, fromEvent: number, horizonMicros: Micros): Task<Lookahead> {
   const world = run.fork(fromEvent);
   const past = yield* pastOf(run, fromEvent);
   const writes = run.interventions.filter(
@@ -210,20 +210,25 @@ export function* forecastOf(run: Run, fromEvent: number, horizonMicros: Micros):
       log.requested.has(id) || (invokedByEvent < fromEvent && requested.has(id)),
   );
   yield* indexDurability(run, fromEvent);
-  const judgeDurability = createForecastJudge(run, fromEvent, outlook.records, outlook.history);
+  const judgeDurability = createLostWritesFinderForLookahead(
+    run,
+    fromEvent,
+    outlook.records,
+    outlook.history,
+  );
   return { ...outlook, judgeDurability, log, requests };
 }
 
 /** Options that control how the requests in a view of the cluster are judged. */
-export type ViewOptions = Pick<Forecast, 'judgeDurability'> & Pick<JudgedCluster, 'phrases'>;
+export type ViewOptions = Pick<Lookahead, 'judgeDurability'> & Pick<JudgedCluster, 'phrases'>;
 
 /**
  * Returns the view of a lookahead's cluster that the protocol's caption functions receive. The view is valid until the
  * lookahead's world moves.
  */
 export const viewOf = (
-  forecast: Pick<
-    Forecast,
+  lookahead: Pick<
+    Lookahead,
     | 'eventsBefore'
     | 'firstActedAtMicros'
     | 'firstActionEvent'
@@ -235,11 +240,11 @@ export const viewOf = (
     ViewOptions & { readonly world: WorldView },
   recurring: readonly string[],
 ): JudgedCluster => {
-  const { firstActionEvent, fromMicros, notes, requests } = forecast;
-  const { eventCount, nodeIds } = forecast.world;
-  const nodes = nodeIds.filter(isServerId).map((id) => forecast.world.node(id));
+  const { firstActionEvent, fromMicros, notes, requests } = lookahead;
+  const { eventCount, nodeIds } = lookahead.world;
+  const nodes = nodeIds.filter(isServerId).map((id) => lookahead.world.node(id));
   const hasUnsaved = nodes.some(({ unsaved }) => unsaved);
-  const world = hasUnsaved ? savedWorldOf(forecast.world) : forecast.world;
+  const world = hasUnsaved ? savedWorldOf(lookahead.world) : lookahead.world;
   const servers = nodes.flatMap((last) => {
     const node = hasUnsaved ? world.node(last.id) : last;
     return node.status === 'removed' ? [] : { ...node, state: node.state.context as never };
@@ -257,7 +262,7 @@ export const viewOf = (
   );
   const listRequests = lazy(() => operationsAfter(requests, eventCount));
   const lostWrites = memoize(
-    (asksMonitors: boolean) => forecast.judgeDurability?.(forecast.world, asksMonitors) ?? null,
+    (asksMonitors: boolean) => lookahead.judgeDurability?.(lookahead.world, asksMonitors) ?? null,
   );
   return {
     world,
@@ -267,11 +272,11 @@ export const viewOf = (
     get requests() {
       return listRequests();
     },
-    phrases: forecast.phrases,
-    history: lazy(() => operationsAfter(forecast.history, eventCount)),
-    events: () => forecast.eventsBefore(eventCount),
+    phrases: lookahead.phrases,
+    history: lazy(() => operationsAfter(lookahead.history, eventCount)),
+    events: () => lookahead.eventsBefore(eventCount),
     lostWrites: (asksMonitors = false) => lostWrites(asksMonitors),
-    firstActedAtMicros: forecast.firstActedAtMicros,
+    firstActedAtMicros: lookahead.firstActedAtMicros,
     actedAtMicros: fromMicros,
     where: (test) => running.filter(({ state }) => test(state)).map(({ id }) => id),
     reachableFrom: (from) =>

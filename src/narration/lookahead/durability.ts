@@ -123,7 +123,7 @@ export const createRunJudge =
  * Creates a function that finds the lost writes at any position of a lookahead, whose `records` continue the run after
  * `fromEvent` events.
  */
-export const createForecastJudge = (
+export const createLostWritesFinderForLookahead = (
   run: Run,
   fromEvent: number,
   records: readonly EventRecord[],

@@ -8,7 +8,7 @@ import type { Monitoring } from '../../sim/run/monitoring.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Claim } from '../model/claim.ts';
 import type { Stop } from '../model/stop.ts';
-import type { Forecast } from './forecast.ts';
+import type { Lookahead } from './lookahead.ts';
 
 /** Returns a claim (a caption's statement) that an error ends the run. */
 export const haltClaimOf = (text: string): Claim => ({
@@ -23,17 +23,17 @@ export const haltAfter = (stop: Stop | null | undefined): string | undefined =>
   stop?.ending?.claims.find(({ kind, source }) => source === 'plain' && kind === 'halted')?.text;
 
 /** Returns the text of the error that cuts short the lookahead of a user's protocol, if there is one. */
-export const userHaltOf = ({ protocol }: Run, { halt }: Forecast): string | undefined =>
+export const userHaltOf = ({ protocol }: Run, { halt }: Lookahead): string | undefined =>
   isUserProtocol(protocol) ? halt : undefined;
 
 /**
  * Throws the error that halted the lookahead of a user's protocol, or an error in one of its monitors. The lookahead's
  * result would otherwise be mistaken for final.
  */
-export const throwIfHalted = (run: Run, forecast: Forecast, { failure }: Monitoring): void => {
+export const throwIfHalted = (run: Run, lookahead: Lookahead, { failure }: Monitoring): void => {
   if (failure) throw failure;
-  if (userHaltOf(run, forecast) === undefined) return;
-  const { fromEvent, untilMicros } = forecast;
+  if (userHaltOf(run, lookahead) === undefined) return;
+  const { fromEvent, untilMicros } = lookahead;
   // A lookahead keeps only the error's text, so run another copy into the error to throw the original, with its line
   // number.
   const world = run.fork(fromEvent);
