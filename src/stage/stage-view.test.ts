@@ -74,7 +74,7 @@ describe('the world as the stage draws it', () => {
     expect(after).not.toBe(before);
     expect(after.members).toBe(before.members);
     expect(after.cuts).toBe(before.cuts);
-    expect(after.outlooks).toBe(before.outlooks);
+    expect(after.sideStatuses).toBe(before.sideStatuses);
     for (const [id, look] of after.nodes) expect(look).toBe(before.nodes.get(id));
   });
 
@@ -100,8 +100,8 @@ describe('the world as the stage draws it', () => {
     const run = Run.start(raft, { ...start().scenario, rulesOff: ['raft/majority'] });
     run.advanceTo(milliseconds(500));
     run.intervene({ kind: 'partition', groups: [['n4', 'n5']] });
-    const { outlooks } = new StageViewBuilder().look(run);
-    expect(outlooks.map(({ sentence }) => sentence)).toEqual([
+    const { sideStatuses } = new StageViewBuilder().look(run);
+    expect(sideStatuses.map(({ sentence }) => sentence)).toEqual([
       '3 of 5: can elect and commit',
       '2 of 5: can elect and commit',
     ]);
@@ -126,12 +126,12 @@ describe('the world as the stage draws it', () => {
     const watcher = new StageViewBuilder();
     run.advanceTo(milliseconds(500));
     run.intervene({ kind: 'partition', groups: [['n4', 'n5']] });
-    expect(watcher.look(run).outlooks).toMatchObject([
+    expect(watcher.look(run).sideStatuses).toMatchObject([
       { sentence: '3 of 5: can elect and commit', able: true },
       { sentence: '2 of 5: cannot elect or commit', able: false },
     ]);
     run.intervene({ kind: 'kill', node: 'n1' });
-    expect(watcher.look(run).outlooks[0]).toMatchObject({
+    expect(watcher.look(run).sideStatuses[0]).toMatchObject({
       sentence: '2 of 5: cannot elect or commit',
       able: false,
     });

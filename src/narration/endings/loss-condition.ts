@@ -11,7 +11,7 @@ import { joinedBy } from '../../text/lists.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 import type { JudgedCluster } from '../lookahead/durability.ts';
 import type { FateClaim } from '../model/claim.ts';
-import { formatOutlook } from '../model/report.ts';
+import { formatLossWithCondition } from '../model/report.ts';
 import { judge } from '../model/result.ts';
 
 /** Among the servers that lack a write, lists those in the newest epoch (term, view or ballot). */
@@ -55,6 +55,6 @@ export const withLossCondition = (
   return {
     ...claim,
     result,
-    text: `${formatUserWrite(request)} ${told} ${formatOutlook({ result })}: ${formatServers(nodes, 'does', 'do')} not have it.`,
+    text: `${formatUserWrite(request)} ${told} ${formatLossWithCondition({ result })}: ${formatServers(nodes, 'does', 'do')} not have it.`,
   };
 };

@@ -27,7 +27,7 @@ export interface EpisodeContext extends Pick<Episode, 'firstAction'> {
  * The lookahead context, which every stage of computing an episode reads. The lookahead's world advances as the stops
  * are worded.
  */
-export interface Outlook {
+export interface LookaheadContext {
   readonly run: Run;
   readonly phases: Phases<never>;
   readonly lookahead: Lookahead;

@@ -9,7 +9,7 @@ import { findOccurrences, type Occurrence } from '../phases/occurrences.ts';
 import { findRetryStops } from '../phases/retries.ts';
 import type { TransitionFinder } from '../phases/transitions.ts';
 
-import type { EpisodeContext, Outlook } from './context.ts';
+import type { EpisodeContext, LookaheadContext } from './context.ts';
 
 /** The occurrences of the protocol's phases in a lookahead. */
 export interface Steps {
@@ -20,7 +20,10 @@ export interface Steps {
 }
 
 /** Returns the occurrences of phases from `firstEvent` on. Repeated elections are taken out, to be counted instead. */
-export const findSteps = ({ lookahead, phases, run }: Outlook, firstEvent: number): Steps => {
+export const findSteps = (
+  { lookahead, phases, run }: LookaheadContext,
+  firstEvent: number,
+): Steps => {
   const {
     events: narrated,
     occurrences: all,
@@ -52,7 +55,7 @@ export interface Incidents {
 
 /** Finds the clients' retries, the changes of state in a user's machine, and the effects of lost or late messages. */
 export function* findIncidents(
-  { lookahead, run }: Outlook,
+  { lookahead, run }: LookaheadContext,
   occurrences: readonly Occurrence[],
   firstEvent: number,
   findTransitions: EpisodeContext['findTransitions'],

@@ -14,7 +14,7 @@ import { scheduleArrivals } from '../phases/schedule-arrivals.ts';
 import type { recoveryOf } from '../recovery/returns.ts';
 import { findRecoveryStops } from '../recovery/steps.ts';
 
-import type { Outlook } from './context.ts';
+import type { LookaheadContext } from './context.ts';
 import { describeOccurrence } from './describe-occurrence.ts';
 import type { Incidents, Steps } from './find-steps.ts';
 
@@ -148,7 +148,7 @@ interface PlanStart {
 
 /** Lists every candidate for a stop, in order of time. */
 export const planStops = (
-  { lookahead, phases }: Outlook,
+  { lookahead, phases }: LookaheadContext,
   { narrated, occurrences }: Pick<Steps, 'narrated' | 'occurrences'>,
   { mishaps, retries, transitions }: Pick<Incidents, 'mishaps' | 'retries' | 'transitions'>,
   { afterMicros, firstEvent, recovery, untoldActions }: PlanStart,
@@ -228,7 +228,7 @@ const withStop = (
  * `opening` stops.
  */
 export function* wordStops(
-  { lookahead, phases }: Outlook,
+  { lookahead, phases }: LookaheadContext,
   opening: readonly Stop[],
   planned: readonly (Scheduled | Stop)[],
   recurring: Steps['recurring'],

@@ -144,7 +144,7 @@ function* takeAll(log: OutcomeLog, records: readonly EventRecord[]): Task<void> 
  * `lookaheadOf`, enough for judging the final state: its outcome log is empty, and its requests include background
  * traffic.
  */
-export function* outlookOf(run: Run, world: World, horizonMicros: Micros): Task<Lookahead> {
+export function* simulateToHorizon(run: Run, world: World, horizonMicros: Micros): Task<Lookahead> {
   const { eventCount: fromEvent, nowMicros: fromMicros } = world;
   const past = yield* pastOf(run, fromEvent);
   const records: EventRecord[] = [];
@@ -200,12 +200,12 @@ export function* lookaheadOf(run: Run, fromEvent: number, horizonMicros: Micros)
   const log = logBefore(run, past, world, writes.at(-COMPARED_WRITES)?.index);
   yield* takeAll(log, past);
   const checkpoint = world.checkpoint();
-  const outlook = yield* outlookOf(run, world, horizonMicros);
+  const horizonResult = yield* simulateToHorizon(run, world, horizonMicros);
   world.restore(checkpoint);
-  yield* takeAll(log, outlook.records);
-  log.passTime(outlook.untilMicros);
+  yield* takeAll(log, horizonResult.records);
+  log.passTime(horizonResult.untilMicros);
   const requested = requestedIn(run);
-  const requests = outlook.requests.filter(
+  const requests = horizonResult.requests.filter(
     ({ id, invokedByEvent }) =>
       log.requested.has(id) || (invokedByEvent < fromEvent && requested.has(id)),
   );
@@ -213,10 +213,10 @@ export function* lookaheadOf(run: Run, fromEvent: number, horizonMicros: Micros)
   const judgeDurability = createLostWritesFinderForLookahead(
     run,
     fromEvent,
-    outlook.records,
-    outlook.history,
+    horizonResult.records,
+    horizonResult.history,
   );
-  return { ...outlook, judgeDurability, log, requests };
+  return { ...horizonResult, judgeDurability, log, requests };
 }
 
 /** Options that control how the requests in a view of the cluster are judged. */

@@ -28,7 +28,7 @@ const StageText = () => {
       .map(({ lines, title }) => `${title}: ${lines.join('; ')}`)
       .join(' / '),
   );
-  const sides = useStageView(({ outlooks }) => outlooks) ?? [];
+  const sides = useStageView(({ sideStatuses }) => sideStatuses) ?? [];
   const isShown = !useIsNearQuestion() && sides.length > 1;
   return (
     <div data-node>

@@ -91,9 +91,9 @@ const describeFailures = ({ labels, nodes }: StageView): readonly string[] => {
 };
 
 /** Lists the cut links that no partition between sides explains. */
-const cutsWithinSides = ({ cuts, outlooks }: StageView): readonly string[] => {
+const cutsWithinSides = ({ cuts, sideStatuses }: StageView): readonly string[] => {
   const sideOf = new Map(
-    outlooks.flatMap(({ part }) => [...part.servers, ...part.clients].map((id) => [id, part])),
+    sideStatuses.flatMap(({ part }) => [...part.servers, ...part.clients].map((id) => [id, part])),
   );
   const listed = new Set<string>();
   return [...cuts].flatMap((key) => {
@@ -107,9 +107,11 @@ const cutsWithinSides = ({ cuts, outlooks }: StageView): readonly string[] => {
 
 const describeNetwork = (view: StageView, hidesConclusions: boolean): readonly string[] => {
   if (view.cuts.size === 0) return ['No link is cut.'];
-  const sides = view.outlooks.filter(({ part }) => part.servers.length > 0);
+  const sides = view.sideStatuses.filter(({ part }) => part.servers.length > 0);
   const links = cutsWithinSides(view);
-  const alone = view.outlooks.flatMap(({ part }) => (part.servers.length > 0 ? [] : part.clients));
+  const alone = view.sideStatuses.flatMap(({ part }) =>
+    part.servers.length > 0 ? [] : part.clients,
+  );
   const parts = sides.map(({ part }) => part);
   const bridging = sides.length > 1 ? bridgingClients(view.members, view.cuts, parts) : [];
   const eachSide = sides.map(({ part, sentence }, index) => {

@@ -23,9 +23,9 @@ const formatRole = (
   return `${isOnly ? 'the' : /^[aeio]/i.test(role) ? 'an' : 'a'} ${uncapitalised(role)}`;
 };
 
-const describeReach = ({ outlooks }: StageView, id: NodeId): string => {
-  const side = outlooks.find(({ part }) => part.servers.includes(id));
-  if (side === undefined || outlooks.length < 2) return '';
+const describeReach = ({ sideStatuses }: StageView, id: NodeId): string => {
+  const side = sideStatuses.find(({ part }) => part.servers.includes(id));
+  if (side === undefined || sideStatuses.length < 2) return '';
   const others = side.part.servers.filter((each) => each !== id);
   return others.length === 0
     ? ', cut off from the other servers'

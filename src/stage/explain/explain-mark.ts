@@ -70,11 +70,11 @@ const explainClient = ({ clients }: StageView, id: NodeId): string | null => {
     : null;
 };
 
-const explainHeading = ({ outlooks }: StageView, node: NodeId): string | null => {
-  const side = outlooks.find(({ part }) => part.servers.includes(node));
+const explainHeading = ({ sideStatuses }: StageView, node: NodeId): string | null => {
+  const side = sideStatuses.find(({ part }) => part.servers.includes(node));
   if (side === undefined) return null;
   const subject =
-    outlooks.length > 1
+    sideStatuses.length > 1
       ? `A partition separates ${formatServers(side.part.servers)} from the other servers; “${side.sentence}” counts this side’s`
       : `“${side.sentence}” counts the cluster’s`;
   return `${subject} running servers, and says what they can still do.`;

@@ -46,8 +46,8 @@ export interface HarmScene {
 
 const BREAK_REACH = 14;
 
-const cutLinksOf = ({ cuts, outlooks }: StageView, layout: StageLayout) =>
-  outlooks.flatMap(({ part: { servers } }) =>
+const cutLinksOf = ({ cuts, sideStatuses }: StageView, layout: StageLayout) =>
+  sideStatuses.flatMap(({ part: { servers } }) =>
     (isLargeCluster(servers.length) ? [] : servers).flatMap((from) =>
       servers
         .filter((to) => cuts.has(linkKey(from, to)))

@@ -6,14 +6,14 @@ import styles from './Zones.module.css';
 import type { ZoneLabel } from './zone-labels.ts';
 
 interface GroundsProps {
-  readonly outlooks: readonly SideStatus[];
+  readonly sideStatuses: readonly SideStatus[];
   /** The shapes of the sides' zones, or null while there is no partition. */
   readonly grounds: GroundsShape | null;
   readonly size: Size;
   readonly isPreview: boolean;
 }
 
-interface GroundLabelsProps extends Pick<GroundsProps, 'outlooks'> {
+interface GroundLabelsProps extends Pick<GroundsProps, 'sideStatuses'> {
   readonly labels: readonly (ZoneLabel | null)[];
 }
 
@@ -39,9 +39,9 @@ const Label = ({ label }: { readonly label: ZoneLabel }) => {
 };
 
 /** Tints the zone of each side of a partition by whether it can serve clients. */
-export const ZoneBackgrounds = memo(({ outlooks, grounds, size, isPreview }: GroundsProps) => (
+export const ZoneBackgrounds = memo(({ sideStatuses, grounds, size, isPreview }: GroundsProps) => (
   <g className={styles['grounds']} data-preview={isPreview}>
-    {outlooks.map(({ part, able }, place) => {
+    {sideStatuses.map(({ part, able }, place) => {
       if (grounds === null && able === true) return null;
       const area = grounds?.areas?.[place];
       const path = outlinesOf(grounds, place, size)
@@ -71,9 +71,9 @@ const lookOf = ({ able, isNeutral }: SideStatus): string =>
   able === 'partly' && !isNeutral ? able : able ? 'able' : 'unable';
 
 /** Labels each side of a partition with its availability. */
-export const ZoneLabels = memo(({ outlooks, labels }: GroundLabelsProps) => (
+export const ZoneLabels = memo(({ sideStatuses, labels }: GroundLabelsProps) => (
   <g className={styles['labels']}>
-    {outlooks.map((side, place) => {
+    {sideStatuses.map((side, place) => {
       const { part } = side;
       const label = labels[place] ?? null;
       return label === null ? null : (

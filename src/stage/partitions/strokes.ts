@@ -46,7 +46,7 @@ export const linksUnderStroke = (
     return null;
   const ofClients = [...view.clients].flatMap(([id, { server }]): readonly ServerLink[] => {
     const target = nextServerOf(state, id) ?? server;
-    return target ? [[id, linkedServer(id, target, view.outlooks, layout)]] : [];
+    return target ? [[id, linkedServer(id, target, view.sideStatuses, layout)]] : [];
   });
   // Only drawn links can be cut. A graph topology's edges replace the mesh, and a hash ring's line is not a link.
   const { links, members, topology } = view;

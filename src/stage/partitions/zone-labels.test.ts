@@ -5,14 +5,14 @@ import { growZones } from './grow-zones.ts';
 import { placeZoneLabels } from './zone-labels.ts';
 
 const size = { width: 800, height: 400 };
-const outlook = (sentence: string, brief: string, able: boolean): SideStatus => ({
+const sideStatus = (sentence: string, brief: string, able: boolean): SideStatus => ({
   part: { servers: [], clients: [] },
   sentence,
   brief,
   able,
 });
-const able = outlook('3 of 5: can elect and commit', '3 of 5: a quorum', true);
-const unable = outlook('2 of 5: can do neither', '2 of 5: no quorum', false);
+const able = sideStatus('3 of 5: can elect and commit', '3 of 5: a quorum', true);
+const unable = sideStatus('2 of 5: can do neither', '2 of 5: no quorum', false);
 const nothing = { boxes: [], links: [] };
 const zonesAround = (nodes: readonly { point: Point; group: number }[], stage: Size) =>
   growZones(
@@ -64,7 +64,7 @@ describe('zone labels', () => {
 
   it('use two lines if one does not fit', () => {
     const onGround = (width: number, sentence: string) =>
-      placeZoneLabels([outlook(sentence, sentence, false)], null, nothing, {
+      placeZoneLabels([sideStatus(sentence, sentence, false)], null, nothing, {
         width,
         height: 400,
       })[0]?.lines;

@@ -81,16 +81,16 @@ const isOnRight = ({ left, right }: Box, { width }: Size): boolean => left + rig
 
 const labelsIn = (
   { said, types, overLinks }: Attempt,
-  outlooks: readonly SideStatus[],
+  sideStatuses: readonly SideStatus[],
   grounds: Zones | null,
   { boxes, links }: InTheWay,
   size: Size,
 ): readonly (ZoneLabel | null)[] => {
   const taken = [...boxes];
-  return outlooks.map((outlook, place) => {
-    if (grounds === null && outlook.able === true) return null;
+  return sideStatuses.map((sideStatus, place) => {
+    if (grounds === null && sideStatus.able === true) return null;
     const outlines = outlinesOf(grounds, place, size);
-    const ways = waysToSay(outlook[said], types);
+    const ways = waysToSay(sideStatus[said], types);
     for (const clearOf of overLinks ? [links, []] : [links]) {
       for (const { lines, type } of ways) {
         const words = sizeOf({ lines, type });
@@ -102,7 +102,7 @@ const labelsIn = (
           type,
           lines,
           box,
-          sentence: outlook.sentence,
+          sentence: sideStatus.sentence,
           isRightAligned: isOnRight(box, size),
         };
       }
@@ -144,18 +144,18 @@ const ATTEMPTS: readonly Attempt[] = [
  * it does not fit or the cluster is healthy.
  */
 export const placeZoneLabels = (
-  outlooks: readonly SideStatus[],
+  sideStatuses: readonly SideStatus[],
   grounds: Zones | null,
   inTheWay: InTheWay,
   size: Size,
 ): readonly (ZoneLabel | null)[] => {
   // Place no labels while a partition's zones are still unknown, because a label could land in the wrong zone.
-  if (grounds === null && outlooks.length > 1) return outlooks.map(() => null);
+  if (grounds === null && sideStatuses.length > 1) return sideStatuses.map(() => null);
   let labels: readonly (ZoneLabel | null)[] = [];
   for (const attempt of ATTEMPTS) {
-    labels = labelsIn(attempt, outlooks, grounds, inTheWay, size);
+    labels = labelsIn(attempt, sideStatuses, grounds, inTheWay, size);
     const isWhole = labels.every(
-      (label, place) => label !== null || (grounds === null && outlooks[place]?.able === true),
+      (label, place) => label !== null || (grounds === null && sideStatuses[place]?.able === true),
     );
     const types = new Set(labels.flatMap((label) => label?.type ?? []));
     if (isWhole && types.size <= 1) return labels;
@@ -164,9 +164,9 @@ export const placeZoneLabels = (
     ...(inTheWay.tightBoxes ?? inTheWay.boxes),
     ...labels.flatMap((label) => label?.box ?? []),
   ];
-  return outlooks.map((outlook, place) => {
+  return sideStatuses.map((sideStatus, place) => {
     const label =
-      labels[place] ?? squeezeLabel(outlook, outlinesOf(grounds, place, size), taken, size);
+      labels[place] ?? squeezeLabel(sideStatus, outlinesOf(grounds, place, size), taken, size);
     if (label !== null) taken.push(label.box);
     return label;
   });

@@ -48,7 +48,7 @@ export const countingServer = (
 /** Returns the checklist (a set of servers that must all reply), if any, that a server on each side is waiting for. */
 export const shownChecklists = (state: SessionState): readonly QuorumPicture[] => {
   const view = state.pendingSeek === null ? stageViewOf(state) : null;
-  return (view?.outlooks ?? []).flatMap(({ part }) => {
+  return (view?.sideStatuses ?? []).flatMap(({ part }) => {
     const node = countingServer(
       state,
       part.servers.flatMap((id) => view?.nodes.get(id) ?? []),

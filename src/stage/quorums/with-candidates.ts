@@ -4,8 +4,8 @@ import type { Candidate, Votes } from '../votes/votes.ts';
 import type { ChosenQuorum, Focus } from './choose-quorums.ts';
 
 /** Returns whether two servers are on the same side of any partition. */
-const areTogether = ({ outlooks }: StageView, one: string, other: string): boolean =>
-  outlooks.some(({ part }) => part.servers.includes(one) && part.servers.includes(other));
+const areTogether = ({ sideStatuses }: StageView, one: string, other: string): boolean =>
+  sideStatuses.some(({ part }) => part.servers.includes(one) && part.servers.includes(other));
 
 /** Adds every candidate's quorum to the chosen ones, each in its candidate's colour. */
 export const withCandidates = (

@@ -66,29 +66,29 @@ export const reserveHeadings = (
 export const labelBoxes = (
   regions: readonly ShownRegion[],
   headings: readonly Heading[],
-  outlooks: readonly SideStatus[],
+  sideStatuses: readonly SideStatus[],
 ): readonly ZoneLabel[] => {
-  if (outlooks.length === 1 && outlooks[0]?.able === true) return [];
+  if (sideStatuses.length === 1 && sideStatuses[0]?.able === true) return [];
   const all = boundsOfRegions(regions);
   // Centre the whole cluster's status. Below one box, it would seem to be that region's.
-  if (outlooks.length === 1)
-    return labelHeadings(headings, outlooks).map(({ box, ...label }) => ({
+  if (sideStatuses.length === 1)
+    return labelHeadings(headings, sideStatuses).map(({ box, ...label }) => ({
       ...label,
       box: moveBox(box, { x: (all.right - box.right - INSET) / 2, y: 0 }),
     }));
   const cutOff = regions.filter(({ isCutOff, side }) => isCutOff && side >= 0);
   const { bottom, top } = boundsOfRegions(cutOff);
   if (cutOff.length === 0 || top < all.top + 1 || bottom > all.bottom - 1)
-    return labelHeadings(headings, outlooks);
-  const named = outlooks.map((outlook, side) => {
+    return labelHeadings(headings, sideStatuses);
+  const named = sideStatuses.map((sideStatus, side) => {
     const names =
       side === cutOff[0]?.side
         ? formatList(cutOff.map(({ name }) => formatRegion(name)))
         : 'Others';
     return {
-      ...outlook,
-      brief: `${names}, ${outlook.brief}`,
-      sentence: `${names}, ${outlook.sentence}`,
+      ...sideStatus,
+      brief: `${names}, ${sideStatus.brief}`,
+      sentence: `${names}, ${sideStatus.sentence}`,
     };
   });
   return labelHeadings(headings, named);

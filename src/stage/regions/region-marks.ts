@@ -32,7 +32,7 @@ export const markRegions = (
   if (run === null || view === null) return null;
   const losses = regions.map((region) => lossOf(region, view, run.scenario));
   const lost = regions.filter((_, index) => losses[index]);
-  const isFootFree = view.outlooks.length === 1 && view.outlooks[0]?.able === true;
+  const isFootFree = view.sideStatuses.length === 1 && view.sideStatuses[0]?.able === true;
   const trips =
     isWaitTab(sideView) && !isAsking ? [] : listRoundTrips(run, regions, lost, isFootFree);
   return {

@@ -22,7 +22,7 @@ import { useStable } from './use-stable.ts';
 
 const NOBODY: Members = { servers: [], clients: [] };
 const NO_CUTS: Cuts = new Set();
-const NO_OUTLOOKS: readonly SideStatus[] = [];
+const NO_SIDE_STATUSES: readonly SideStatus[] = [];
 const NO_CLIENTS: Scenario['clients'] = [];
 
 /** The positions of a scenario that stores none. */
@@ -95,7 +95,7 @@ export const useCast = (
   const session = useContextSession();
   const members = useStageView((view) => view.members) ?? NOBODY;
   const cuts = useStageView((view) => view.cuts) ?? NO_CUTS;
-  const outlooks = useStageView((view) => view.outlooks) ?? NO_OUTLOOKS;
+  const sideStatuses = useStageView((view) => view.sideStatuses) ?? NO_SIDE_STATUSES;
   const { homes, positions, scenario } = usePlacing(members);
   const { regions, script } = scenario;
   const everyClient = members.clients.filter(
@@ -112,14 +112,14 @@ export const useCast = (
     const servers = regionCode?.turnWestLeft(seated, scenario.regions, freedom === 'turn');
     return servers ? { ...usual, servers } : usual;
   }, [seated, opening, scenario, regionCode, freedom]);
-  const parts = useStable(outlooks.map(({ part }) => part));
+  const parts = useStable(sideStatuses.map(({ part }) => part));
   return {
     clients,
     cuts,
     freedom,
     homes,
     members,
-    outlooks,
+    sideStatuses,
     parts,
     planned,
     positions,

@@ -19,7 +19,11 @@ import { useStable } from './use-stable.ts';
 import { useZoneFunctions } from './use-zone-functions.ts';
 
 /** Returns each side's availability if exactly these links were cut. */
-const outlooksWith = (state: SessionState, members: Members, cuts: Cuts): readonly SideStatus[] => {
+const sideStatusesWith = (
+  state: SessionState,
+  members: Members,
+  cuts: Cuts,
+): readonly SideStatus[] => {
   const view = stageViewOf(state);
   const world = state.run?.world;
   if (view === null || world === undefined) return [];
@@ -67,7 +71,7 @@ const useDrawnSide = (members: Members, layout: StageLayout, gesture: Gesture | 
 
 /** Returns the sides that the stage shows: the network's, or those of the partition that the user is choosing. */
 export const usePreview = (
-  { cuts, members, outlooks }: Pick<Cast, 'cuts' | 'members' | 'outlooks'>,
+  { cuts, members, sideStatuses }: Pick<Cast, 'cuts' | 'members' | 'sideStatuses'>,
   layout: StageLayout,
   gesture: Gesture | null,
 ) => {
@@ -77,18 +81,24 @@ export const usePreview = (
     () =>
       side === null
         ? null
-        : outlooksWith(session.store.getState(), members, cutsAfterPartition(members, cuts, side)),
+        : sideStatusesWith(
+            session.store.getState(),
+            members,
+            cutsAfterPartition(members, cuts, side),
+          ),
     [side, members, cuts, session],
   );
   // A role play is about one step, so it does not show whether an unpartitioned cluster is available.
   const isUnmarked =
-    useSession(({ viewpoint }) => viewpoint !== undefined) && outlooks.length === 1;
+    useSession(({ viewpoint }) => viewpoint !== undefined) && sideStatuses.length === 1;
   const shown = useMemo(
-    () => preview ?? (isUnmarked ? outlooks.map((each) => ({ ...each, able: true })) : outlooks),
-    [preview, isUnmarked, outlooks],
+    () =>
+      preview ??
+      (isUnmarked ? sideStatuses.map((each) => ({ ...each, able: true })) : sideStatuses),
+    [preview, isUnmarked, sideStatuses],
   );
   const parts = useStable(shown.map(({ part }) => part));
-  return { isPreview: side !== null, outlooks: shown, parts, slice, stroke };
+  return { isPreview: side !== null, sideStatuses: shown, parts, slice, stroke };
 };
 
 /** The sides that the stage shows. */

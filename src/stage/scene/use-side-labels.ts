@@ -19,7 +19,7 @@ const BOUNDARY_CLEARANCE = 7;
 export const useSideLabels = (
   layout: StageLayout,
   { boxes, frame, split }: Pick<Places, 'boxes' | 'frame' | 'split'>,
-  { isPreview, outlooks: shown, parts }: Pick<Preview, 'isPreview' | 'outlooks' | 'parts'>,
+  { isPreview, sideStatuses: shown, parts }: Pick<Preview, 'isPreview' | 'sideStatuses' | 'parts'>,
   grounds: Zones | null,
   drawn: readonly Box[],
   regionCode?: RegionCode,

@@ -9,16 +9,18 @@ const MAX_LISTED = 5;
  * could give away the answer to a question.
  */
 export const describeSides = (
-  outlooks: readonly SideStatus[],
+  sideStatuses: readonly SideStatus[],
   hidesConclusions: boolean,
 ): ReadonlyMap<NodeId, string> =>
   new Map(
-    (outlooks.length > 1 ? outlooks : []).flatMap(({ part: { clients, servers }, sentence }) => {
-      const status = hidesConclusions ? '' : ` (${sentence})`;
-      const text =
-        servers.length > 0
-          ? `On the side of ${formatTruncatedList(servers, MAX_LISTED)}${status}.`
-          : 'Cut off from every server.';
-      return [...servers, ...clients].map((id) => [id, text] as const);
-    }),
+    (sideStatuses.length > 1 ? sideStatuses : []).flatMap(
+      ({ part: { clients, servers }, sentence }) => {
+        const status = hidesConclusions ? '' : ` (${sentence})`;
+        const text =
+          servers.length > 0
+            ? `On the side of ${formatTruncatedList(servers, MAX_LISTED)}${status}.`
+            : 'Cut off from every server.';
+        return [...servers, ...clients].map((id) => [id, text] as const);
+      },
+    ),
   );

@@ -65,16 +65,16 @@ export const extendHeading = (heading: Heading, area: Box, taken: readonly Box[]
 /** Writes each side's status in its heading, in the largest type that suits both. */
 export const labelHeadings = (
   headings: readonly Heading[],
-  outlooks: readonly SideStatus[],
+  sideStatuses: readonly SideStatus[],
 ): readonly ZoneLabel[] => {
   const fitsAt =
     (size: number) =>
     ({ status }: Heading, side: number): boolean =>
-      textWidth(outlooks[side]?.sentence ?? '', size) <= widthOf(status);
+      textWidth(sideStatuses[side]?.sentence ?? '', size) <= widthOf(status);
   const [large, small] = STATUS_TYPES;
   const type = headings.every(fitsAt(large)) ? large : small;
   return headings.map((heading, side) => {
-    const { brief = '', count = '', sentence = '' } = outlooks[side] ?? {};
+    const { brief = '', count = '', sentence = '' } = sideStatuses[side] ?? {};
     const { status } = heading;
     const fitsBrief = textWidth(brief, type) <= widthOf(status) + INSET.x;
     const text = fitsAt(type)(heading, side) ? sentence : fitsBrief ? brief : count;

@@ -96,7 +96,7 @@ it.each([
         for (const fault of faultsOf(compose(play.session.store.getState(), screen)))
           faults.add(`${screen.name}: ${fault}`);
     });
-    expect(stageViewOf(session.store.getState()).outlooks).toHaveLength(2);
+    expect(stageViewOf(session.store.getState()).sideStatuses).toHaveLength(2);
     expect([...faults]).toEqual([]);
   },
   120_000,

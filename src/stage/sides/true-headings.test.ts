@@ -9,7 +9,8 @@ const viewAfter = async (id: string, millis: number, ...lines: readonly string[]
     storyRun(await loadProtocol(id), [`# (ends ${millis} ms)`, ...lines].join('\n')),
   );
 
-const headingsOf = ({ outlooks }: StageView) => outlooks.map(({ sentence }) => sentence).sort();
+const headingsOf = ({ sideStatuses }: StageView) =>
+  sideStatuses.map(({ sentence }) => sentence).sort();
 
 it('does not call a leader stale while it has a small phase 2 quorum', async () => {
   const view = await viewAfter(

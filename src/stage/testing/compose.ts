@@ -25,11 +25,11 @@ import { layOut, type Screen } from './screens.ts';
 export const compose = (state: SessionState, screen: Screen) => {
   const view = stageViewOf(state);
   if (view === null || state.run === null) throw new Error('The session has no run.');
-  const { cuts, members, outlooks } = view;
+  const { cuts, members, sideStatuses } = view;
   // The user's partition does not change the clients' home servers.
   const scenario = { ...state.run.scenario, script: authoredScript(state) };
   const { frame, homes, layout: whole, planned } = layOut({ scenario }, view, screen);
-  const parts = outlooks.map(({ part }) => part);
+  const parts = sideStatuses.map(({ part }) => part);
   const freedom = freedomOf(view, scenario);
   const bridging = bridgingClients(members, cuts, parts);
   const request = { whole, parts, homes, bridging, planned: planned.clients, covered: [] };
@@ -49,9 +49,9 @@ export const compose = (state: SessionState, screen: Screen) => {
   const lines = countLines.flat();
   const boxes = [...obstaclesOf(layout), ...tightBoxes, ...lines];
   const headings = split
-    ? labelHeadings(split.headings, outlooks)
+    ? labelHeadings(split.headings, sideStatuses)
     : placeZoneLabels(
-        outlooks,
+        sideStatuses,
         zones,
         { boxes, tightBoxes: [...tightBoxes, ...lines], links: [] },
         layout.size,
