@@ -21,7 +21,7 @@ import { storyName } from '../sim/scenario/origin.ts';
 import { roleIdOf } from './cluster/role-id.ts';
 import { finalStateOf } from './endings/final-state.ts';
 import { summarise } from './endings/summary.ts';
-import { loadGuide } from './episodes/load-guide.ts';
+import { loadNarrator } from './episodes/load-narrator.ts';
 import { harmOf } from './model/harm.ts';
 import { stepOf } from './model/stop.ts';
 import { rolesOf } from './replay/roles.ts';
@@ -88,7 +88,7 @@ const record = async (protocol, walk) => {
     if (stop.ending) meanings.push(tabsOf(figures, shown));
     texts.push(stop.text);
   });
-  const { tone } = summarise(finalStateOf(run(), (await loadGuide(protocol)).phases));
+  const { tone } = summarise(finalStateOf(run(), (await loadNarrator(protocol)).phases));
   return { texts, meanings: [...meanings, tone] };
 };
 

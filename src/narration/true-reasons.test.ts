@@ -3,13 +3,13 @@ import { loadProtocol } from '../protocols/index.ts';
 import { readRunnableFile } from '../scenario/files/read-file.ts';
 import { Run } from '../sim/run/run.ts';
 import { headlineOf } from './endings/headline.ts';
-import { listRunStops, loadGuide } from './index.ts';
+import { listRunStops, loadNarrator } from './index.ts';
 
 /** Plays a story, and returns its captions. */
 const play = async (seconds: number, ...lines: readonly string[]) => {
   const text = [`# Trial (ends ${seconds} s)`, ...lines].join('\n');
   const { protocol, scenario } = await readRunnableFile(text, loadProtocol);
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const run = Run.start(protocol, scenario);
   run.advanceTo(scenario.untilMicros);
   const stops = listRunStops(run);

@@ -1,5 +1,5 @@
 import { currentLeader, namedOperationsOf, operationFor } from '../narration/cluster.ts';
-import { currentOutcome, loadGuide } from '../narration/index.ts';
+import { currentOutcome, loadNarrator } from '../narration/index.ts';
 import { freePlayOf } from '../protocols/free-play.ts';
 import { seconds } from '../sim/data/time.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
@@ -24,7 +24,7 @@ export const countPlayMillis = async (
 ): Promise<number | null> => {
   const [tool] = namedOperationsOf(protocol);
   if (tool === undefined) return null;
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const session = createSession();
   const run = session.playback.theRun;
   session.open(protocol, freePlayOf(protocol).scenario, seconds(1), { isPausePressed: true });
@@ -55,7 +55,7 @@ export const prepareWrite = async (
   protocol: Protocol,
   earlierWrites: number,
 ): Promise<() => void> => {
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const { scenario } = freePlayOf(protocol);
   const timeOf = (index: number): number => seconds(1) + index * WRITE_INTERVAL_MICROS;
   const script = Array.from({ length: earlierWrites }, (_, index) => ({

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { isInState } from '../../kit/index.ts';
-import { listRunStops, loadGuide } from '../../narration/index.ts';
+import { listRunStops, loadNarrator } from '../../narration/index.ts';
 import { loadProtocol, protocols } from '../../protocols/index.ts';
 import { pick, split } from '../../sim/data/random.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -84,7 +84,7 @@ const load = async (source: string): Promise<Protocol> => {
 const play = async (protocol: Protocol, actions: string, settings = 'free-play, nodes 3') => {
   const text = `# Trial (ends 12 s)\nwith ${settings}\n${actions}`;
   const { scenario } = parseStory(text, vocabularyOf(protocol)).story;
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const run = Run.start(protocol, scenario);
   run.advanceTo(scenario.untilMicros);
   const stops = listRunStops(run);

@@ -5,7 +5,7 @@ import {
   hasAccount,
   hasWorkload,
   loadedPhases,
-  loadGuide,
+  loadNarrator,
   type Stop,
   stepOf,
   stopsInOrder,
@@ -150,7 +150,7 @@ export const writeCaptions = async (
   asJson: boolean,
   write: (text: string) => void,
 ): Promise<void> => {
-  await loadGuide(request.protocol);
+  await loadNarrator(request.protocol);
   try {
     for (const each of listCaptions(request))
       write(asJson ? `${JSON.stringify(each)}\n` : formatCaption(each));

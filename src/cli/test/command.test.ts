@@ -58,8 +58,8 @@ it('finds a broken guarantee by random search', async () => {
 });
 
 it('passes the guide’s story, but only with the guide’s fix', async () => {
-  const guide = readFileSync(new URL('../../docs/write-a-protocol.md', import.meta.url), 'utf8');
-  const [, , first, fix, ...additions] = [...guide.matchAll(/```(?:ts|diff)\n(.*?)```/gs)].map(
+  const narrator = readFileSync(new URL('../../docs/write-a-protocol.md', import.meta.url), 'utf8');
+  const [, , first, fix, ...additions] = [...narrator.matchAll(/```(?:ts|diff)\n(.*?)```/gs)].map(
     ([, code]) => code,
   );
   const patch = (source: string, diff: string): string => {

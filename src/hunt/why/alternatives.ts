@@ -1,6 +1,6 @@
 import { formatCount, formatList } from '../../kit/presentation/words.ts';
 import { holdingsOf } from '../../narration/cluster.ts';
-import type { Guide, Stop } from '../../narration/index.ts';
+import type { Narrator, Stop } from '../../narration/index.ts';
 import { gravityOf, harmOf } from '../../narration/results.ts';
 import {
   canChange,
@@ -213,7 +213,7 @@ const createCarrier = (protocol: Protocol, scenario: Scenario) => {
  */
 export const findAlternatives = (
   protocol: Protocol,
-  guide: Guide,
+  narrator: Narrator,
   tables: Tables | undefined,
   { full, result, scenario }: ExplainedRun,
   attempt: (scenario: Scenario) => Trial | null,
@@ -238,18 +238,18 @@ export const findAlternatives = (
       ? faithful.at(isFreePlay(scenario) ? -1 : 0)
       : undefined;
   };
-  const original = findEndingOf(protocol, guide, scenario);
+  const original = findEndingOf(protocol, narrator, scenario);
   const isAboutProgress =
     result.kind === 'blocked' || (result.kind === 'ending' && !result.id.startsWith('damage'));
   const needsAll = full.script.length === scenario.script.length;
   const carryFull = needsAll ? () => null : createCarrier(protocol, full);
   // Waiting is a fair price for a property that would be violated.
   const gravest = Math.max(
-    gravityOfEnding(needsAll ? original : findEndingOf(protocol, guide, full)),
+    gravityOfEnding(needsAll ? original : findEndingOf(protocol, narrator, full)),
     gravityOf(result.kind === 'violation' ? 'blocked' : null),
   );
   const endsWorse = (each: Scenario | null | undefined): boolean =>
-    gravityOfEnding(each ? findEndingOf(protocol, guide, each) : undefined) > gravest;
+    gravityOfEnding(each ? findEndingOf(protocol, narrator, each) : undefined) > gravest;
   const quoteOther = (ending: Stop | undefined): string | null =>
     ending && original ? quoteEnding(ending, [original], 1) : null;
   const isSafe = createGuaranteeTest(protocol, tables, scenario, result, original);
@@ -267,7 +267,7 @@ export const findAlternatives = (
       kind: 'setting',
       own: 'requests that race with each other',
       other: 'a second between requests',
-      ending: quoteOther(findEndingOf(protocol, guide, spaced)),
+      ending: quoteOther(findEndingOf(protocol, narrator, spaced)),
       runs: [scenario, spaced],
     });
   const settled = new Set<string>();
@@ -283,7 +283,7 @@ export const findAlternatives = (
     if (words.kind === 'mode' && found.length >= ENOUGH_ALTERNATIVES) break;
     const other = ids.some((id) => settled.has(id)) ? undefined : findAvoidingRun(changes);
     if (other === undefined || !isSafe(other)) continue;
-    const ending = findEndingOf(protocol, guide, other);
+    const ending = findEndingOf(protocol, narrator, other);
     // Waiting is a fair price for safety, but no remedy for a lack of progress.
     const isNoBetter = badClaimsOf(ending).some(
       ({ claim, harm }) =>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { blockedRequests } from '../../check/metrics/blocked-requests.ts';
-import { endingOf, loadGuide } from '../../narration/index.ts';
+import { endingOf, loadNarrator } from '../../narration/index.ts';
 import {
   changeSetup,
   mainModesOf,
@@ -74,7 +74,7 @@ it.each(['raft', 'multi-paxos', 'viewstamped-replication', 'primary-backup', 'dy
   'names the only fault of a run of %s if removing it removes the result, in every mode',
   async (id) => {
     const protocol = (await loadProtocol(id))!;
-    const guide = await loadGuide(protocol);
+    const narrator = await loadNarrator(protocol);
     let explained = 0;
     for (const [index, setup] of listSetups(protocol).entries()) {
       const faults: readonly Intervention[] = [
@@ -96,7 +96,8 @@ it.each(['raft', 'multi-paxos', 'viewstamped-replication', 'primary-backup', 'dy
       );
       const trial = runTrial(protocol, { ...run.scenario, script }, result, [run.nowMicros]);
       if (
-        (result.kind === 'ending' ? judgeEnding(protocol, guide, trial, result) : trial).occurrence
+        (result.kind === 'ending' ? judgeEnding(protocol, narrator, trial, result) : trial)
+          .occurrence
       )
         continue;
       // This budget leaves little for the remedies, which are not tested here.

@@ -1,6 +1,6 @@
 import { isBlocked } from '../../check/metrics/blocked-requests.ts';
 import { RunObserver } from '../../check/run/run-observer.ts';
-import { type Guide, haltAfter, type Stop } from '../../narration/index.ts';
+import { haltAfter, type Narrator, type Stop } from '../../narration/index.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
@@ -168,13 +168,13 @@ export const playActions = (protocol: Protocol, scenario: Scenario): Run | null 
 /** Returns the ending that follows a scenario's last action, if it has one. */
 export const findEndingOf = (
   protocol: Protocol,
-  guide: Guide,
+  narrator: Narrator,
   scenario: Scenario,
 ): Stop | undefined => {
   const run = playActions(protocol, scenario);
   if (run === null) return undefined;
   const action = run.interventions.at(-1);
-  return guide.episodeFrom(run, action ? action.index + 1 : run.firstEventCount).stops.at(-1);
+  return narrator.episodeFrom(run, action ? action.index + 1 : run.firstEventCount).stops.at(-1);
 };
 
 /** Finding an ending takes as long as about this many events. */
@@ -183,12 +183,12 @@ const ENDING_EVENTS = 30_000;
 /** Looks for a result in the ending of a trial's scenario. Given the `original`, another result with the same harm does not count. */
 export const judgeEnding = (
   protocol: Protocol,
-  guide: Guide,
+  narrator: Narrator,
   trial: Trial,
   { id }: Result,
   original?: Occurrence,
 ): Trial => {
-  const ending = findEndingOf(protocol, guide, trial.scenario);
+  const ending = findEndingOf(protocol, narrator, trial.scenario);
   const badClaims = badClaimsOf(ending);
   const claim = badClaims.find((each) => each.id === id)?.claim;
   const signature = JSON.stringify([

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { listResult } from '../../sim/clients/returned-elements.ts';
 import { Run } from '../../sim/run/run.ts';
-import { loadedTags, loadGuide } from '../index.ts';
+import { loadedTags, loadNarrator } from '../index.ts';
 import { clientCardOf, formatCard } from './card.ts';
 
 const put = (value: string, outcome = 'ok', kind = 'put') => ({
@@ -53,7 +53,7 @@ it.each([
 const playStory = async (address: string): Promise<Run> => {
   const [id, story] = address.split('/');
   const protocol = await loadProtocol(id);
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const run = Run.start(protocol, protocol.scenarios.find((each) => each.id === story).scenario);
   run.advanceTo(run.scenario.untilMicros);
   return run;

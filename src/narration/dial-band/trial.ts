@@ -17,7 +17,7 @@ import { currentLeader } from '../cluster/leader.ts';
 import { arrangeOperations } from '../cluster/named-operations.ts';
 import { strengthsOf, turnActions } from '../dial/strength.ts';
 import { type FinalState, finalStateOf } from '../endings/final-state.ts';
-import { loadCaptions, loadGuide } from '../episodes/load-guide.ts';
+import { loadCaptions, loadNarrator } from '../episodes/load-narrator.ts';
 import { harmOf } from '../model/harm.ts';
 import { reportOf } from '../model/report.ts';
 import { hasTakenEffect } from '../model/result.ts';
@@ -178,7 +178,7 @@ export const fillDial = async (
   request: BandRequest,
   report: (trials: Trials) => void,
 ): Promise<Trials> => {
-  const [{ phases }] = await Promise.all([loadCaptions(protocol), loadGuide(protocol)]);
+  const [{ phases }] = await Promise.all([loadCaptions(protocol), loadNarrator(protocol)]);
   const strengths = strengthsOf(request.setup, request.dial.axis);
   let trials: Trials = [];
   for (let offset = 0; offset < SEEDS; offset++) {

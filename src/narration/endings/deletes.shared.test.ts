@@ -8,8 +8,8 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import { streamKey } from '../../sim/data/random.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
-import { episodeAt } from '../stops/guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
+import { episodeAt } from '../stops/narrator.ts';
 import { headlineOf } from './headline.ts';
 import { resultsOf } from './result-history.ts';
 
@@ -21,7 +21,7 @@ export const appliesTo = (protocol) =>
   freePlayOf(protocol).scenario.clients.length > 0;
 
 export const tests: SharedTests = async (protocol) => {
-  const { phases } = await loadGuide(protocol);
+  const { phases } = await loadNarrator(protocol);
   const { scenario } = freePlayOf(protocol);
   const longestMicros = Math.max(
     0,

@@ -7,7 +7,7 @@ import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { regionsFor } from '../../sim/scenario/world-regions.ts';
 import { currentLeader } from '../cluster/leader.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { judge } from '../model/result.ts';
 import { changePlacedSetup } from '../setup/change-placement.ts';
 import { openingMicrosOf } from '../setup/timeouts.ts';
@@ -21,7 +21,7 @@ const SERVERS = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const open = async (id: string) => {
   const protocol = await loadProtocol(id);
   if (!protocol) throw new Error(`There is no protocol ${id}.`);
-  const { phases } = await loadGuide(protocol);
+  const { phases } = await loadNarrator(protocol);
   const regions = regionsFor({
     ...{ n1: 'virginia', n2: 'virginia', n3: 'virginia', n4: 'dublin', n5: 'dublin' },
     ...{ c1: 'virginia', c2: 'dublin' },

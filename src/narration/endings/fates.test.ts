@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
-import { endingOf } from '../episodes/load-guide.ts';
+import { endingOf } from '../episodes/load-narrator.ts';
 import { headlineOf } from './headline.ts';
 import { fatesAt, toRow } from './rows.ts';
 

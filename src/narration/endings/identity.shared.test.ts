@@ -7,7 +7,7 @@ import type { SharedTests } from '../../protocols/testing/every-folder/shared-ru
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { variantsOf } from '../setup/modes.ts';
 import { changeSetup } from '../setup/setup.ts';
 import { resultsOf } from './result-history.ts';
@@ -28,7 +28,7 @@ export const appliesTo = (protocol) =>
   freePlayOf(protocol).scenario.clients.length > 0;
 
 export const tests: SharedTests = async (protocol) => {
-  const { phases } = await loadGuide(protocol);
+  const { phases } = await loadNarrator(protocol);
   const { scenario: usual } = freePlayOf(protocol);
 
   /** Returns a run of random requests and faults, and the fates after each of them. */

@@ -3,7 +3,7 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { Run } from '../../sim/run/run.ts';
 import { parseStory } from '../../story/parse-story.ts';
 import { vocabularyOf } from '../../story/vocabulary.ts';
-import { listRunStops, loadGuide, outcomesOf } from '../index.ts';
+import { listRunStops, loadNarrator, outcomesOf } from '../index.ts';
 import { wordOf } from '../model/report.ts';
 import { headlineOf } from './headline.ts';
 import { fatesAt } from './rows.ts';
@@ -12,7 +12,7 @@ const play = async (id: string, settings: string, ...lines: readonly string[]) =
   const protocol = await loadProtocol(id);
   const text = ['# Trial (ends 20 s)', `with free-play, ${settings}`, ...lines].join('\n');
   const { scenario } = parseStory(text, vocabularyOf(protocol)).story;
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const run = Run.start(protocol, scenario);
   run.advanceTo(scenario.untilMicros);
   const stops = listRunStops(run);

@@ -4,7 +4,7 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { complete } from '../lookahead/task.ts';
 import { judge } from '../model/result.ts';
 import { changeSetup } from '../setup/setup.ts';
@@ -96,7 +96,7 @@ describe.each(STORES)('a long run of %s with %j', (id, parameters) => {
     'has the same results opened at its end as followed throughout, and without a sample: seed %i',
     async (seed) => {
       const protocol = await loadProtocol(id);
-      const { phases } = await loadGuide(protocol);
+      const { phases } = await loadNarrator(protocol);
       const played = play(protocol, phases, parameters, seed);
       const opened = Run.start(protocol, played.scenario, { monitors: false });
       opened.advanceTo(played.nowMicros);

@@ -7,7 +7,7 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
 import { tagReplies } from '../clients/reply-tags.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { lookaheadOf, viewOf } from '../lookahead/lookahead.ts';
 import { complete } from '../lookahead/task.ts';
 import { isDropped, judge } from '../model/result.ts';
@@ -46,7 +46,7 @@ export const appliesTo = (protocol) =>
   freePlayOf(protocol).scenario.clients.length > 0;
 
 export const tests: SharedTests = async (protocol) => {
-  const { phases } = await loadGuide(protocol);
+  const { phases } = await loadNarrator(protocol);
 
   /** Checks the cards, rows and sentences at a run's position, and those of a lookahead of it. Returns the number of lost writes. */
   const checkWords = (run, foreseen = []) => {

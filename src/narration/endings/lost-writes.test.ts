@@ -6,13 +6,13 @@ import { storyRun } from '../../protocols/testing/scenario-runs.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { Run } from '../../sim/run/run.ts';
 import { tagReplies } from '../clients/reply-tags.ts';
-import { endingOf, loadGuide } from '../index.ts';
+import { endingOf, loadNarrator } from '../index.ts';
 import { harmAt } from '../violations/choose-harm.ts';
 
 /** Leaves the leader with some followers, and writes cocoa on the other side and then milk at that leader. */
 const writeOnBothSides = async (rule, { followers = 1, rulesOffFromMicros = 3_000_000 } = {}) => {
   const protocol = await loadProtocol(rule.split('/')[0]);
-  const { phases } = await loadGuide(protocol);
+  const { phases } = await loadNarrator(protocol);
   const run = Run.start(protocol, {
     ...freePlayOf(protocol).scenario,
     rulesOff: [rule],
@@ -87,7 +87,7 @@ it('lists three holders with one “and”', async () => {
 
 it('names a lost write whose value the checker takes for a term', async () => {
   const raft = await loadProtocol('raft');
-  await loadGuide(raft);
+  await loadNarrator(raft);
   const run = storyRun(
     raft,
     `# (ends 1 s)

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { playLongSession } from '../../session/testing/long-session.ts';
-import { episodeAt } from '../stops/guide.ts';
+import { episodeAt } from '../stops/narrator.ts';
 import { headlineOf } from './headline.ts';
 
 /** Plays a seeded session, and returns its endings by the number of their action. */

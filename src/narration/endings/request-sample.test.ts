@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { Run } from '../../sim/run/run.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { complete } from '../lookahead/task.ts';
 import { judge } from '../model/result.ts';
 import { changeSetup } from '../setup/setup.ts';
@@ -27,7 +27,7 @@ const actionAt = (step) =>
 
 const start = async (id, parameters = {}) => {
   const protocol = await loadProtocol(id);
-  const { phases } = await loadGuide(protocol);
+  const { phases } = await loadNarrator(protocol);
   const scenario = changeSetup(protocol, freePlayOf(protocol).scenario, { parameters });
   const run = Run.start(protocol, scenario, { monitors: false });
   run.advanceTo(1_000_000);

@@ -9,7 +9,7 @@ import { withoutUnsavedSteps } from '../../sim/protocol/unsaved-steps.ts';
 import { Run } from '../../sim/run/run.ts';
 import { holdingsOf } from '../cluster/copies.ts';
 import { namedOperationsOf, operationFor } from '../cluster/named-operations.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { hasTakenEffect } from '../model/result.ts';
 import { variantsOf } from '../setup/modes.ts';
 import { canChange, changeSetup } from '../setup/setup.ts';
@@ -89,7 +89,7 @@ export const appliesTo = (protocol) =>
   namedOperationsOf(protocol).length > 0 && freePlayOf(protocol).scenario.clients.length > 0;
 
 export const tests: SharedTests = async (protocol) => {
-  const { phases } = await loadGuide(protocol);
+  const { phases } = await loadNarrator(protocol);
   const { scenario: usual } = freePlayOf(protocol);
   const named = namedOperationsOf(protocol);
 

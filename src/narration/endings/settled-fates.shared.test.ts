@@ -7,7 +7,7 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
 import { namedOperationsOf, operationFor } from '../cluster/named-operations.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { createRunJudge } from '../lookahead/durability.ts';
 import { currentView } from './current-view.ts';
 import { fatesOf } from './fates.ts';
@@ -21,7 +21,7 @@ export const appliesTo = (protocol) =>
   namedOperationsOf(protocol).length > 0 && freePlayOf(protocol).scenario.clients.length > 0;
 
 export const tests: SharedTests = async (protocol) => {
-  const { phases } = await loadGuide(protocol);
+  const { phases } = await loadNarrator(protocol);
   const named = namedOperationsOf(protocol);
   const describe = ({ request, result, text }) => `${request.id} ${JSON.stringify(result)} ${text}`;
 

@@ -31,7 +31,7 @@ import { joinSubjects, subjectOfClaim } from '../model/subjects.ts';
 import { OutcomeLog } from '../outcomes/outcome-log.ts';
 import { hasWorkload, violationsOf } from '../outcomes/run-outcomes.ts';
 import { formatAsEarlier } from '../stops/current-stop.ts';
-import type { Episodes } from '../stops/guide.ts';
+import type { Episodes } from '../stops/narrator.ts';
 import { formatFailure } from '../text/failure.ts';
 import { type Clause, listClauses, toClause } from './account-clauses.ts';
 import { findTurningPoint, foldClauses, formatClauses } from './fold-clauses.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { paxos } from '../../protocols/paxos/index.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { complete } from '../lookahead/task.ts';
 import { setupOf } from '../setup/setup.ts';
 import { askAgainInSteps } from './ask-again.ts';
@@ -8,7 +8,7 @@ import { findExperiment } from './experiment.ts';
 import { withLetteredSetup } from './lettered.ts';
 import { setUpExperiment } from './set-up.ts';
 
-const { experiments } = await loadGuide(paxos);
+const { experiments } = await loadNarrator(paxos);
 const race = experiments.find(({ id }) => id === 'propose-two-values-at-once');
 
 it.each([

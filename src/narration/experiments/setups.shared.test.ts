@@ -10,13 +10,13 @@ import { Run } from '../../sim/run/run.ts';
 import { isManualWait } from '../../sim/scenario/manual-timeouts.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import { World } from '../../sim/world/world.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { complete } from '../lookahead/task.ts';
 import { differencesOf } from '../setup/differences.ts';
 import { applicableRulesOf, sizesOf, variantsOf } from '../setup/modes.ts';
 import { canChange, changeSetup, setRule, setupOf } from '../setup/setup.ts';
 import { manualValuesOf, setManualTimeouts } from '../setup/timeouts.ts';
-import { episodeAt } from '../stops/guide.ts';
+import { episodeAt } from '../stops/narrator.ts';
 import { advanceToEnding, sendRequest } from '../what-if/baseline.ts';
 import { requestsOf } from '../what-if/question.ts';
 import { askAgainInSteps } from './ask-again.ts';
@@ -26,7 +26,7 @@ import { openSetup, parseActions } from './set-up.ts';
 const checkFiles = import.meta.glob('../../protocols/*/testing/claims.testing.ts');
 
 export const tests: SharedTests = async (protocol) => {
-  const { experiments } = await loadGuide(protocol);
+  const { experiments } = await loadNarrator(protocol);
   const { checks } =
     (await checkFiles[`../../protocols/${protocol.id}/testing/claims.testing.ts`]?.()) ?? {};
   const { scenario: base } = freePlayOf(protocol);

@@ -5,7 +5,7 @@ import type { SharedTests } from '../../protocols/testing/every-folder/shared-ru
 import { REAL_SYSTEMS, systemSetupOf } from '../../scenario/real-systems.ts';
 import { checkStop } from '../../session/testing/check-stop.ts';
 import { walkAtRandom, walkExperiment } from '../../session/testing/walks.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 
 const checkFiles = import.meta.glob('../../protocols/*/testing/claims.testing.ts');
 const systemsOf = ({ id }) => REAL_SYSTEMS.filter(({ protocol }) => protocol === id);
@@ -13,7 +13,7 @@ const systemsOf = ({ id }) => REAL_SYSTEMS.filter(({ protocol }) => protocol ===
 export const appliesTo = (protocol) => systemsOf(protocol).length > 0;
 
 export const tests: SharedTests = async (protocol) => {
-  const { experiments } = await loadGuide(protocol);
+  const { experiments } = await loadNarrator(protocol);
   const { checks } = await checkFiles[`../../protocols/${protocol.id}/testing/claims.testing.ts`]();
   const check = (stop, run) => checkStop(stop, run, checks);
 

@@ -10,7 +10,7 @@ import { explainMessage } from '../../session/messages/explain-message.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { outcomesOf } from '../outcomes/run-outcomes.ts';
 import { listRunStops } from '../stops/stops.ts';
 import { foreseeMessage } from './foresee.ts';
@@ -71,7 +71,7 @@ const startCommit = async (...lines) => {
     ...lines,
   ];
   const { scenario } = await readScenarioFile(text.join('\n'), async () => twoPhaseCommit);
-  await loadGuide(twoPhaseCommit);
+  await loadNarrator(twoPhaseCommit);
   return Run.start(twoPhaseCommit, scenario);
 };
 

@@ -12,10 +12,10 @@ import { namedOperationsOf, operationFor } from '../cluster/named-operations.ts'
 import { stateOnDisk } from '../cluster/state-on-disk.ts';
 import { headlineOf } from '../endings/headline.ts';
 import { resultsOf } from '../endings/result-history.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { isDropped } from '../model/result.ts';
 import { stepOf } from '../model/stop.ts';
-import { episodeAt } from '../stops/guide.ts';
+import { episodeAt } from '../stops/narrator.ts';
 
 const LONGEST_WRITE_MICROS = 2_000_000;
 const STORED = '(logs?|stores?|saves?|records?|repl(y|ies)|votes?|accepts?|promises?)\\b';
@@ -60,7 +60,7 @@ const checkHolders = (run, { request, result, text }) => {
 };
 
 export const tests: SharedTests = async (protocol) => {
-  const { phases } = await loadGuide(protocol);
+  const { phases } = await loadNarrator(protocol);
   const [named] = namedOperationsOf(protocol);
 
   it('lists only its own phases as decisions', () => {

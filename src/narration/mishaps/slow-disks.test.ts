@@ -7,8 +7,8 @@ import { holderStateOf, requestRowsOf } from '../../session/view/request-rows.ts
 import { seconds } from '../../sim/data/time.ts';
 import { headlineOf } from '../endings/headline.ts';
 import { resultsOf } from '../endings/result-history.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
-import { episodeAt } from '../stops/guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
+import { episodeAt } from '../stops/narrator.ts';
 import { explainUncommitted } from '../text/why-uncommitted.ts';
 
 /** Slows some disks and writes. Returns the captions of Next and of Play's steps. */
@@ -62,7 +62,7 @@ it('lists a Raft leader among the holders only once its own write is done', asyn
   const { captions, run, stops } = await write('raft', ['n3']);
   const index = stops.findIndex(({ phase }) => phase?.id === 'commit');
   expect(captions[index]).toContain('knows that n1, n2 and n4 store it');
-  const { phases } = await loadGuide(run.protocol);
+  const { phases } = await loadNarrator(run.protocol);
   const holders = (): unknown =>
     [...resultsOf(run, phases).values()][0].fate.result.holders.running;
   run.seekTo(stops[1].atMicros);

@@ -18,7 +18,7 @@ import { gravityOf } from '../model/harm.ts';
 import { PLAIN_STOP } from '../model/stop.ts';
 import { type Bulletin, type Topic, topicOf } from '../model/topics.ts';
 import { describeReplicas } from '../outcomes/replica-sentences.ts';
-import { loadedGuide } from '../stops/guide.ts';
+import { loadedNarrator } from '../stops/narrator.ts';
 
 /**
  * A conflict gets a caption only after this many message delays. A shorter conflict is ended by messages that are
@@ -123,7 +123,7 @@ const findSiblings = (run: Run): readonly Divergence[] => {
 };
 
 const findSplitBrain = (run: Run): readonly Divergence[] => {
-  const { nodes = [], text } = loadedGuide(run)?.splitBrainIn(run) ?? {};
+  const { nodes = [], text } = loadedNarrator(run)?.splitBrainIn(run) ?? {};
   return text ? [{ topic: topicOf.splitBrain, text, holdings: [`leaders ${nodes}`] }] : [];
 };
 

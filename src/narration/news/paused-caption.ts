@@ -3,7 +3,7 @@ import type { Run } from '../../sim/run/run.ts';
 import { delayOf } from '../cluster/delay.ts';
 import { MIN_GAP_MICROS, type Stop } from '../model/stop.ts';
 import { captionOf, isWithdrawn } from '../stops/current-stop.ts';
-import { awaitsResults, followsPhases, hasAccount, shownEpisode } from '../stops/guide.ts';
+import { awaitsResults, followsPhases, hasAccount, shownEpisode } from '../stops/narrator.ts';
 import { nextStopMicros } from '../stops/stops.ts';
 import { bulletinsSince, isCurrent } from './bulletins.ts';
 

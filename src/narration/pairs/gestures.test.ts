@@ -7,13 +7,13 @@ import { messageIdOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import { dropOutgoing } from '../cluster/broadcast.ts';
 import { nextWrite } from '../cluster/next-operation.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { listActions as listBandActions } from '../moments/actions.ts';
 import { listHistory } from '../news/history.ts';
 import { listRunStops } from '../stops/stops.ts';
 import { listActions as listPairActions } from './rows.ts';
 
-beforeAll(() => loadGuide(twoPhaseCommit));
+beforeAll(() => loadNarrator(twoPhaseCommit));
 
 const start = (clients = []) => {
   const { scenario } = freePlayOf(twoPhaseCommit);

@@ -5,7 +5,7 @@ import { withPartner } from '../../scenario/links/partner-link.ts';
 import { PREPARED_PAIRS } from '../../scenario/prepared-pairs.ts';
 import { Run } from '../../sim/run/run.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { HEADLINE_CHARACTERS } from '../model/stop.ts';
 import { loadPair } from './prepared.ts';
 import { compareActions, listActions } from './rows.ts';
@@ -102,7 +102,7 @@ test.each(PREPARED_PAIRS)(
       Run.start(partner.protocol, partner.scenario),
     ];
     for (const [side, run] of runs.entries()) {
-      await loadGuide(run.protocol);
+      await loadNarrator(run.protocol);
       for (const [index, { atMicros, text }] of stops.entries()) {
         run.advanceTo(atMicros);
         for (const claim of CLAIMS[id][index][side].split('; '))

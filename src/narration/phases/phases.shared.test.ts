@@ -17,14 +17,14 @@ import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { walkAtRandom, walkExperiment, walkToolbar } from '../../session/testing/walks.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { headlineOf, omittedFrom } from '../endings/headline.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { withLetteredSetup } from '../experiments/lettered.ts';
 import { outcomesOf } from '../outcomes/run-outcomes.ts';
 
 const checkFiles = import.meta.glob('../../protocols/*/testing/claims.testing.ts');
 
 export const tests: SharedTests = async (protocol, runs) => {
-  const { experiments, phases } = await loadGuide(protocol);
+  const { experiments, phases } = await loadNarrator(protocol);
   const { charts = [] } = phases;
   const folder = `../../protocols/${protocol.id}`;
   const { checks } = (await checkFiles[`${folder}/testing/claims.testing.ts`]?.()) ?? {};

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
 import { readScenarioFile } from '../../scenario/files/read-file.ts';
 import { Run } from '../../sim/run/run.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { listRunStops } from '../stops/stops.ts';
 
 it('does not blame a timeout for the election that follows a rejoin', async () => {
@@ -14,7 +14,7 @@ it('does not blame a timeout for the election that follows a rejoin', async () =
     '4 s c1 administer members n1 n2 n3 n4 n5',
   ].join('\n');
   const { scenario } = await readScenarioFile(text, async () => raft);
-  await loadGuide(raft);
+  await loadNarrator(raft);
   const run = Run.start(raft, scenario);
   run.advanceTo(scenario.untilMicros);
   const campaign = listRunStops(run).findLast(

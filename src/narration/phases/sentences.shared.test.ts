@@ -8,7 +8,7 @@ import { checkStepFacts } from '../../session/testing/check-facts.ts';
 import { shownClaim } from '../../session/testing/check-stop.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { viewOf } from '../lookahead/lookahead.ts';
 import { notesOf } from '../lookahead/notes.ts';
 
@@ -46,7 +46,7 @@ const playOutages = (protocol) => {
 };
 
 export const tests: SharedTests = async (protocol, runs) => {
-  const stops = Object.entries((await loadGuide(protocol)).phases.stops);
+  const stops = Object.entries((await loadNarrator(protocol)).phases.stops);
   const { checks } = await checkFiles[`../../protocols/${protocol.id}/testing/claims.testing.ts`]();
 
   const phaseOf = (note) =>

@@ -6,7 +6,7 @@ import { parseMessagePattern } from '../../sim/scenario/message-pattern.ts';
 import { listInstants } from '../cluster/gestures.ts';
 import { complete, type Task } from '../lookahead/task.ts';
 import { isSetupEntry } from '../setup/setup-entry.ts';
-import { prepareEpisodeAt } from '../stops/guide.ts';
+import { prepareEpisodeAt } from '../stops/narrator.ts';
 import { type Anchor, actorsAt, readAnchor, stretchAt } from './anchor.ts';
 import { rolesOf } from './roles.ts';
 import { type RoleSteps, readStep } from './step.ts';
@@ -36,7 +36,7 @@ const isMatch = (record: InterventionRecord): boolean =>
   hasPattern(scriptEntryOf(record)) && !hasPattern(record.entry);
 
 /**
- * Returns the actions that a run has taken so far, in replayable form. `loadGuide` must have finished for the protocol.
+ * Returns the actions that a run has taken so far, in replayable form. `loadNarrator` must have finished for the protocol.
  */
 export const readActions = (run: Run): readonly Action[] => complete(readActionsInSteps(run));
 

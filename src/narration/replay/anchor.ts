@@ -1,7 +1,7 @@
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Stop } from '../model/stop.ts';
-import { episodeAt } from '../stops/guide.ts';
+import { episodeAt } from '../stops/narrator.ts';
 
 /**
  * An anchor: a moment described by what has happened since the previous action, so that the same moment can be found in

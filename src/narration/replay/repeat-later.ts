@@ -5,7 +5,7 @@ import { scriptEntryOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { advanceInSteps, type Task } from '../lookahead/task.ts';
-import { episodeAt, prepareEpisodeAt } from '../stops/guide.ts';
+import { episodeAt, prepareEpisodeAt } from '../stops/narrator.ts';
 import { type Action, readActionsInSteps } from './actions.ts';
 import { readAnchor, stretchAt } from './anchor.ts';
 import { resolveInSteps } from './resolve.ts';
@@ -82,7 +82,7 @@ function* readLaterActions(run: Run, { fromMicros, later }: Correction): Task<re
 
 /**
  * Repeats the later actions of `original` after a correction, matched by phase and role, in the setup of `corrected`.
- * The returned run is at its final stop, and `gaps` describes whatever could not be repeated. `loadGuide` must have
+ * The returned run is at its final stop, and `gaps` describes whatever could not be repeated. `loadNarrator` must have
  * finished for the protocol.
  */
 export function* repeatLaterInSteps(

@@ -4,10 +4,10 @@ import { raft } from '../../protocols/raft/index.ts';
 import { twoPhaseCommit } from '../../protocols/two-phase-commit/index.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { parseActions } from '../experiments/experiment.ts';
 import { changeSetup, setupOf } from '../setup/setup.ts';
-import { episodeAt } from '../stops/guide.ts';
+import { episodeAt } from '../stops/narrator.ts';
 import { readActions } from './actions.ts';
 import { resolve } from './resolve.ts';
 import { rolesOf } from './roles.ts';
@@ -17,7 +17,7 @@ const act = (run, text) => {
   run.advanceTo(run.nowMicros);
 };
 const open = async (protocol) => {
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const run = Run.start(protocol, freePlayOf(protocol).scenario);
   run.advanceTo(1_500_000);
   return run;

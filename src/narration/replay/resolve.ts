@@ -7,7 +7,7 @@ import { beginMove, finishMove } from '../../sim/run/by-hand.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { advanceInSteps, complete, type Task } from '../lookahead/task.ts';
-import { prepareEpisodeAt } from '../stops/guide.ts';
+import { prepareEpisodeAt } from '../stops/narrator.ts';
 import { type Action, MAX_ANCHORED_ACTIONS } from './actions.ts';
 import { actorsAt, locateAnchor, stretchAt } from './anchor.ts';
 import { type Counterparts, findCounterparts } from './counterparts.ts';
@@ -54,7 +54,7 @@ const resizeTransaction = (
 
 /**
  * Replays actions in a setup, each after the same phase and on the servers with the same roles. They come after any
- * script that the setup has. `loadGuide` must have finished for the protocol.
+ * script that the setup has. `loadNarrator` must have finished for the protocol.
  * @throws ScenarioError if the setup cannot run
  */
 export const resolve = (

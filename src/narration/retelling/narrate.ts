@@ -9,7 +9,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { listInstants } from '../cluster/gestures.ts';
 import { advanceInSteps, type Task } from '../lookahead/task.ts';
 import { type Stop, stepOf } from '../model/stop.ts';
-import { episodeAt, prepareEpisodeAt } from '../stops/guide.ts';
+import { episodeAt, prepareEpisodeAt } from '../stops/narrator.ts';
 import { forReader, listCaptions } from '../stops/to-story.ts';
 
 /** The script entries of one instant. */
@@ -80,7 +80,7 @@ const listActions = ({ script }: Scenario): readonly NarratedAction[] =>
     interventions: entries.map(({ intervention }) => intervention),
   }));
 
-/** Plays a scenario as free play, up to the final stop after its last action. Call `loadGuide` first. */
+/** Plays a scenario as free play, up to the final stop after its last action. Call `loadNarrator` first. */
 export function* playToEnding(protocol: Protocol, scenario: Scenario): Task<Run> {
   const run = Run.start(protocol, asFreePlay(scenario));
   try {
@@ -99,7 +99,7 @@ export function* playToEnding(protocol: Protocol, scenario: Scenario): Task<Run>
   return run;
 }
 
-/** Computes the captions of a scenario's whole run. Call `loadGuide` first. */
+/** Computes the captions of a scenario's whole run. Call `loadNarrator` first. */
 export function* narrate(protocol: Protocol, scenario: Scenario): Task<Narration> {
   const run = yield* playToEnding(protocol, scenario);
   const actions = listActions(scenario);

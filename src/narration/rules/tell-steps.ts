@@ -7,7 +7,7 @@ import { scriptEntryOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { type Clause, listClauses } from '../episodes/account-clauses.ts';
 import { foldClauses, formatClauses } from '../episodes/fold-clauses.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { joinSubjects } from '../model/subjects.ts';
 import { hasWorkload, outcomeLogOf } from '../outcomes/run-outcomes.ts';
 
@@ -73,7 +73,7 @@ export const tellSteps = async (
   captionsMicros: readonly Micros[],
   violationsMicros: readonly Micros[],
 ): Promise<readonly { atMicros: Micros; text: string; subject: Subject }[]> => {
-  const { phases } = await loadGuide(run.protocol);
+  const { phases } = await loadNarrator(run.protocol);
   const records = [...run.records.between(0, run.events.countUntil(breach.atMicros))];
   const all = listClauses(outcomeLogOf(run), phases, records, {
     event: records.length - 1,

@@ -12,7 +12,7 @@ import { pressNext } from '../../session/free-play/next-step.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { outcomeSentence } from '../../session/text/announcements.ts';
 import { worstClaim } from '../model/harm.ts';
-import { episodeAt, loadedExperiments } from './guide.ts';
+import { episodeAt, loadedExperiments } from './narrator.ts';
 import { listRunStops } from './stops.ts';
 
 const at = (server) => ({ client: null, server });

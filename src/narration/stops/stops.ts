@@ -5,7 +5,13 @@ import { complete, type Task } from '../lookahead/task.ts';
 import { hasHappened, type Outcome } from '../model/outcome.ts';
 import type { Stop } from '../model/stop.ts';
 import { stopsOf } from './current-stop.ts';
-import { episodeAt, firstActionAt, followsPhases, hasAccount, prepareEpisodeAt } from './guide.ts';
+import {
+  episodeAt,
+  firstActionAt,
+  followsPhases,
+  hasAccount,
+  prepareEpisodeAt,
+} from './narrator.ts';
 
 /** A position in a run. It includes the event count, because several positions can have the same time. */
 export type Position = Pick<Run, 'eventCount' | 'nowMicros'>;
@@ -126,5 +132,5 @@ export function* stopsInOrder(run: Run): Generator<Stop, void> {
   for (const end of [...episodeEnds(run)].reverse()) yield* stopsUpTo(run, end);
 }
 
-/** Lists a run's stops in order, up to the position that it has reached. Call `loadGuide` first. */
+/** Lists a run's stops in order, up to the position that it has reached. Call `loadNarrator` first. */
 export const listRunStops = (run: Run): readonly Stop[] => [...stopsInOrder(run)];

@@ -3,7 +3,7 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { Run } from '../../sim/run/run.ts';
 import { regionsFor } from '../../sim/scenario/world-regions.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { listRunStops } from '../stops/stops.ts';
 import { describeInterventionIn } from './interventions.ts';
 
@@ -48,7 +48,7 @@ it.each([
   [/^n5 crashes\./, crash('n5')],
 ])('has the caption %s', async (caption, actions) => {
   const protocol = await loadProtocol('raft');
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const run = Run.start(protocol, {
     ...freePlayOf(protocol).scenario,
     ...setupOf(THREE),

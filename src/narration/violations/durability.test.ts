@@ -3,7 +3,7 @@ import { lostWritesOf } from '../../check/durability/run-lost-writes.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { libraryRun, storyRun } from '../../protocols/testing/scenario-runs.ts';
 import { holdingsAt } from '../cluster/copies.ts';
-import { loadGuide } from '../index.ts';
+import { loadNarrator } from '../index.ts';
 import { harmAt } from './choose-harm.ts';
 import { describeDurability } from './testing/describe-durability.ts';
 import { defineOutboxStore } from './testing/outbox-store.ts';
@@ -123,7 +123,7 @@ describe.each([
 
 it('counts a copy that no read reaches as kept, as the manual says', async () => {
   const protocol = await loadProtocol('chain-replication');
-  const { phases } = await loadGuide(protocol);
+  const { phases } = await loadNarrator(protocol);
   expect(readBack(protocol, phases, 1008)).toMatchObject([{ kind: 'unreachable copy' }]);
 });
 

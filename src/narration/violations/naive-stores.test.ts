@@ -4,7 +4,7 @@ import { defineProtocol, done, found } from '../../kit/index.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
 import { holdingsAt } from '../cluster/copies.ts';
-import { endingOf } from '../episodes/load-guide.ts';
+import { endingOf } from '../episodes/load-narrator.ts';
 import { auditNaiveStore } from './testing/audit-naive-store.ts';
 import { defineNaiveStore, type StoreDesign } from './testing/naive-stores.ts';
 

@@ -3,7 +3,7 @@ import { isRead } from '../../sim/clients/operation.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { type Stop, stepOf } from '../model/stop.ts';
 import { listRunStops } from '../stops/stops.ts';
 import { advanceToEnding } from './baseline.ts';
@@ -56,7 +56,7 @@ export const findDecidingStep = async (
   { steps, trial }: StepRequest,
 ): Promise<string | null> => {
   const { faultAtMicros, scenario } = trial;
-  const { phases } = await loadGuide(protocol);
+  const { phases } = await loadNarrator(protocol);
   const run = Run.start(protocol, scenario);
   run.advanceTo(scenario.script.at(-1)?.atMicros ?? faultAtMicros);
   advanceToEnding(run);

@@ -10,7 +10,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { WorldRegion } from '../../sim/scenario/world-regions.ts';
 import { headlineOf } from '../endings/headline.ts';
 import { resultsOf } from '../endings/result-history.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { judge } from '../model/result.ts';
 import { outcomesOf } from '../outcomes/run-outcomes.ts';
 import { placeScenario } from '../setup/place-scenario.ts';
@@ -69,7 +69,7 @@ describe('the table of failures', () => {
     'ends each run of %s on its cell’s claim',
     async (id, regions, parameters) => {
       const { protocol, request, table } = await fill(id, regions, parameters);
-      const { phases } = await loadGuide(protocol);
+      const { phases } = await loadNarrator(protocol);
       for (const { cells } of table.rows)
         for (const [column, { name, results }] of cells.entries()) {
           const [result] = results;

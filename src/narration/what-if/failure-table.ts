@@ -7,7 +7,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
 import { clientIds } from '../../sim/world/nodes.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { summariseCell } from '../failures/cell-words.ts';
 import { prepareDrill } from '../failures/drill.ts';
 import {
@@ -186,7 +186,7 @@ export const fillFailureTable = async (
   });
   if (isOutline) return snapshot();
   report(snapshot());
-  const drill = prepareDrill(protocol, (await loadGuide(protocol)).phases, setup);
+  const drill = prepareDrill(protocol, (await loadNarrator(protocol)).phases, setup);
   let healthy: FailureRow | undefined;
   for (const [index, failure] of failures.entries()) {
     if (index > 0) report(snapshot());

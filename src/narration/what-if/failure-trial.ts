@@ -3,7 +3,7 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { endOnClaim } from '../experiments/case-claim.ts';
 import type { Failure, Witness } from '../failures/failure.ts';
 import { advanceToEnding } from './baseline.ts';
@@ -37,7 +37,7 @@ export const trialOfFailure = (
 
 /** Returns the time at which a run from `trialOfFailure` shows its last caption. */
 export const findClaimMicros = async (protocol: Protocol, scenario: Scenario): Promise<Micros> => {
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const run = Run.start(protocol, scenario, { monitors: false });
   run.advanceTo(scenario.script.at(-1)?.atMicros ?? 0);
   advanceToEnding(run);

@@ -15,7 +15,7 @@ import type {
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { checkScenario } from '../../sim/world/check-scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
 import { findSetupProblem } from '../setup/setup.ts';
 import { applyLevel, levelsOf, mergeLevels } from './axes.ts';
 import { type Baseline, runBaseline } from './baseline.ts';
@@ -278,7 +278,7 @@ export const planTable = async (
   seedCount = SEED_COUNT,
   adversary?: Adversary,
 ): Promise<CaseTable<PlannedCell>> => {
-  const [{ phases }, tables] = await Promise.all([loadGuide(protocol), loadTables(protocol)]);
+  const [{ phases }, tables] = await Promise.all([loadNarrator(protocol), loadTables(protocol)]);
   const { request } = requestsOf(protocol);
   const empty = {
     ...input,

@@ -6,8 +6,8 @@ import { decodeLink } from '../../scenario/links/link.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
 import { Run } from '../../sim/run/run.ts';
 import { finalStateOf } from '../endings/final-state.ts';
-import { loadGuide } from '../episodes/load-guide.ts';
-import { episodeAt } from '../stops/guide.ts';
+import { loadNarrator } from '../episodes/load-narrator.ts';
+import { episodeAt } from '../stops/narrator.ts';
 import { linkToTrial } from './link.ts';
 import { planTable } from './plan-table.ts';
 import {
@@ -30,7 +30,7 @@ export const tests: SharedTests = (protocol) => {
     'links a case to a run with the same question, setup and ending',
     { count: 3, cost: 5 },
     async (seeds) => {
-      const { phases } = await loadGuide(protocol);
+      const { phases } = await loadNarrator(protocol);
       let roles = [];
       for (const seed of seeds) {
         const pick = (items, stride = 1) => items[(seed * stride) % items.length];

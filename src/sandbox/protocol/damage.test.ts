@@ -1,7 +1,7 @@
 /* Code can replace the kit inside its sandbox, so any reply is possible. These tests damage real replies at random. */
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { listRunStops, loadGuide } from '../../narration/index.ts';
+import { listRunStops, loadNarrator } from '../../narration/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { statechartOf } from '../../sim/machine/statechart.ts';
@@ -84,7 +84,7 @@ describe('a damaged reply from the sandbox', () => {
       return recorded.set(request, exchange(request)).get(request);
     };
     const protocol = connectProtocol(record, EVERYTHING);
-    await loadGuide(protocol);
+    await loadNarrator(protocol);
     use(protocol);
   });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { listCodeNotices } from '../../kit/diagnosis/trial.ts';
-import { listRunStops, loadGuide } from '../../narration/index.ts';
+import { listRunStops, loadNarrator } from '../../narration/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadSource } from '../../sandbox/protocol/register.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -32,7 +32,7 @@ const play = async (source, actions) => {
   const protocol = await loadSource(source);
   const text = `# Trial (ends 3 s)\nwith free-play, nodes 3\n${actions}`;
   const { scenario } = parseStory(text, vocabularyOf(protocol)).story;
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const run = Run.start(protocol, scenario);
   run.advanceTo(scenario.untilMicros);
   return run;

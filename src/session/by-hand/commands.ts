@@ -1,5 +1,5 @@
 import { nextMoveOf, stopTime } from '../../narration/by-hand.ts';
-import { hasLaterAction, loadGuide, nextStopMicros } from '../../narration/index.ts';
+import { hasLaterAction, loadNarrator, nextStopMicros } from '../../narration/index.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import { findStandstill } from '../../sim/run/by-hand.ts';
 import type { InterventionRecord } from '../../sim/run/record.ts';
@@ -20,7 +20,7 @@ export const stopTimeIn = (session: Session): void => {
   session.pause();
   withModule(
     session,
-    () => loadGuide(session.playback.theRun().protocol),
+    () => loadNarrator(session.playback.theRun().protocol),
     () => {
       pageLayout.showOnPhone('stage');
       const run = session.playback.theRun();

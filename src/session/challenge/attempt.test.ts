@@ -1,6 +1,6 @@
 import { assert, expect, it, vi } from 'vitest';
 import { loadChallenge } from '../../course/challenges/library.ts';
-import { captionOf, loadGuide, stopsOf } from '../../narration/index.ts';
+import { captionOf, loadNarrator, stopsOf } from '../../narration/index.ts';
 import { cardOperations, sendFrom } from '../actions/client-requests.ts';
 import { createAttempt } from './attempt.ts';
 import { captionSince } from './caption.ts';
@@ -78,7 +78,7 @@ it('offers a request on a card only while the challenge allows it', async () => 
 
 const open = async (id, moves = []) => {
   const loaded = await loadChallenge(id);
-  await loadGuide(loaded.protocol);
+  await loadNarrator(loaded.protocol);
   const attempt = createAttempt(loaded, moves, vi.fn());
   return { get: attempt.store.getState, view: createAttemptView(attempt, false) };
 };

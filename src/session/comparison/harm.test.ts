@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { compareSafeguard } from '../../hunt/safeguards/compare.ts';
 import { listSafeguards } from '../../hunt/safeguards/search.ts';
-import { loadGuide } from '../../narration/index.ts';
+import { loadNarrator } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { readPairedView } from '../../scenario/links/paired-view.ts';
@@ -14,7 +14,7 @@ import { shownStepOf } from './shown-stop.ts';
 
 const compareExperiment = async (id, rule, experimentId) => {
   const protocol = await loadProtocol(id);
-  const { experiments } = await loadGuide(protocol);
+  const { experiments } = await loadNarrator(protocol);
   const experiment = experiments.find((each) => each.id.startsWith(experimentId));
   const { nowMicros, scenario } = (await walkExperiment(protocol, experiment, () => {})).run();
   const found = await listSafeguards(protocol, scenario, nowMicros);

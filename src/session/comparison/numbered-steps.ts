@@ -4,7 +4,7 @@ import { lostWritesOf } from '../../check/durability/run-lost-writes.ts';
 import {
   episodeAt,
   followsPhases,
-  loadGuide,
+  loadNarrator,
   outcomesOf,
   type Stop,
   violationsOf,
@@ -78,7 +78,7 @@ export const findNumberedStep = async (
   isSummary: boolean,
   busyMicros: Micros | null,
 ): Promise<readonly Micros[] | undefined> => {
-  await Promise.all(runs.map(({ protocol }) => loadGuide(protocol)));
+  await Promise.all(runs.map(({ protocol }) => loadNarrator(protocol)));
   const own = runs.map(syncTimesOf);
   const tracks = runs.map((run, side) => {
     const all = listCountedStops(run);

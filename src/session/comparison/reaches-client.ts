@@ -1,6 +1,6 @@
 import { compareSafeguard } from '../../hunt/safeguards/compare.ts';
 import type { Safeguard } from '../../hunt/safeguards/safeguard.ts';
-import { loadGuide } from '../../narration/index.ts';
+import { loadNarrator } from '../../narration/index.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { recordRun } from './record-run.ts';
@@ -15,7 +15,7 @@ export const reachesClient = async (
   scenario: Scenario,
   safeguard: Safeguard,
 ): Promise<boolean> => {
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const { harmMicros, property, untilMicros } = safeguard;
   const { sides } = compareSafeguard(protocol, scenario, safeguard);
   const { run: real } = await recordRun(protocol, sides[0].scenario, 0);

@@ -2,7 +2,7 @@ import { groupBy } from '../../check/replicas/difference.ts';
 import {
   episodeAt,
   listRunStops,
-  loadGuide,
+  loadNarrator,
   momentOf,
   type OutcomeKind,
   type Stop,
@@ -60,7 +60,7 @@ const toRunStop = (run: Run, stop: Stop, hasEndings: boolean): RunStop => {
  * replies that it reports, since the script continues after it.
  */
 export const listStops = async (run: Run, hasEndings: boolean): Promise<readonly RunStop[]> => {
-  await loadGuide(run.protocol);
+  await loadNarrator(run.protocol);
   // Compute and cache each action's stops first, yielding between actions so that the page can draw.
   for (const actions of groupBy(run.interventions, ({ atMicros }) => `${atMicros}`)) {
     if (episodeAt(run, (actions.at(-1)?.index ?? 0) + 1))

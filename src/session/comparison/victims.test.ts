@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { loadGuide } from '../../narration/index.ts';
+import { loadNarrator } from '../../narration/index.ts';
 import { primaryBackup } from '../../protocols/primary-backup/index.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
 import { findVictim } from './victims.ts';
 
-await loadGuide(primaryBackup);
+await loadNarrator(primaryBackup);
 
 const runWith = (actions: string) =>
   storyRun(

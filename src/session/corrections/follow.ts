@@ -1,4 +1,4 @@
-import { loadGuide, type Task } from '../../narration/index.ts';
+import { loadNarrator, type Task } from '../../narration/index.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -135,7 +135,7 @@ export const followOwnWords = (session: Session): (() => void) => {
     else if (useAuthoring.getState().isAuthoring || reteller.isOutdated(run.scenario)) {
       const started: NonNullable<typeof job> = {};
       job = started;
-      loadGuide(run.protocol).then(
+      loadNarrator(run.protocol).then(
         () => {
           if (job === started) started.task = runInSlices(update(run));
         },

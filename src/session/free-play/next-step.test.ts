@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { builtInChallenges } from '../../course/challenges/entries.ts';
 import { textIds } from '../../course/chapters/library.ts';
 import { chapterOf } from '../../course/chapters/protocols.ts';
-import { episodeAt, loadedExperiments } from '../../narration/stops/guide.ts';
+import { episodeAt, loadedExperiments } from '../../narration/stops/narrator.ts';
 import { abd } from '../../protocols/abd/index.ts';
 import { protocols } from '../../protocols/index.ts';
 import { paxos } from '../../protocols/paxos/index.ts';

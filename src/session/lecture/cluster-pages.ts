@@ -1,4 +1,4 @@
-import { loadGuide } from '../../narration/index.ts';
+import { loadNarrator } from '../../narration/index.ts';
 import {
   type ActionRow,
   compareActions,
@@ -42,7 +42,7 @@ export const listPairMoments = async (
   partner: Partner,
   from: Moment,
 ): Promise<readonly Moment[]> => {
-  await Promise.all([protocol, partner.protocol].map(loadGuide));
+  await Promise.all([protocol, partner.protocol].map(loadNarrator));
   const first = Run.start(protocol, partner.basis);
   const second = Run.start(partner.protocol, partner.scenario);
   return [from, ...playStops(partner, [first, second], from)];
@@ -56,7 +56,7 @@ export const loadPairPages = async (
   view: View,
   signal: AbortSignal,
 ): Promise<readonly PairPage[]> => {
-  await Promise.all([protocol, partner.protocol].map(loadGuide));
+  await Promise.all([protocol, partner.protocol].map(loadNarrator));
   const [left, right] = nameClusters({ protocol, scenario: partner.basis }, partner);
   const first = { ...NO_CAPTION, title: left.title, scenario: partner.basis };
   const second = {

@@ -1,4 +1,4 @@
-import { followsPhases, loadGuide, type Stop, stopsInOrder } from '../../narration/index.ts';
+import { followsPhases, loadNarrator, type Stop, stopsInOrder } from '../../narration/index.ts';
 import { differencesOf } from '../../narration/setup.ts';
 import { isFreePlay } from '../../protocols/free-play.ts';
 import type { Micros } from '../../sim/data/time.ts';
@@ -29,7 +29,7 @@ export const findFirstChange = async (run: Run, shown: ShownRun): Promise<Micros
     scenario.seed === shown.scenario.seed &&
     differencesOf(protocol, scenario, shown.scenario).length > 0;
   if (!isChanged || run.eventCount > MAX_REPLAYED_EVENTS) return undefined;
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const earlier = Run.start(protocol, shown.scenario);
   if (!followsPhases(run) || !earlier.advanceSome(shown.endMicros, MAX_REPLAYED_EVENTS))
     return undefined;

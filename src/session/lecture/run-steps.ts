@@ -50,6 +50,6 @@ export function* runStepsBackwards({ playback, store }: Session): Generator<RunS
   }
 }
 
-/** Lists a session's stops from the first action to the moment shown, worded for a class. Call `loadGuide` first. */
+/** Lists a session's stops from the first action to the moment shown, worded for a class. Call `loadNarrator` first. */
 export const listRunSteps = (session: Session): readonly RunStep[] =>
   [...runStepsBackwards(session)].reverse();

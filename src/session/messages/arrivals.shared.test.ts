@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { nameFields } from '../../kit/algorithm/fields.ts';
 import { loadListing } from '../../kit/algorithm/parse.ts';
 import { createEpisodeSource } from '../../narration/episodes/episodes.ts';
-import { loadGuide } from '../../narration/index.ts';
+import { loadNarrator } from '../../narration/index.ts';
 import { isFinished, storiesUnderTest } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
@@ -46,7 +46,7 @@ export const tests: SharedTests = (protocol, runs) => {
   it('explains every type of message, and stops where one arrives after an action on it', async () => {
     const listing = await loadListing(protocol);
     const { episodeFrom } = createEpisodeSource(
-      { ...(await loadGuide(protocol)).phases, horizonMicros: HORIZON_MICROS },
+      { ...(await loadNarrator(protocol)).phases, horizonMicros: HORIZON_MICROS },
       [],
     );
     for (const { scenario, sent } of findSamples(protocol, runs))

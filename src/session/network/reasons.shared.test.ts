@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { namedOperationsOf, operationFor } from '../../narration/cluster.ts';
 import { parseActions } from '../../narration/experiments/experiment.ts';
-import { episodeAt, listRunStops, loadGuide, stopsOf } from '../../narration/index.ts';
+import { episodeAt, listRunStops, loadNarrator, stopsOf } from '../../narration/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
@@ -25,7 +25,7 @@ export const tests: SharedTests = (protocol) => {
 
   /** Takes some actions, and sends a request at 3 s. */
   const play = async (settings, actions: string, atMicros = seconds(1.5)): Promise<Run> => {
-    await loadGuide(protocol);
+    await loadNarrator(protocol);
     const run = Run.start(protocol, { ...usual, ...settings });
     run.advanceTo(atMicros);
     for (const action of actions ? parseActions(run, actions) : []) run.intervene(action);

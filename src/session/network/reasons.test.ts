@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { listGestures } from '../../narration/cluster/gestures.ts';
-import { listRunStops, loadGuide, outcomesOf } from '../../narration/index.ts';
+import { listRunStops, loadNarrator, outcomesOf } from '../../narration/index.ts';
 import { headlineOf } from '../../narration/results.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readRunnableFile } from '../../scenario/files/read-file.ts';
@@ -15,7 +15,7 @@ const RAFT = 'raft\nwith seed 42, c1 prefers n1, c2 prefers n3, timeout 150 ms';
 const captionsOf = async (setup: string, script: string): Promise<readonly string[]> => {
   const story = `# A bad network (ends 20 s)\non ${setup}\nwith free-play\n${script}`;
   const { protocol, scenario } = await readRunnableFile(story, loadProtocol);
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const run = Run.start(protocol, scenario);
   run.advanceTo(seconds(20));
   return listRunStops(run).map(headlineOf);

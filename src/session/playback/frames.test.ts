@@ -4,7 +4,7 @@ import {
   episodeAt,
   isForecasting,
   shownEpisode,
-} from '../../narration/stops/guide.ts';
+} from '../../narration/stops/narrator.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { tickClock } from '../../runtime/testing/test-clock.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';

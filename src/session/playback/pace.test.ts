@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { loadGuide } from '../../narration/index.ts';
+import { loadNarrator } from '../../narration/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { Run } from '../../sim/run/run.ts';
 import { type Activity, activityOf, nextPace, targetPace, waitFactor } from './pace.ts';
@@ -140,7 +140,7 @@ describe('the activity of a run', () => {
 });
 
 it('hurries through a wait in a small cluster, but not among many servers', async () => {
-  await loadGuide(raft);
+  await loadNarrator(raft);
   const factorWith = (nodes) => {
     const run = Run.start(raft, {
       protocol: 'raft',

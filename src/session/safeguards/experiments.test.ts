@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { listSafeguards } from '../../hunt/safeguards/search.ts';
-import { loadGuide } from '../../narration/index.ts';
+import { loadNarrator } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { walkExperiment } from '../testing/walks.ts';
 
@@ -18,7 +18,7 @@ it.each([
   ['mixed-consistency', 'cut-off-a-data-centre-as-it-pays', ['adopt']],
 ])('finds that the experiment %s/%s needs %j', async (id, experimentId, rules) => {
   const protocol = await loadProtocol(id);
-  const experiment = (await loadGuide(protocol)).experiments.find(
+  const experiment = (await loadNarrator(protocol)).experiments.find(
     (each) => each.id === experimentId,
   );
   const { run } = await walkExperiment(protocol, experiment, () => {});

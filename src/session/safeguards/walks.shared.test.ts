@@ -3,7 +3,7 @@ import { judgeRun } from '../../check/run/judge-run.ts';
 import { compareSafeguard } from '../../hunt/safeguards/compare.ts';
 import type { Safeguard } from '../../hunt/safeguards/safeguard.ts';
 import { listSafeguards } from '../../hunt/safeguards/search.ts';
-import { loadGuide } from '../../narration/index.ts';
+import { loadNarrator } from '../../narration/index.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
@@ -76,7 +76,7 @@ export const tests: SharedTests = (protocol) => {
     'names only rules whose link shows the same past, and then the harm',
     { count: 2, cost: 20, regressions: regressionSeedsOf(protocol, 'safeguards') },
     async (seeds) => {
-      const { experiments } = await loadGuide(protocol);
+      const { experiments } = await loadNarrator(protocol);
       for (const seed of seeds) {
         const pick = createPick(streamKey(seed, protocol.id));
         // Few random actions need a rule, so every other walk begins with an experiment.

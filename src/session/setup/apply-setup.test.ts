@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseActions } from '../../narration/experiments/set-up.ts';
 import { setManualTimeouts } from '../../narration/setup/timeouts.ts';
-import { loadedExperiments } from '../../narration/stops/guide.ts';
+import { loadedExperiments } from '../../narration/stops/narrator.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readScenarioFile } from '../../scenario/files/read-file.ts';
 import { REAL_SYSTEMS, systemSetupOf } from '../../scenario/real-systems.ts';

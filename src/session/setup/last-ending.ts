@@ -1,7 +1,7 @@
 import {
   advanceInSteps,
   episodeAt,
-  loadedGuide,
+  loadedNarrator,
   prepareEpisodeAt,
   type Task,
 } from '../../narration/index.ts';
@@ -20,7 +20,9 @@ export function* lastEndingOf(run: Run): Task<ShownEnding | undefined> {
   yield* prepareEpisodeAt(whole);
   const shown = episodeAt(whole);
   // A move in By hand mode shows no ending, but the narrator can still compute one, for when the cluster is at rest.
-  const episode = shown?.isMove ? loadedGuide(whole)?.episodeFrom(whole, shown.fromEvent) : shown;
+  const episode = shown?.isMove
+    ? loadedNarrator(whole)?.episodeFrom(whole, shown.fromEvent)
+    : shown;
   const stop = episode?.stops.findLast(({ ending }) => ending);
   if (stop?.ending === undefined) return undefined;
   const judged =

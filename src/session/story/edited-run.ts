@@ -1,4 +1,4 @@
-import { hasWorkload, loadGuide, type Task } from '../../narration/index.ts';
+import { hasWorkload, loadNarrator, type Task } from '../../narration/index.ts';
 import {
   findToldSteps,
   isEditedRun,
@@ -77,7 +77,7 @@ export const keepSteps = ({ script }: Scenario, edited: Scenario): boolean => {
 export const loadSteps = async (story: Story, isWanted = (): boolean => true): Promise<void> => {
   const { protocol, scenario } = story;
   if (scenario.story !== undefined || !mayRetell(story) || keepSteps(scenario, scenario)) return;
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   function* borrow(onEnd: () => void): Task<void> {
     try {
       const steps = findNarration(protocol, scenario);

@@ -1,4 +1,4 @@
-import { loadGuide } from '../../narration/index.ts';
+import { loadNarrator } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { milliseconds, seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -53,10 +53,10 @@ export const writeWith = (changes: Readonly<Record<string, string>>): Scenario =
   ],
 });
 
-/** Starts a scenario, with its protocol's guide loaded. */
+/** Starts a scenario, with its protocol's narrator loaded. */
 export const startScript = async (scenario: Scenario): Promise<Run> => {
   const protocol = await loadProtocol(scenario.protocol);
   invariant(protocol, `There is no protocol ${scenario.protocol}.`);
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   return Run.start(protocol, scenario);
 };

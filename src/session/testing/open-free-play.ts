@@ -1,4 +1,4 @@
-import { currentOutcome, loadGuide } from '../../narration/index.ts';
+import { currentOutcome, loadNarrator } from '../../narration/index.ts';
 import type { Stop } from '../../narration/model/stop.ts';
 import { openingMicrosOf } from '../../narration/setup.ts';
 import { nextStopMicros } from '../../narration/stops/stops.ts';
@@ -21,7 +21,7 @@ export const openFreePlay = async (
   settings: Partial<Scenario> = {},
   atMicros?: number,
 ) => {
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const session = createSession();
   const run = session.playback.theRun;
   const settle = (): void => {

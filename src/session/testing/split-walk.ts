@@ -1,7 +1,7 @@
 /** Checks what is said of a partition's writes against the clients' history and the servers' copies. */
 import { expect } from 'vitest';
 import { holdingsAt, membersOf } from '../../narration/cluster.ts';
-import { bulletinsSince, episodeAt, loadGuide } from '../../narration/index.ts';
+import { bulletinsSince, episodeAt, loadNarrator } from '../../narration/index.ts';
 import { MAX_PAST_EVENTS } from '../../narration/lookahead/retained-events.ts';
 import { headlineOf, judge, listHistory, resultsOf } from '../../narration/results.ts';
 import type { Operation, OperationRecord } from '../../sim/clients/operation.ts';
@@ -118,7 +118,7 @@ export const checkSplitWalk = async (
   seed: number,
   lines: string[],
 ): Promise<void> => {
-  const { phases } = await loadGuide(protocol);
+  const { phases } = await loadNarrator(protocol);
   const pick = createPick(streamKey(seed, protocol.id));
   const run = Run.start(protocol, { ...drawSetup(protocol, pick), seed }, { monitors: false });
   lines.push(JSON.stringify([run.scenario.nodes, run.scenario.parameters]));

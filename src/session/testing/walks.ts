@@ -1,5 +1,5 @@
 import { namedOperationsOf, operationFor } from '../../narration/cluster/named-operations.ts';
-import { loadGuide } from '../../narration/index.ts';
+import { loadNarrator } from '../../narration/index.ts';
 import { nextRepair } from '../../narration/recovery/repair.ts';
 import { sizesOf, variantsOf } from '../../narration/setup/modes.ts';
 import { canChange, changeSetup } from '../../narration/setup/setup.ts';
@@ -172,7 +172,7 @@ export const walkAtRandom = async (
     ...(seed % 3 === 2 && rules.length > 0 && { rulesOff: [pick(rules)] }),
   });
   if (isExperiment) {
-    const { experiments } = await loadGuide(protocol);
+    const { experiments } = await loadNarrator(protocol);
     begin(play, pick(experiments.filter(({ placement }) => !placement || isPlaced(setup))));
     takeActions(play, pick, pick([1, 2]));
     finishExperiment(play);

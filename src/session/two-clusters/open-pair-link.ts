@@ -1,4 +1,4 @@
-import { loadGuide } from '../../narration/index.ts';
+import { loadNarrator } from '../../narration/index.ts';
 import { loadPair, withRepair } from '../../narration/pairs.ts';
 import type { LinkProblem } from '../../scenario/links/link-problem.ts';
 import type { Partner } from '../../scenario/links/partner-link.ts';
@@ -55,8 +55,8 @@ export const openPairLink = async (
     const [run, second] = await Promise.all([
       beginRun(protocol, scenario, start.atMicros),
       beginRun(partner.protocol, partner.scenario, start.atMicros),
-      loadGuide(protocol),
-      loadGuide(partner.protocol),
+      loadNarrator(protocol),
+      loadNarrator(partner.protocol),
     ]);
     if (signal.aborted) return null;
     const { atMicros, eventCount } = opensAtEnding

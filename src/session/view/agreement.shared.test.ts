@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { loadGuide } from '../../narration/index.ts';
+import { loadNarrator } from '../../narration/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
@@ -22,7 +22,7 @@ export const tests: SharedTests = (protocol) => {
     'gives a result one word and colour in every view, and takes no final word back',
     { count: 2, cost: 15, regressions: regressionSeedsOf(protocol, 'agreement') },
     async (seeds) => {
-      const { phases } = await loadGuide(protocol);
+      const { phases } = await loadNarrator(protocol);
       for (const seed of seeds)
         expect(examineViews(playHastily(protocol, seed), phases).faults).toEqual([]);
     },

@@ -5,7 +5,7 @@ import { defineProtocol, done, found, ms } from '../../kit/index.ts';
 import { fatesOf } from '../../narration/endings/fates.ts';
 import { finalStateOf } from '../../narration/endings/final-state.ts';
 import { clusterOf } from '../../narration/failures/findings.ts';
-import { episodeAt, loadedPhases, loadedTags, loadGuide } from '../../narration/index.ts';
+import { episodeAt, loadedPhases, loadedTags, loadNarrator } from '../../narration/index.ts';
 import { judgeMoment } from '../../narration/moments/judge.ts';
 import { compareTotals } from '../../narration/pairs/totals.ts';
 import { harmAt } from '../../narration/violations.ts';
@@ -28,7 +28,7 @@ const split =
 /** Takes actions in free play, by their time in microseconds. */
 const play = async (source, actions, settings = {}): Promise<Run> => {
   const protocol = typeof source === 'string' ? await loadProtocol(source) : source;
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const run = Run.start(protocol, { ...freePlayOf(protocol).scenario, ...settings });
   for (const [micros, steps] of Object.entries(actions)) {
     run.advanceTo(Number(micros));
@@ -103,7 +103,7 @@ it.each([
 
 it('uses that word in a story’s caption, callout and card too', async () => {
   const cops = await loadProtocol('cops');
-  await loadGuide(cops);
+  await loadNarrator(cops);
   const { scenario } = cops.scenarios.find(({ id }) => id === 'cut-off-data-centre');
   const run = Run.start(cops, scenario);
   run.advanceTo(580_000);

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { listRunStops, loadGuide } from '../../narration/index.ts';
+import { listRunStops, loadNarrator } from '../../narration/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { OPEN_SUBJECT } from '../../scenario/stories/subject.ts';
@@ -8,7 +8,7 @@ import { readerOf } from '../history/run-reader.ts';
 import { performExperiment } from '../testing/standard-experiments.ts';
 import { clusterSummaryOf } from './cluster-summary.ts';
 
-await loadGuide(raft);
+await loadNarrator(raft);
 
 it('makes no forecast at a moment that a seek only passes', () => {
   const run = Run.start(raft, freePlayOf(raft).scenario);

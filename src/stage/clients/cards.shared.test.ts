@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { walkWithMarks } from '../../narration/cluster/testing/marked-walk.ts';
-import { loadGuide } from '../../narration/index.ts';
+import { loadNarrator } from '../../narration/index.ts';
 import { clientCardOf, formatCard } from '../../narration/results.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { OperationsLog } from '../../sim/clients/operations-log.ts';
@@ -36,7 +36,7 @@ export const tests: SharedTests = (protocol) => {
   it.each([1, 2])(
     'draws a card from its client’s history alone, also after rewinding (seed %i)',
     async (seed) => {
-      await loadGuide(protocol);
+      await loadNarrator(protocol);
       const builder = new StageViewBuilder();
       const moments: (readonly [Run, number])[] = [];
       for (const run of walkWithMarks(protocol, seed)) {

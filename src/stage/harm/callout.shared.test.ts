@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { loadGuide } from '../../narration/index.ts';
+import { loadNarrator } from '../../narration/index.ts';
 import { formatHarm } from '../../narration/violations/marked-harm.ts';
 import { harmAt } from '../../narration/violations.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
@@ -63,7 +63,7 @@ const allFaultsOf = (session): readonly string[] =>
 export const appliesTo = isRegistered;
 
 export const tests: SharedTests = async (protocol, runs) => {
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const counterexamples = protocol.ruleScenarios?.() ?? [];
 
   it.each(counterexamples)(

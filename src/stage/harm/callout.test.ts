@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { copiesAt, holdingsAt } from '../../narration/cluster.ts';
-import { loadGuide } from '../../narration/index.ts';
+import { loadNarrator } from '../../narration/index.ts';
 import { harmAt } from '../../narration/violations.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
@@ -24,7 +24,7 @@ const harmOf = (session) => session.store.getState().harm;
 
 const openStory = async (id: string, story: string, atMillis: number, change = (same) => same) => {
   const protocol = await loadProtocol(id);
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const { scenario } = protocol.scenarios.find((each) => each.id === story);
   return withHarm(openAt(change(protocol), scenario, milliseconds(atMillis)));
 };
@@ -32,7 +32,7 @@ const openStory = async (id: string, story: string, atMillis: number, change = (
 /** Partitions at 1 s, writes cocoa on the larger side at 2 s and milk at the old leader at 3 s, and heals at 4 s. */
 const splitAndHeal = async (id: string, atMillis: number, rulesOff: readonly string[] = []) => {
   const protocol = await loadProtocol(id);
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const off = rulesOff.length > 0 && { rulesOff, rulesOffFromMicros: milliseconds(2_900) };
   const run = Run.start(protocol, { ...freePlayOf(protocol).scenario, ...off });
   const leaderOf = (ids) =>

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { isForecasting } from '../../narration/stops/guide.ts';
+import { isForecasting } from '../../narration/stops/narrator.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { writeNow } from '../../session/actions/instant-requests.ts';
 import { partitionServers } from '../../session/network/create-partition.ts';

@@ -5,7 +5,7 @@ import { judgeRun } from '../../check/run/judge-run.ts';
 import { loadCustomProtocols } from '../../cli/custom/load.ts';
 import { protocolTemplate } from '../../cli/new/template.ts';
 import { temporaryFolder } from '../../cli/testing/temporary-folder.ts';
-import { listRunStops, loadGuide } from '../../narration/index.ts';
+import { listRunStops, loadNarrator } from '../../narration/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { protocols } from '../../protocols/index.ts';
 import { loadSource } from '../../sandbox/protocol/register.ts';
@@ -47,7 +47,7 @@ const loadBoth = async (source: string): Promise<readonly Protocol[]> => {
   const folder = temporaryFolder({ 'file.ts': source });
   const { protocols: native } = await loadCustomProtocols([join(folder, 'file.ts')]);
   const both = [native[0], await loadSource(source)];
-  await Promise.all(both.map(loadGuide));
+  await Promise.all(both.map(loadNarrator));
   return both;
 };
 

@@ -1,6 +1,6 @@
 /* Takes random actions in each machine, and compares every ending and its rows with the servers' own variables. */
 import { describe, expect, it } from 'vitest';
-import { listRunStops, loadGuide } from '../../narration/index.ts';
+import { listRunStops, loadNarrator } from '../../narration/index.ts';
 import { ALLOWS_NOTHING, fatesAt, headlineOf, toRow } from '../../narration/results.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { operationIdOf } from '../../sim/data/identifiers.ts';
@@ -155,7 +155,7 @@ describe.each(MACHINES)('the endings of %s', (name) => {
     ['after its "Try:"', TRY_CHANGES[name]],
   ])('agree with its servers, %s', async (_, change) => {
     const protocol = await loadMachine(name, change);
-    await loadGuide(protocol);
+    await loadNarrator(protocol);
     for (const seed of SEEDS) {
       const run = playRandomly(protocol, seed);
       const serversAfter = (eventCount: number) =>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { listRunStops, loadGuide } from '../../narration/index.ts';
+import { listRunStops, loadNarrator } from '../../narration/index.ts';
 import { headlineOf } from '../../narration/results.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { milliseconds } from '../../sim/data/time.ts';
@@ -51,7 +51,7 @@ it.each([
   ['a server that has no votes', false],
 ])('says whether the lock is lost with %s', async (_, isLost) => {
   const protocol = await loadSource(LOCK);
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const run = Run.start(protocol, freePlayOf(protocol).scenario);
   run.advanceTo(milliseconds(1));
   while (isLost && holdersOf(run).length === 0) run.advanceTo(run.nowMicros + milliseconds(5));

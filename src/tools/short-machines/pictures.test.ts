@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { listRunStops, loadGuide, outcomeLogOf } from '../../narration/index.ts';
+import { listRunStops, loadNarrator, outcomeLogOf } from '../../narration/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -12,7 +12,7 @@ const WRITE = request('c1', { kind: 'put', key: 'x', value: '1' });
 /** Plays the actions, one each second. Lists the captions, and each quorum with the one that it is drawn against. */
 const play = async (name: string, actions: readonly object[]) => {
   const protocol = await loadMachine(name);
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const script = actions.map((intervention, index) => ({
     atMicros: seconds(index + 1),
     intervention,

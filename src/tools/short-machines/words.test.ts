@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { listRunStops, loadGuide, outcomeLogOf } from '../../narration/index.ts';
+import { listRunStops, loadNarrator, outcomeLogOf } from '../../narration/index.ts';
 import { ALLOWS_NOTHING, fatesAt, headlineOf, toRow } from '../../narration/results.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { milliseconds } from '../../sim/data/time.ts';
@@ -28,7 +28,7 @@ const play = async (
   actions: Readonly<Record<number, object>>,
   restMillis = 500,
 ) => {
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const run = Run.start(protocol, freePlayOf(protocol).scenario);
   for (const [millis, action] of Object.entries(actions)) {
     run.advanceTo(milliseconds(Number(millis)));

@@ -7,7 +7,7 @@ import { milliseconds, seconds } from '../../../sim/data/time.ts';
 import { Run } from '../../../sim/run/run.ts';
 import type { Intervention } from '../../../sim/scenario/intervention.ts';
 import { fatesAt } from '../../endings/rows.ts';
-import { endingOf } from '../../episodes/load-guide.ts';
+import { endingOf } from '../../episodes/load-narrator.ts';
 import type { FateClaim } from '../../model/claim.ts';
 import { judge } from '../../model/result.ts';
 import type { Stop } from '../../model/stop.ts';

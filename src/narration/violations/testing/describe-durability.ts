@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { randomSearch } from '../../../protocols/testing/every-folder/random-search.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { isSoak } from '../../../sim/testing/soak.ts';
-import { loadGuide } from '../../index.ts';
+import { loadNarrator } from '../../index.ts';
 import { findRenamingFaults, readBack } from './read-back.ts';
 
 /** Declares the random searches that test what a store says of its acknowledged writes. */
@@ -15,7 +15,7 @@ export const describeDurability = (
     'reads no lost write again, and shows no missing write in green',
     { count, cost: 5, regressions },
     async (seeds) => {
-      const { phases } = await loadGuide(protocol);
+      const { phases } = await loadNarrator(protocol);
       const counts: Record<string, number> = {};
       for (const seed of seeds) {
         const found = readBack(protocol, phases, seed);

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { listRunStops, loadGuide } from '../../../narration/index.ts';
+import { listRunStops, loadNarrator } from '../../../narration/index.ts';
 import { listCaptions } from '../../../narration/stops/to-story.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { readNow } from '../../../session/actions/instant-requests.ts';
@@ -164,7 +164,7 @@ describe('a result that shares its instant with the next request', () => {
 
 it('asks for no turn that is already recorded', async () => {
   const protocol = await loadProtocol('raft');
-  const { experiments } = await loadGuide(protocol);
+  const { experiments } = await loadNarrator(protocol);
   const play = await walkExperiment(
     protocol,
     experiments.find(({ turns }) => turns?.length),
@@ -187,7 +187,7 @@ it.each([
   'keeps the scene and the answer of an experiment in %s, in other words too',
   async (id, title) => {
     const protocol = await loadProtocol(id);
-    const { experiments } = await loadGuide(protocol);
+    const { experiments } = await loadNarrator(protocol);
     const experiment = experiments.find((each) => each.title === title);
     const { run } = await walkExperiment(protocol, experiment, () => {});
     const subjects = listCaptions(run()).map(({ stop }) => stop.subject);

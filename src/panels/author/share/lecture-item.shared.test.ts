@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { currentOutcome, loadGuide, nextStopMicros } from '../../../narration/index.ts';
+import { currentOutcome, loadNarrator, nextStopMicros } from '../../../narration/index.ts';
 import { freePlayOf } from '../../../protocols/free-play.ts';
 import { isRegistered } from '../../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
@@ -90,7 +90,7 @@ export const tests: SharedTests = (protocol) => {
   beforeEach(async () => {
     vi.stubGlobal('location', new URL('https://example.org/'));
     vi.stubGlobal('matchMedia', () => ({ matches: true }));
-    await loadGuide(protocol);
+    await loadNarrator(protocol);
     const { opensAtMicros = 0, scenario } = freePlayOf(protocol);
     pageSession.open(protocol, scenario, Math.max(opensAtMicros, 1_000), { isPausePressed: true });
   });
@@ -187,7 +187,7 @@ export const tests: SharedTests = (protocol) => {
     it('plays a found run from its start, although it was opened at its end', async () => {
       const { scenario } = storyRun(protocol, FOUND);
       pageSession.open(protocol, scenario, scenario.untilMicros, { isPausePressed: true });
-      await loadGuide(protocol);
+      await loadNarrator(protocol);
       const captions = await present(protocol);
       expect(captions[0]).not.toContain('violated');
       expect(captions.slice(2).join()).toContain('violated');
@@ -204,7 +204,7 @@ export const tests: SharedTests = (protocol) => {
   });
 
   it('plays an experiment that was only opened up to its answer', async () => {
-    const { experiments } = await loadGuide(protocol);
+    const { experiments } = await loadNarrator(protocol);
     // One without a setup has the same script as untouched free play.
     const bare = experiments.find(({ setup }) => !setup?.length);
     startExperiment(pageSession, bare ?? pick('experiment', experiments), true);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { describeFigure } from '../../../figures/describe.ts';
 import { figureInput } from '../../../kit/figures/input.ts';
-import { loadGuide } from '../../../narration/index.ts';
+import { loadNarrator } from '../../../narration/index.ts';
 import { outcomesOf } from '../../../narration/outcomes/run-outcomes.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { performExperiment } from '../../../session/testing/standard-experiments.ts';
@@ -57,7 +57,7 @@ test('no longer strikes out a write that has been committed at another index', a
   const protocol = await loadProtocol('pbft');
   const { run } = await walkExperiment(
     protocol,
-    (await loadGuide(protocol)).experiments[0],
+    (await loadNarrator(protocol)).experiments[0],
     () => {},
   );
   const discard = () => replicaMarksOf(run(), figureInput(run()).nodes).discard;

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { LinkedChallenge } from '../../../course/challenges/address.ts';
 import type { Game } from '../../../course/challenges/game.ts';
 import { challengeKey } from '../../../course/work.ts';
-import { awaitsGuide, isForecasting } from '../../../narration/index.ts';
+import { isForecasting, isWaitingForNarrator } from '../../../narration/index.ts';
 import { type Attempt, createAttempt } from '../../../session/challenge/attempt.ts';
 import { captionSince } from '../../../session/challenge/caption.ts';
 import { keepMovesInAddress } from '../../../session/challenge/shared-moves.ts';
@@ -87,7 +87,8 @@ interface CaptionProps {
 
 const Caption = ({ briefing, children, game, view }: CaptionProps) => {
   const isBusy = useSession(
-    ({ run }) => view.isGliding() || (run !== null && (awaitsGuide(run) || isForecasting(run))),
+    ({ run }) =>
+      view.isGliding() || (run !== null && (isWaitingForNarrator(run) || isForecasting(run))),
   );
   usePending(isBusy);
   const text = useSession(({ mode, run }) => {

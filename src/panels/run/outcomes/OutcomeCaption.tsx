@@ -1,9 +1,9 @@
 import {
   awaitsCaptions,
-  awaitsGuide,
   captionOf,
   currentOutcome,
   isForecasting,
+  isWaitingForNarrator,
   pausedCaptionOf,
 } from '../../../narration/index.ts';
 import { explainOnce } from '../../../session/lecture/explain-once.ts';
@@ -34,7 +34,9 @@ export const OutcomeCaption = ({ fallback = '' }: { readonly fallback?: string }
   const outcome = run === null || isSeeking ? null : currentOutcome(run);
   // Read this through a store selector, so that a change counts as a state change. React drops the effects of a render
   // in which no state has changed.
-  const isComputing = useSession(() => run !== null && (awaitsGuide(run) || isForecasting(run)));
+  const isComputing = useSession(
+    () => run !== null && (isWaitingForNarrator(run) || isForecasting(run)),
+  );
   usePending(isComputing);
   const isLoading = useSession(() => run !== null && awaitsCaptions(run));
   const heldCaption = useSession(({ held }) => held?.shown?.caption);

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { setUpExperiment } from '../../../narration/experiments/set-up.ts';
-import { loadGuide } from '../../../narration/index.ts';
+import { loadNarrator } from '../../../narration/index.ts';
 import { ALLOWS_NOTHING, lookOf } from '../../../narration/model/report.ts';
 import { outcomesOf, violationsOf } from '../../../narration/outcomes/run-outcomes.ts';
-import { episodeAt } from '../../../narration/stops/guide.ts';
+import { episodeAt } from '../../../narration/stops/narrator.ts';
 import { ruleStory } from '../../../protocols/testing/conformance.ts';
 import { libraryRun, runOf } from '../../../protocols/testing/scenario-runs.ts';
 import { twoPhaseCommit } from '../../../protocols/two-phase-commit/index.ts';
@@ -111,7 +111,7 @@ test('the phases of a short write can each be clicked, and scrubbing to a positi
 });
 
 test('the votes of a transaction get a mark, and its commit only one', async () => {
-  await loadGuide(twoPhaseCommit);
+  await loadNarrator(twoPhaseCommit);
   const run = setUpExperiment(twoPhaseCommit, {
     title: 'Commit',
     setup: ['c1 transaction b=1 c=1 to n1', { waitMillis: 200 }],

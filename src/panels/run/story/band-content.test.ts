@@ -5,7 +5,7 @@ import { withStateChanges } from '../../../kit/statechart/state-changes.ts';
 import {
   awaitsResults,
   loadedExperiments,
-  loadGuide,
+  loadNarrator,
   setAnimated,
 } from '../../../narration/index.ts';
 import { freePlayOf } from '../../../protocols/free-play.ts';
@@ -27,7 +27,7 @@ beforeEach(() => {
 });
 
 it.each([raft, gossip])('tells a link’s partition at time 0 in $id', async (protocol) => {
-  await loadGuide(protocol);
+  await loadNarrator(protocol);
   const intervention = { kind: 'partition', groups: [['n1']] } as const;
   const scenario = { ...freePlayOf(protocol).scenario, script: [{ atMicros: 0, intervention }] };
   pageSession.open(protocol, scenario, 0, { isPausePressed: true });
@@ -35,7 +35,7 @@ it.each([raft, gossip])('tells a link’s partition at time 0 in $id', async (pr
 });
 
 it('does not introduce the protocol while a link’s caption is being computed', async () => {
-  await loadGuide(raft);
+  await loadNarrator(raft);
   const script = [{ atMicros: 1_000_000, intervention: { kind: 'kill', node: 'n3' } }];
   pageSession.open(raft, { ...freePlayOf(raft).scenario, script }, 1_100_000, {
     isPausePressed: true,
@@ -47,7 +47,7 @@ it('does not introduce the protocol while a link’s caption is being computed',
 });
 
 it('has a caption in every frame of Play while a long run’s results are computed', async () => {
-  await loadGuide(raft);
+  await loadNarrator(raft);
   const script = Array.from({ length: 40 }, (_, index) => ({
     atMicros: 1_000_000 + index * 100_000,
     intervention: {
@@ -183,7 +183,7 @@ describe('a user’s protocol that nobody has touched', () => {
       states: { follower: { after: { timeout: 'leader' } }, leader: {} },
     });
     const protocol = withStateChanges(defineProtocol({ id: 'eager', machine, invariants }));
-    await loadGuide(protocol);
+    await loadNarrator(protocol);
     session.open(protocol, freePlayOf(protocol).scenario, 0, { play: true });
   };
   const playUntil = (isThere: () => boolean): void => {

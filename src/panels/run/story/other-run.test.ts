@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { loadGuide } from '../../../narration/index.ts';
+import { loadNarrator } from '../../../narration/index.ts';
 import { mayHaveTwin } from '../../../narration/local.ts';
 import { findTwin } from '../../../narration/run-twins.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
@@ -12,7 +12,7 @@ it.each(['two-phase-commit', 'two-generals', 'byzantine-generals'])(
   'leaves a story of %s for another run, and returns to its caption',
   async (id) => {
     const protocol = await loadProtocol(id);
-    await loadGuide(protocol);
+    await loadNarrator(protocol);
     const session = createSession();
     const readCaption = (): string => {
       while (session.store.getState().pendingSeek) session.frame(100);

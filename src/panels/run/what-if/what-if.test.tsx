@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { episodeAt } from '../../../narration/stops/guide.ts';
+import { episodeAt } from '../../../narration/stops/narrator.ts';
 import { findDecidingStep } from '../../../narration/what-if/deciding-step.ts';
 import { fillTable } from '../../../narration/what-if/fill-table.ts';
 import { loadProtocol } from '../../../protocols/index.ts';

@@ -2,7 +2,7 @@
 import { act } from '@testing-library/react';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { turnActions } from '../../../narration/dial.ts';
-import { awaitsGuide, isForecasting } from '../../../narration/stops/guide.ts';
+import { isForecasting, isWaitingForNarrator } from '../../../narration/stops/narrator.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { openDial } from '../../../session/network/open-dial.ts';
 import { openSetup, openWholeRun } from '../../../session/page/column.ts';
@@ -65,7 +65,7 @@ const settle = async () => {
   for (let quiet = 0; quiet < 3; ) {
     const before = JSON.stringify(screen());
     await act(() => vi.dynamicImportSettled());
-    const isBusy = isForecasting(run()) || awaitsGuide(run());
+    const isBusy = isForecasting(run()) || isWaitingForNarrator(run());
     quiet = isBusy || JSON.stringify(screen()) !== before ? 0 : quiet + 1;
   }
 };

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { act, cleanup, render } from '@testing-library/react';
 import { afterEach, expect, it, onTestFinished } from 'vitest';
-import { loadGuide } from '../../../../narration/index.ts';
+import { loadNarrator } from '../../../../narration/index.ts';
 import { freePlayOf } from '../../../../protocols/free-play.ts';
 import { stopClock, tickClock } from '../../../../runtime/testing/test-clock.ts';
 import { loadSource } from '../../../../sandbox/protocol/register.ts';
@@ -46,7 +46,7 @@ const machine = setup({
 export default defineProtocol({ id: 'counting', machine });`;
 
 const protocol = await loadSource(SOURCE);
-await loadGuide(protocol);
+await loadNarrator(protocol);
 afterEach(cleanup);
 
 const perform = (action: () => unknown): void =>

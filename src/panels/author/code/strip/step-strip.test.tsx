@@ -2,7 +2,7 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
 import { deliveryOf, stopTime } from '../../../../narration/by-hand.ts';
-import { captionOf, currentOutcome, loadGuide } from '../../../../narration/index.ts';
+import { captionOf, currentOutcome, loadNarrator } from '../../../../narration/index.ts';
 import { freePlayOf } from '../../../../protocols/free-play.ts';
 import { loadSource } from '../../../../sandbox/protocol/register.ts';
 import { goToLineRun } from '../../../../session/follow/walk-code.ts';
@@ -51,7 +51,7 @@ export default defineProtocol({ id: 'mine', machine });
 `;
 
 const protocol = await loadSource(SOURCE);
-await loadGuide(protocol);
+await loadNarrator(protocol);
 afterEach(cleanup);
 
 const run = () => pageSession.playback.theRun();

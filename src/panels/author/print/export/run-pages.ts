@@ -3,7 +3,7 @@ import {
   formatAsEarlier,
   hasAccount,
   hasHappened,
-  loadGuide,
+  loadNarrator,
   MOST_EVENTS_READ,
   stopsOf,
 } from '../../../../narration/index.ts';
@@ -86,7 +86,7 @@ export const loadRunPages = async (
   shown: View,
   signal: AbortSignal,
 ): Promise<Pick<Printout, 'omission' | 'pages'>> => {
-  await loadGuide(run.protocol);
+  await loadNarrator(run.protocol);
   const { scenario, steps } = await listSteps(run, signal);
   const kept = keepLatestActions(steps, ({ isAction }) => isAction);
   const entries = kept.map((step) => ({ ...step, scenario }));
@@ -111,7 +111,7 @@ export const loadBothRunsPages = async (
   other: SharedView,
   signal: AbortSignal,
 ): Promise<Pick<Printout, 'pages'>> => {
-  await loadGuide(first.protocol);
+  await loadNarrator(first.protocol);
   const { twin } = currentBranch(other.tree);
   const loadPage = async (shared: SharedView): Promise<Page> => {
     const view = await openStill(shared.protocol, shared, shared.view, signal);

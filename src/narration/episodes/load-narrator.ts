@@ -1,24 +1,26 @@
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Stop } from '../model/stop.ts';
-import { accountSources, cachedGuide, type Guide } from '../stops/guide.ts';
+import { accountSources, cachedNarrator, type Narrator } from '../stops/narrator.ts';
 
 /**
- * Loads a protocol's narrator, which computes its captions. Unlike `loadGuide`, it skips the code that narrates scripts
+ * Loads a protocol's narrator, which computes its captions. Unlike `loadNarrator`, it skips the code that narrates scripts
  * for changed algorithms, which imports every checker.
  */
-export const loadCaptions = (protocol: Protocol): Promise<Guide> =>
-  cachedGuide(protocol, async () => (await import('./create-guide.ts')).createGuide(protocol));
+export const loadCaptions = (protocol: Protocol): Promise<Narrator> =>
+  cachedNarrator(protocol, async () =>
+    (await import('./create-narrator.ts')).createNarrator(protocol),
+  );
 
 /** Loads what is needed to step through a protocol's runs by phase. */
-export const loadGuide = async (protocol: Protocol): Promise<Guide> => {
-  const [guide, code] = await Promise.all([
+export const loadNarrator = async (protocol: Protocol): Promise<Narrator> => {
+  const [narrator, code] = await Promise.all([
     loadCaptions(protocol),
     accountSources.entries.has(protocol) ? null : import('./account.ts'),
   ]);
   if (code !== null && !accountSources.entries.has(protocol))
-    accountSources.entries.set(protocol, code.createAccountSource(guide.phases));
-  return guide;
+    accountSources.entries.set(protocol, code.createAccountSource(narrator.phases));
+  return narrator;
 };
 
 /**
@@ -27,6 +29,6 @@ export const loadGuide = async (protocol: Protocol): Promise<Guide> => {
  */
 export const endingOf = async (run: Run): Promise<Stop | undefined> => {
   const action = run.interventions.findLast(({ index }) => index < run.eventCount);
-  const { episodeFrom } = await loadGuide(run.protocol);
+  const { episodeFrom } = await loadNarrator(run.protocol);
   return episodeFrom(run, action ? action.index + 1 : run.firstEventCount).stops.at(-1);
 };

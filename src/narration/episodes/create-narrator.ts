@@ -10,7 +10,7 @@ import { recallElection } from '../endings/user-leaders.ts';
 import { loadExperiments } from '../experiments/experiment.ts';
 import { toEndingBulletin } from '../news/ending-bulletin.ts';
 import { listViolationRows, recallEarlierViolations } from '../news/user-violations.ts';
-import type { Guide } from '../stops/guide.ts';
+import type { Narrator } from '../stops/narrator.ts';
 import { withViolations } from '../stops/violation-stops.ts';
 import { createEpisodeSource } from './episodes.ts';
 import { createMoveSource } from './moves.ts';
@@ -19,7 +19,7 @@ import { createMoveSource } from './moves.ts';
  * Loads a protocol's phases and experiments, and creates its narrator: the object that computes the stops and captions
  * of its runs.
  */
-export const createGuide = async (protocol: Protocol): Promise<Guide> => {
+export const createNarrator = async (protocol: Protocol): Promise<Narrator> => {
   const { phases: declared = {} } = protocol;
   const changes = stateChangesOf(protocol);
   const [phases, experiments, transitions] = await Promise.all([

@@ -55,7 +55,7 @@ export interface ViolationRow {
 /**
  * A protocol's narrator: the object that computes the stops and captions of its runs, from its phases and experiments.
  */
-export interface Guide extends Episodes {
+export interface Narrator extends Episodes {
   readonly phases: Phases<never>;
   readonly experiments: readonly FreePlayExperiment[];
   /** The source of episodes for a run that has moves made in By hand mode. */
@@ -79,28 +79,28 @@ export interface Guide extends Episodes {
 }
 
 /** The narrators that have loaded, by protocol. */
-export const guides = new LoadCache<Protocol, Guide>();
+export const loadedNarrators = new LoadCache<Protocol, Narrator>();
 
 /** By protocol, the source of episodes that replaces the narrator's own in a run for which `hasAccount` is true. */
 export const accountSources = new LoadCache<Protocol, Episodes>();
 
 /** Returns a protocol's narrator, and calls `create` only if none is cached. */
-export const cachedGuide = async (
+export const cachedNarrator = async (
   protocol: Protocol,
-  create: () => Promise<Guide>,
-): Promise<Guide> => {
-  const guide = guides.entries.get(protocol) ?? (await create());
-  if (!guides.entries.has(protocol)) guides.entries.set(protocol, guide);
-  return guide;
+  create: () => Promise<Narrator>,
+): Promise<Narrator> => {
+  const narrator = loadedNarrators.entries.get(protocol) ?? (await create());
+  if (!loadedNarrators.entries.has(protocol)) loadedNarrators.entries.set(protocol, narrator);
+  return narrator;
 };
 
 /** Returns a protocol's phases, or undefined until its narrator has loaded. */
-export const loadedPhases = (protocol: Protocol): Guide['phases'] | undefined =>
-  guides.entries.get(protocol)?.phases;
+export const loadedPhases = (protocol: Protocol): Narrator['phases'] | undefined =>
+  loadedNarrators.entries.get(protocol)?.phases;
 
 /** Returns a protocol's experiments, or an empty list until its narrator has loaded. */
-export const loadedExperiments = (protocol: Protocol): Guide['experiments'] =>
-  guides.entries.get(protocol)?.experiments ?? [];
+export const loadedExperiments = (protocol: Protocol): Narrator['experiments'] =>
+  loadedNarrators.entries.get(protocol)?.experiments ?? [];
 
 /**
  * Returns the tags, such as “stale” or “lost”, of some requests' replies at the moment shown. The map is empty until
@@ -110,8 +110,8 @@ export const loadedTags = (
   run: Run,
   requests: readonly OperationRecord[],
 ): ReturnType<typeof tagReplies> => {
-  const guide = awaitsResults(run) ? undefined : guides.entries.get(run.protocol);
-  return guide?.tagReplies(run, guide.phases, requests) ?? new Map();
+  const narrator = awaitsResults(run) ? undefined : loadedNarrators.entries.get(run.protocol);
+  return narrator?.tagReplies(run, narrator.phases, requests) ?? new Map();
 };
 
 /**
@@ -127,21 +127,21 @@ export const followsPhases = ({ protocol, scenario }: Run): boolean =>
         scenario.clients.every(({ workload }) => workload === undefined))));
 
 /** Returns the narrator for a run. Returns undefined if it has not loaded, or if the run is not stepped by phase. */
-export const loadedGuide = (run: Run): Guide | undefined =>
-  followsPhases(run) ? guides.entries.get(run.protocol) : undefined;
+export const loadedNarrator = (run: Run): Narrator | undefined =>
+  followsPhases(run) ? loadedNarrators.entries.get(run.protocol) : undefined;
 
 const unguidedRuns = new WeakSet<Run>();
 
 /** Stops waiting for a run's narrator, because its download has failed. Next then moves from outcome to outcome. */
-export const giveUpGuide = (run: Run): void => void unguidedRuns.add(run);
+export const stopWaitingForNarrator = (run: Run): void => void unguidedRuns.add(run);
 
-/** Whether a run's stops are unknown until `loadGuide` has finished. */
-export const awaitsGuide = (run: Run): boolean =>
-  followsPhases(run) && !guideOf(run) && !unguidedRuns.has(run);
+/** Whether a run's stops are unknown until `loadNarrator` has finished. */
+export const isWaitingForNarrator = (run: Run): boolean =>
+  followsPhases(run) && !narratorOf(run) && !unguidedRuns.has(run);
 
 /** Whether a run has actions whose captions are still loading. */
 export const awaitsCaptions = (run: Run): boolean =>
-  run.scenario.script.length > 0 && awaitsGuide(run);
+  run.scenario.script.length > 0 && isWaitingForNarrator(run);
 
 /**
  * The latest time of an action or request in a run for which `hasAccount` can be true. Narrating such a run replays its
@@ -162,10 +162,10 @@ export const hasAccount = ({ scenario }: Pick<Run, 'scenario'>): boolean =>
     scenario.clients.every(({ workload }) => workload === undefined)) &&
   scenario.script.every(({ atMicros }) => atMicros <= MAX_ACCOUNT_MICROS);
 
-const guideOf = (run: Run): Episodes | undefined => {
-  const guide = loadedGuide(run);
-  if (guide && hasMovesByHand(run)) return guide.moves;
-  return hasAccount(run) ? accountSources.entries.get(run.protocol) : guide;
+const narratorOf = (run: Run): Episodes | undefined => {
+  const narrator = loadedNarrator(run);
+  if (narrator && hasMovesByHand(run)) return narrator.moves;
+  return hasAccount(run) ? accountSources.entries.get(run.protocol) : narrator;
 };
 
 const startOf = (run: Run, eventCount: number): number =>
@@ -177,16 +177,16 @@ const startOf = (run: Run, eventCount: number): number =>
  * is stepped by phase. It blocks while it simulates ahead if the episode is not cached, so views use `shownEpisode`.
  */
 export const episodeAt = (run: Run, eventCount: number = run.eventCount): Episode | null =>
-  guideOf(run)?.episodeFrom(run, startOf(run, eventCount)) ?? null;
+  narratorOf(run)?.episodeFrom(run, startOf(run, eventCount)) ?? null;
 
 /** Returns the first action of the episode that `episodeAt` would return, without simulating ahead. */
 export const firstActionAt = (run: Run, eventCount: number): Episode['firstAction'] =>
-  guideOf(run)?.firstActionOf(run, startOf(run, eventCount));
+  narratorOf(run)?.firstActionOf(run, startOf(run, eventCount));
 
 /** Computes the episode that `episodeAt` would return, incrementally. */
 export function* prepareEpisodeAt(run: Run, eventCount: number = run.eventCount): Task<void> {
-  const guide = guideOf(run);
-  if (guide) yield* guide.prepareEpisode(run, startOf(run, eventCount));
+  const narrator = narratorOf(run);
+  if (narrator) yield* narrator.prepareEpisode(run, startOf(run, eventCount));
 }
 
 /**
@@ -219,21 +219,21 @@ export const missedLessonsOf = (run: Run): ReadonlySet<string> =>
   missedLessons.get(run) ?? new Set();
 
 const isMissing = (run: Run, eventCount: number): boolean =>
-  animated.has(run) && guideOf(run)?.hasEpisode(run, startOf(run, eventCount)) === false;
+  animated.has(run) && narratorOf(run)?.hasEpisode(run, startOf(run, eventCount)) === false;
 
 /**
  * Returns a task that finishes computing the results of an animated run's requests, for the frame loop to run. Returns
  * null if no work is left. The task is valid until the run moves.
  */
 export const deferredResultsOf = (run: Run): Task<void> | null =>
-  (animated.has(run) && loadedGuide(run)?.pendingResultsOf(run)) || null;
+  (animated.has(run) && loadedNarrator(run)?.pendingResultsOf(run)) || null;
 
 /**
  * Lets `run`, which replaces the run `before`, reuse the results of the requests that they share instead of judging
  * them again.
  */
 export const inheritResults = (run: Run, before: Run): void =>
-  loadedGuide(run)?.inheritResults(run, before);
+  loadedNarrator(run)?.inheritResults(run, before);
 
 /**
  * Whether reading a run's results now would block the page, so that views should wait until the frame loop has computed
@@ -289,7 +289,7 @@ const whileInEpisode = (run: Run, steps: Task<unknown>, preview: Episode | null)
  * Returns null if the run has no narrator yet.
  */
 export const beginLookahead = (run: Run, logOf: (run: Run) => OutcomeLog): Task<boolean> | null => {
-  const pending = guideOf(run)?.beginEpisode(run, logOf(run));
+  const pending = narratorOf(run)?.beginEpisode(run, logOf(run));
   return pending ? whileInEpisode(run, pending.steps, pending.preview) : null;
 };
 
