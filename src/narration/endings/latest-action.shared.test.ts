@@ -13,7 +13,7 @@ import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { episodeAt } from '../index.ts';
 import { wordOf } from '../model/report.ts';
 import type { Stop } from '../model/stop.ts';
-import { describeInability } from '../news/bulletins.ts';
+import { describeInability } from '../news/play-captions.ts';
 import { headlineOf } from './headline.ts';
 import { fatesAt } from './rows.ts';
 

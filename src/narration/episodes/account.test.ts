@@ -10,11 +10,11 @@ import { HALF_QUORUMS, startScript, writeWith } from '../../session/testing/chan
 import { withoutStoryId } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import {
-  bulletinsSince,
   currentOutcome,
   episodeAt,
   outcomeLogOf,
   pendingTallies,
+  playCaptionsSince,
   previousStop,
 } from '../index.ts';
 import { planTable } from '../what-if/plan-table.ts';
@@ -113,7 +113,7 @@ describe('a changed algorithm', () => {
   it('shows both results under Play', async () => {
     const run = await startScript(writeWith(SAME_TERM));
     run.advanceTo(500_000);
-    expect(bulletinsSince(run, null).at(-1)?.text).toContain(BOTH_RESULTS);
+    expect(playCaptionsSince(run, null).at(-1)?.text).toContain(BOTH_RESULTS);
   });
 
   it('draws the servers that were counted, but no size that a formula has replaced', async () => {

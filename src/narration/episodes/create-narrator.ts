@@ -8,7 +8,7 @@ import { pendingResultsOf } from '../endings/pending-results.ts';
 import { inheritResults } from '../endings/result-history.ts';
 import { recallElection } from '../endings/user-leaders.ts';
 import { loadExperiments } from '../experiments/experiment.ts';
-import { toEndingBulletin } from '../news/ending-bulletin.ts';
+import { toEndingPlayCaption } from '../news/ending-play-caption.ts';
 import { listViolationRows, recallEarlierViolations } from '../news/user-violations.ts';
 import type { Narrator } from '../stops/narrator.ts';
 import { withViolations } from '../stops/violation-stops.ts';
@@ -46,8 +46,8 @@ export const createNarrator = async (protocol: Protocol): Promise<Narrator> => {
         ),
       ),
     listViolationRows,
-    toEndingBulletin: (stop, run) => ({
-      ...toEndingBulletin(recallEarlierViolations(run, stop), run),
+    toEndingPlayCaption: (stop, run) => ({
+      ...toEndingPlayCaption(recallEarlierViolations(run, stop), run),
       stop,
     }),
     inheritResults,

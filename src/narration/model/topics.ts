@@ -21,7 +21,7 @@ export const topicOf = {
 };
 
 /** A Play caption: an action or a result, as Play words it. */
-export interface Bulletin {
+export interface PlayCaption {
   readonly stop: Stop;
   readonly text: string;
   /** How serious the news is: 0 for an ordinary result, and higher for a more serious one. */
@@ -49,11 +49,11 @@ export interface Bulletin {
 }
 
 /** Returns all the topics that a Play caption covers, including those mentioned in passing. */
-export const topicsIn = ({ implies = [], topics = [] }: Bulletin): readonly Topic[] => [
+export const topicsIn = ({ implies = [], topics = [] }: PlayCaption): readonly Topic[] => [
   ...topics,
   ...implies,
 ];
 
 /** Whether none of a Play caption's main topics is among those already shown (`told`). */
-export const isUntold = ({ topics = [] }: Bulletin, told: ReadonlySet<Topic>): boolean =>
+export const isUntold = ({ topics = [] }: PlayCaption, told: ReadonlySet<Topic>): boolean =>
   !topics.some((topic) => told.has(topic));

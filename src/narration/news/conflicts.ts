@@ -16,7 +16,7 @@ import { holdingsOf, requestCopies } from '../cluster/copies.ts';
 import { delayOf } from '../cluster/delay.ts';
 import { gravityOf } from '../model/harm.ts';
 import { PLAIN_STOP } from '../model/stop.ts';
-import { type Bulletin, type Topic, topicOf } from '../model/topics.ts';
+import { type PlayCaption, type Topic, topicOf } from '../model/topics.ts';
 import { describeReplicas } from '../outcomes/replica-sentences.ts';
 import { loadedNarrator } from '../stops/narrator.ts';
 
@@ -28,7 +28,7 @@ const DELAYS_TO_LAST = 2;
 const MAX_NAMED_SIBLINGS = 4;
 
 /** A divergence: replicas that conflict at a `position`, or else siblings or a split brain. */
-interface Divergence extends Pick<Bulletin, 'text' | 'implies'> {
+interface Divergence extends Pick<PlayCaption, 'text' | 'implies'> {
   readonly position?: Position;
   readonly sides?: readonly Side[];
   readonly topic: Topic;
@@ -129,7 +129,7 @@ const findSplitBrain = (run: Run): readonly Divergence[] => {
 
 /** A conflict, siblings or a split brain that exist at the moment shown. */
 export interface OpenConflict {
-  readonly bulletin: Bulletin;
+  readonly playCaption: PlayCaption;
   /** The time from which Play may show this conflict's caption. */
   readonly dueMicros: Micros;
 }
@@ -144,7 +144,7 @@ export const openConflictsAt = (
 ): readonly OpenConflict[] =>
   [...findConflicts(run), ...findSiblings(run), ...findSplitBrain(run)].map(
     ({ position, sides: _, topic, ...wording }) => ({
-      bulletin: {
+      playCaption: {
         ...wording,
         topics: [topic],
         gravity: gravityOf('divergence'),
@@ -158,7 +158,7 @@ export const openConflictsAt = (
         },
       },
       dueMicros:
-        before.find(({ bulletin }) => bulletin.topics?.includes(topic))?.dueMicros ??
+        before.find(({ playCaption }) => playCaption.topics?.includes(topic))?.dueMicros ??
         run.nowMicros +
           (position || topic === topicOf.splitBrain ? DELAYS_TO_LAST * delayOf(run.scenario) : 0),
     }),
@@ -168,8 +168,11 @@ export const openConflictsAt = (
  * Whether the servers that a Play caption names still store what it says. More servers may have joined their sides
  * since.
  */
-export const isStillOpen = ({ holdings = [] }: Bulletin, open: readonly OpenConflict[]): boolean =>
-  open.some(({ bulletin }) => holdings.every((each) => bulletin.holdings?.includes(each)));
+export const isStillOpen = (
+  { holdings = [] }: PlayCaption,
+  open: readonly OpenConflict[],
+): boolean =>
+  open.some(({ playCaption }) => holdings.every((each) => playCaption.holdings?.includes(each)));
 
 /**
  * Returns the topics of the conflicts that a caption about damage already covers: conflicting decisions, and conflicts

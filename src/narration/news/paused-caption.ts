@@ -5,7 +5,7 @@ import { MIN_GAP_MICROS, type Stop } from '../model/stop.ts';
 import { captionOf, isWithdrawn } from '../stops/current-stop.ts';
 import { awaitsResults, followsPhases, hasAccount, shownEpisode } from '../stops/narrator.ts';
 import { nextStopMicros } from '../stops/stops.ts';
-import { bulletinsSince, isCurrent } from './bulletins.ts';
+import { isCurrent, playCaptionsSince } from './play-captions.ts';
 
 /**
  * After an action, a paused run advances by this fraction of a message delay, so that the user sees the action's
@@ -43,7 +43,7 @@ export const pausedCaptionOf = (stop: Stop, run: Run): string => {
   const { atMicros, event } =
     shownEpisode(run)?.play?.steps.find((each) => stop.phase && each.stop.phase === stop.phase)
       ?.stop ?? stop;
-  const latest = bulletinsSince(run, { eventCount: event + 1, nowMicros: atMicros }).findLast(
+  const latest = playCaptionsSince(run, { eventCount: event + 1, nowMicros: atMicros }).findLast(
     (each) => each.stop.event >= event && isCurrent(each, run),
   );
   return latest?.text ?? captionOf(stop, run);

@@ -13,7 +13,7 @@ import type { Loss } from '../endings/live-news.ts';
 import type { Task } from '../lookahead/task.ts';
 import type { Claim } from '../model/claim.ts';
 import type { Episode, Stop } from '../model/stop.ts';
-import type { Bulletin } from '../model/topics.ts';
+import type { PlayCaption } from '../model/topics.ts';
 import type { OutcomeLog } from '../outcomes/outcome-log.ts';
 
 /**
@@ -69,7 +69,7 @@ export interface Narrator extends Episodes {
   ) => readonly Stop[];
   readonly headlineOf: (stop: Stop) => string;
   readonly mergeEnding: (run: Run, stops: readonly Stop[]) => readonly Stop[];
-  readonly toEndingBulletin: (stop: Stop<'ending'>, run: Run) => Bulletin;
+  readonly toEndingPlayCaption: (stop: Stop<'ending'>, run: Run) => PlayCaption;
   readonly tagReplies: typeof tagReplies;
   readonly inheritResults: (run: Run, before: Run) => void;
   readonly pendingResultsOf: (run: Run) => Task<void> | null;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { namedOperationsOf, operationFor } from '../../narration/cluster/named-operations.ts';
 import { membersOf } from '../../narration/cluster.ts';
 import { episodeAt } from '../../narration/index.ts';
-import { describeInability } from '../../narration/news/bulletins.ts';
+import { describeInability } from '../../narration/news/play-captions.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { sendOperation } from '../actions/commands.ts';

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { currentLeader, membersOf } from '../../narration/cluster.ts';
-import { bulletinsSince, episodeAt, loadedPhases } from '../../narration/index.ts';
+import { episodeAt, loadedPhases, playCaptionsSince } from '../../narration/index.ts';
 import { notesOf } from '../../narration/lookahead/notes.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
@@ -90,7 +90,7 @@ const checkWalk = async (protocol, seed) => {
     captions.add(session.store.getState().playCaption);
   }
   expect(run().nowMicros).toBeGreaterThan(stops.at(-1).atMicros);
-  const steps = bulletinsSince(run(), null).filter(({ step }) => step);
+  const steps = playCaptionsSince(run(), null).filter(({ step }) => step);
   expect(steps).toHaveLength(planned.steps.length);
   for (const { text } of steps) expect(stops.some((stop) => stop.text.startsWith(text))).toBe(true);
   const [first] = steps;

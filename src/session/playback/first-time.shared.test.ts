@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import {
-  bulletinsSince,
   episodeAt,
   loadedExperiments,
   loadedPhases,
+  playCaptionsSince,
 } from '../../narration/index.ts';
 import { headlineOf } from '../../narration/results.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
@@ -105,7 +105,7 @@ export const tests: SharedTests = (protocol) => {
     // With no step to leave out, Play rests on the words of Result.
     session.skipToEnding();
     play.settle();
-    expect(bulletinsSince(run(), null).findLast(({ stop }) => stop.ending).text).toBe(
+    expect(playCaptionsSince(run(), null).findLast(({ stop }) => stop.ending).text).toBe(
       headlineOf(play.stop()),
     );
   });

@@ -1,4 +1,4 @@
-import { type Bulletin, setMissedLessons, shownEpisode } from '../../narration/index.ts';
+import { type PlayCaption, setMissedLessons, shownEpisode } from '../../narration/index.ts';
 import type { Run } from '../../sim/run/run.ts';
 
 /**
@@ -17,7 +17,7 @@ interface LessonLog {
    */
   readonly resume: (run: Run) => void;
   /** Records the run's position and the caption shown in one frame. */
-  readonly record: (run: Run, caption: Bulletin | undefined) => void;
+  readonly record: (run: Run, caption: PlayCaption | undefined) => void;
 }
 
 /** Creates an empty log. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { bulletinsSince, currentOutcome, pausedCaptionOf } from '../../narration/index.ts';
+import { currentOutcome, pausedCaptionOf, playCaptionsSince } from '../../narration/index.ts';
 import { headlineOf, listHistory } from '../../narration/results.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
@@ -16,7 +16,7 @@ export const appliesTo = isRegistered;
 const checkPause = (run, playCaption: string): void => {
   const stop = currentOutcome(run);
   const paused = stop && pausedCaptionOf(stop, run);
-  const all = bulletinsSince(run, null);
+  const all = playCaptionsSince(run, null);
   // A conflict is a state, and has no moment.
   const told = all.findLast(({ text }) => playCaption.endsWith(text))?.stop;
   if (!paused || !told || paused.includes(playCaption)) return;

@@ -10,7 +10,7 @@ import {
 const result = (text, gravity = 0) => ({ text, gravity, stop: {} });
 const action = (text) => ({ text, gravity: 0, stop: { action: {} } });
 const advance = (ticker, arrived, millis) => advanceTicker(ticker, arrived, millis, () => true);
-const textOf = ({ shown }) => shown.bulletin.text;
+const textOf = ({ shown }) => shown.playCaption.text;
 const READ = readingMillisOf(result('first'));
 const first = startTicker(result('first'));
 
@@ -34,7 +34,7 @@ it('tells the steps of an election in order, and counts them as unread', () => {
 it('answers an action at once, and keeps only the grave results from before it', () => {
   const acted = advance(first, [result('grave', 4), result('plain'), action('crash')], 0);
   expect(textOf(acted)).toBe('crash');
-  expect(acted.waiting.map(({ bulletin }) => bulletin.text)).toEqual(['grave']);
+  expect(acted.waiting.map(({ playCaption }) => playCaption.text)).toEqual(['grave']);
 });
 
 it('replaces a caption that has become false, and skips a false result', () => {

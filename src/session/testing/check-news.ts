@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { comparedServers, compareReplicas } from '../../check/replicas/comparison.ts';
 import { holdingsAt } from '../../narration/cluster/copies.ts';
 import { delayOf } from '../../narration/cluster/delay.ts';
-import { type Bulletin, bulletinsSince } from '../../narration/index.ts';
+import { type PlayCaption, playCaptionsSince } from '../../narration/index.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { FRAME_MILLIS } from './hasty-walk.ts';
@@ -35,19 +35,19 @@ const listDivergences = (run: Run): Record<keyof typeof WORDS, readonly string[]
   };
 };
 
-/** Sees each frame's caption, which is null in a pause, and its bulletin if that is known. */
-type Check = (run: Run, caption: string | null, bulletin?: Bulletin) => void;
+/** Sees each frame's caption, which is null in a pause, and its Play caption if that is known. */
+type Check = (run: Run, caption: string | null, playCaption?: PlayCaption) => void;
 
 /** The caption at rest describes the state, and so may repeat what has been told in passing. */
 const isAtRest = (run: Run, caption: string | null): boolean =>
-  bulletinsSince(run, null).some(({ stop, text }) => stop.ending && text === caption);
+  playCaptionsSince(run, null).some(({ stop, text }) => stop.ending && text === caption);
 
 const watchDivergences = (kind: keyof typeof WORDS): Check => {
   let open: readonly string[] = [];
   let untold: readonly { readonly name: string; readonly atMicros: number }[] = [];
   let shown: string | null = null;
   let [arisen, tellings, lateMillis] = [0, 0, 0];
-  return (run, caption, bulletin) => {
+  return (run, caption, playCaption) => {
     const now = [...new Set(listDivergences(run)[kind])];
     const added = now.filter((name) => !open.includes(name));
     arisen += added.length;
@@ -65,16 +65,16 @@ const watchDivergences = (kind: keyof typeof WORDS): Check => {
     )
       tellings++;
     expect(tellings, `${kind} told again`).toBeLessThanOrEqual(arisen);
-    const isGraver = (bulletin?.gravity ?? 0) > 1 || /split brain/i.test(caption ?? '');
+    const isGraver = (playCaption?.gravity ?? 0) > 1 || /split brain/i.test(caption ?? '');
     if (isTelling || caption === null) untold = [];
     // A violation of agreement is that conflict.
-    const implied = bulletin?.stop.kind === 'violated' ? /^(decisions|log) / : /^decisions /;
+    const implied = playCaption?.stop.kind === 'violated' ? /^(decisions|log) / : /^decisions /;
     if (isGraver) untold = untold.filter(({ name }) => !implied.test(name));
     const isDue = untold.some(
       ({ atMicros }) => run.nowMicros > atMicros + 2 * delayOf(run.scenario),
     );
     const mayWait =
-      isGraver || (caption !== shown && (bulletin?.stop.action || bulletin?.holdings));
+      isGraver || (caption !== shown && (playCaption?.stop.action || playCaption?.holdings));
     lateMillis = isDue && !mayWait ? lateMillis + FRAME_MILLIS : 0;
     expect(lateMillis, `${kind} not told`).toBeLessThanOrEqual(MAX_LATE_MILLIS);
     [open, shown] = [now, caption];
@@ -84,12 +84,12 @@ const watchDivergences = (kind: keyof typeof WORDS): Check => {
 const watchResults = (): Check => {
   const passed = new Set<string>();
   let shown: string | null = null;
-  return (_, caption, bulletin) => {
+  return (_, caption, playCaption) => {
     if (caption === null || caption === shown) return;
     const [, task] = /request to write (.*) succeeds\.$/.exec(shown ?? '') ?? [];
     shown = caption;
-    if (bulletin === undefined) return;
-    const { claim, gravity, request, stop } = bulletin;
+    if (playCaption === undefined) return;
+    const { claim, gravity, request, stop } = playCaption;
     const isPlainSuccess =
       gravity === 0 &&
       claim?.result?.effect === 'done' &&

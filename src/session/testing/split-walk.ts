@@ -1,7 +1,7 @@
 /** Checks what is said of a partition's writes against the clients' history and the servers' copies. */
 import { expect } from 'vitest';
 import { holdingsAt, membersOf } from '../../narration/cluster.ts';
-import { bulletinsSince, episodeAt, loadNarrator } from '../../narration/index.ts';
+import { episodeAt, loadNarrator, playCaptionsSince } from '../../narration/index.ts';
 import { MAX_PAST_EVENTS } from '../../narration/lookahead/retained-events.ts';
 import { headlineOf, judge, listHistory, resultsOf } from '../../narration/results.ts';
 import type { Operation, OperationRecord } from '../../sim/clients/operation.ts';
@@ -51,7 +51,7 @@ const finish = (run: Run): readonly string[] => {
   run.advanceTo(Math.max(run.nowMicros, stop.atMicros));
   return [
     headlineOf(stop),
-    ...bulletinsSince(run, null).flatMap((each) => (each.stop === stop ? each.text : [])),
+    ...playCaptionsSince(run, null).flatMap((each) => (each.stop === stop ? each.text : [])),
   ];
 };
 

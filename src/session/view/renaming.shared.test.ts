@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { judgeRun } from '../../check/run/judge-run.ts';
 import { descriptionOf, storedValue } from '../../narration/cluster/descriptions.ts';
 import { holdingsAt, namedOperationsOf, operationFor } from '../../narration/cluster.ts';
-import { bulletinsSince } from '../../narration/index.ts';
+import { playCaptionsSince } from '../../narration/index.ts';
 import { formatRow, headlineOf } from '../../narration/results.ts';
 import { quoteEnding } from '../../narration/text.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
@@ -73,7 +73,7 @@ const tell = async (protocol, seed, values) => {
     lines.push(
       `Headline: ${headlineOf(stop)}`,
       `Quoted: ${quoteEnding(stop)}`,
-      ...bulletinsSince(run, null).map(({ text }) => `Play: ${text}`),
+      ...playCaptionsSince(run, null).map(({ text }) => `Play: ${text}`),
       ...describeRows(run),
       ...scriptedWrites(run.scenario).map(
         ({ key }) =>

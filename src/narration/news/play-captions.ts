@@ -8,7 +8,7 @@ import { gravityOf } from '../model/harm.ts';
 import { hasHappened, type OutcomeKind } from '../model/outcome.ts';
 import { judge } from '../model/result.ts';
 import type { Episode, PlayStep, Stop } from '../model/stop.ts';
-import { type Bulletin, topicOf } from '../model/topics.ts';
+import { type PlayCaption, topicOf } from '../model/topics.ts';
 import type { OutcomeLog } from '../outcomes/outcome-log.ts';
 import { outcomeLogOf, violationsOf } from '../outcomes/run-outcomes.ts';
 import { summariseActions } from '../phases/action-stop.ts';
@@ -191,7 +191,7 @@ const afterItsStep = <Harm extends Stop>(harm: Harm, episode: Episode | null): H
   return step ? { ...harm, atMicros: step.stop.atMicros, event: step.stop.event } : harm;
 };
 
-const toLossBulletin = ({ fates, stop }: Loss): Bulletin => ({
+const toLossPlayCaption = ({ fates, stop }: Loss): PlayCaption => ({
   stop,
   text: stop.text,
   gravity: gravityOfStop(stop),
@@ -200,7 +200,7 @@ const toLossBulletin = ({ fates, stop }: Loss): Bulletin => ({
   ),
 });
 
-const toStepBulletin = ({ lesson, role, stop, text }: PlayStep): Bulletin => ({
+const toStepPlayCaption = ({ lesson, role, stop, text }: PlayStep): PlayCaption => ({
   stop,
   text,
   gravity: NOTABLE,
@@ -208,14 +208,14 @@ const toStepBulletin = ({ lesson, role, stop, text }: PlayStep): Bulletin => ({
   lesson,
 });
 
-const toBulletin = (stop: Stop, run: Run): Bulletin => {
+const toPlayCaption = (stop: Stop, run: Run): PlayCaption => {
   const narrator = loadedNarrator(run);
-  if (narrator && stop.type === 'ending') return narrator.toEndingBulletin(stop, run);
-  const bulletin = { stop, gravity: gravityOfStop(stop), text: stop.text };
+  if (narrator && stop.type === 'ending') return narrator.toEndingPlayCaption(stop, run);
+  const playCaption = { stop, gravity: gravityOfStop(stop), text: stop.text };
   const evidence = stop.claim?.evidence;
   if (evidence?.kind === 'discarded')
     return {
-      ...bulletin,
+      ...playCaption,
       topics: evidence.writes.flatMap(({ id }) => (id ? topicOf.loss(id) : [])),
     };
   if (stop.kind === 'violated') {
@@ -224,16 +224,16 @@ const toBulletin = (stop: Stop, run: Run): Bulletin => {
         completedByEvent === stop.event && isRead(operation.kind),
     );
     const implied = request ? [topicOf.reply(request)] : disagreementsIn(run, stop.subject.nodes);
-    return { ...bulletin, request, implies: [topicOf.violation(stop), ...implied] };
+    return { ...playCaption, request, implies: [topicOf.violation(stop), ...implied] };
   }
   if (stop.kind === 'lost') {
     // If a protocol assumes reliable links, a lost message is itself a violation, so this caption covers that violation
     // too.
     const violations = violationsOf(run).filter(({ atMicros }) => atMicros === stop.beganAtMicros);
-    return { ...bulletin, topics: violations.map(topicOf.violation) };
+    return { ...playCaption, topics: violations.map(topicOf.violation) };
   }
   const request = isReply(stop) && run.operations.findLast(({ id }) => isReplyTo(stop, id));
-  return request ? { ...bulletin, request, topics: [topicOf.reply(request)] } : bulletin;
+  return request ? { ...playCaption, request, topics: [topicOf.reply(request)] } : playCaption;
 };
 
 /**
@@ -242,11 +242,11 @@ const toBulletin = (stop: Stop, run: Run): Bulletin => {
  * @param episodeStart the position after which to include an episode's captions. They are known only once its lookahead
  * has finished, so this may be earlier than `start`
  */
-export const bulletinsSince = (
+export const playCaptionsSince = (
   run: Run,
   start: Position | null,
   episodeStart: Position | null = start,
-): readonly Bulletin[] => {
+): readonly PlayCaption[] => {
   const isAfter =
     (position: Position | null) =>
     (stop: Stop): boolean =>
@@ -272,7 +272,7 @@ export const bulletinsSince = (
   )
     .map((loss) => ({ ...loss, stop: afterItsStep(loss.stop, episode) }))
     .filter(({ stop }) => stop.event >= fromEvent && stop.event < run.eventCount);
-  const bulletins = [
+  const playCaptions = [
     ...actions.slice(-1),
     ...logged.filter(
       (stop) =>
@@ -290,7 +290,7 @@ export const bulletinsSince = (
       .filter(isNew),
     ...found.filter(isAfter(episodeStart)).filter((stop) => !isRetelling(stop, episode, log)),
   ].map((stop) => {
-    if (!stop.action) return toBulletin(stop, run);
+    if (!stop.action) return toPlayCaption(stop, run);
     const simultaneous = actions.filter(({ atMicros }) => atMicros === stop.atMicros);
     // In a run from a What if table, a request can be sent at the same instant as the fault. The caption then gives
     // both.
@@ -301,16 +301,16 @@ export const bulletinsSince = (
   });
   const steps = (episode?.play?.steps ?? [])
     .filter(({ stop }) => isAfter(episodeStart)(stop))
-    .map(toStepBulletin);
+    .map(toStepPlayCaption);
   // A step's caption comes before the results of the same event, except that an election win comes before the new
   // leader's first step.
-  const followsWin = ({ step, stop }: Bulletin): boolean =>
+  const followsWin = ({ step, stop }: PlayCaption): boolean =>
     step !== 'election' &&
     logged.some(({ event, kind }) => kind === 'elected' && event === stop.event);
   return [
     ...steps.filter((step) => !followsWin(step)),
-    ...losses.filter((loss) => !isToldNearby(loss, run, episode, log)).map(toLossBulletin),
-    ...bulletins,
+    ...losses.filter((loss) => !isToldNearby(loss, run, episode, log)).map(toLossPlayCaption),
+    ...playCaptions,
     ...steps.filter(followsWin),
   ].sort(
     ({ stop: one }, { stop: other }) => one.atMicros - other.atMicros || one.event - other.event,
@@ -318,7 +318,7 @@ export const bulletinsSince = (
 };
 
 /** Whether a Play caption is still true at the moment shown, so that it can be given in the present tense. */
-export const isCurrent = ({ step, stop }: Bulletin, run: Run): boolean => {
+export const isCurrent = ({ step, stop }: PlayCaption, run: Run): boolean => {
   const { action, event, kind, node, type } = stop;
   if (action && describeInability(stop) === null) return true;
   if (isWithdrawn(stop, run)) return false;
@@ -344,7 +344,7 @@ export const isCurrent = ({ step, stop }: Bulletin, run: Run): boolean => {
 };
 
 /** Whether the first Play caption gives the result of the request that the second caption announced. */
-export const isResultOf = ({ request }: Bulletin, { stop }: Bulletin): boolean => {
+export const isResultOf = ({ request }: PlayCaption, { stop }: PlayCaption): boolean => {
   const action = stop.action?.intervention;
   return (
     action?.kind === 'operation' &&

@@ -6,7 +6,7 @@ import type { Claim } from '../model/claim.ts';
 import { gravityOf, harmOf } from '../model/harm.ts';
 import { isDropped, judge } from '../model/result.ts';
 import type { Stop } from '../model/stop.ts';
-import { type Bulletin, type Topic, topicOf } from '../model/topics.ts';
+import { type PlayCaption, type Topic, topicOf } from '../model/topics.ts';
 import { stopsOf } from '../stops/current-stop.ts';
 import { shownEpisode } from '../stops/narrator.ts';
 import { disagreementsIn, findConflicts } from './conflicts.ts';
@@ -64,14 +64,14 @@ const asShown = (stop: Stop<'ending'>, run: Run): Stop<'ending'> => {
  * Returns the caption that Play shows at an ending, and keeps showing. It describes the state, even if that repeats
  * earlier captions.
  */
-export const toEndingBulletin = (stop: Stop<'ending'>, run: Run): Bulletin => {
+export const toEndingPlayCaption = (stop: Stop<'ending'>, run: Run): PlayCaption => {
   const shown = asShown(stop, run);
   const { allClaims, claims, mishap, recap, violation } = shown.ending;
   const { gravity } = gravestClaimOf(stop);
   const told = toldClaimsOf(shown);
   const [lead, other] = told;
   const hasComingLoss = allClaims.some(({ result }) => judge(result).anomaly === 'will-be-lost');
-  const bulletin = {
+  const playCaption = {
     stop,
     text: headlineOf(shown),
     claim: lead,
@@ -82,10 +82,10 @@ export const toEndingBulletin = (stop: Stop<'ending'>, run: Run): Bulletin => {
   };
   // A run from the table of failures always finishes on that table's sentence about it, even after a violation.
   if (claims[0]?.kind === 'claim')
-    return { ...bulletin, gravity: gravityOf('damage'), hasLastWord: true };
+    return { ...playCaption, gravity: gravityOf('damage'), hasLastWord: true };
   const saysMore =
     other || stop.question || stop.turn || recap || mishap || violation || hasComingLoss;
   return lead?.request && !saysMore && repeatsReply(lead)
-    ? { ...bulletin, echoes: topicOf.reply(lead.request) }
-    : bulletin;
+    ? { ...playCaption, echoes: topicOf.reply(lead.request) }
+    : playCaption;
 };
