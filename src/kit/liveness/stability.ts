@@ -71,11 +71,11 @@ export class Stability {
     const [obstacle] = this.#obstacles.values();
     if (obstacle !== undefined) return formatBreach(obstacle, true);
     if (this.#timelySinceMicros <= fromMicros) return null;
-    const mishap =
+    const messageFault =
       this.#lastMishap === 'lost'
         ? breaches.lostMessages(`${this.#lost} of ${this.#sent} messages between servers`)
         : breaches.slow('message delays', this.#longestDelayMicros, this.#patienceMicros);
-    return formatBreach(mishap, false);
+    return formatBreach(messageFault, false);
   }
 
   /** Marks the run as not quiet until the given time. */

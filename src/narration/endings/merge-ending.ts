@@ -60,7 +60,7 @@ export const mergeEnding = (run: Run, planned: readonly Stop[]): readonly Stop[]
   };
   // Only the step mentions the machine's change of state, so do not merge if the shortened caption would leave the step
   // out.
-  const withoutReason = { ...merged, ending: { ...ending.ending, mishap: undefined } };
+  const withoutReason = { ...merged, ending: { ...ending.ending, messageFault: undefined } };
   if (step.isTransition && !headlineOf(withoutReason).includes(step.text)) return stops;
   // Keep the step as a routine stop, because a shared link can still point at its time.
   return stops.toSpliced(index - 1, 2, { ...step, isRoutine: true }, merged);

@@ -49,7 +49,7 @@ export const describeNetworkResult = ({ ending, lastStep }: Stop<'ending'>): rea
     const recovery = claims.find(({ source }) => source === 'recovery');
     if (!state) return [step, recovery && factOf(recovery), factOf(fate)];
     const both = [factOf(fate), factOf(state)];
-    if ([...both, ending.mishap?.recollection].join(' ').length <= HEADLINE_CHARACTERS)
+    if ([...both, ending.messageFault?.recollection].join(' ').length <= HEADLINE_CHARACTERS)
       return [step, ...both];
     if (fate.source === 'plain' && fate.request.result?.kind === 'done' && !harmOf(fate))
       return [step, factOf(state)];

@@ -1,9 +1,16 @@
 import { isPlaced } from '../../sim/scenario/regions.ts';
 import type { Task } from '../lookahead/task.ts';
-import { followsBadNetwork, withLateMessages, withLongFlights } from '../mishaps/late-messages.ts';
-import { beginMishapSearch, findMishapStop } from '../mishaps/mishap-stops.ts';
-import { hasMishapStops } from '../mishaps/mishaps.ts';
-import { type ElectionFold, foldElections } from '../mishaps/repeated-elections.ts';
+import {
+  followsBadNetwork,
+  withLateMessages,
+  withLongFlights,
+} from '../message-faults/late-messages.ts';
+import {
+  beginMessageFaultSearch,
+  findMessageFaultStop,
+} from '../message-faults/message-fault-stops.ts';
+import { hasMessageFaultStops } from '../message-faults/message-faults.ts';
+import { type ElectionFold, foldElections } from '../message-faults/repeated-elections.ts';
 import type { Stop } from '../model/stop.ts';
 import { findOccurrences, type Occurrence } from '../phases/occurrences.ts';
 import { findRetryStops } from '../phases/retries.ts';
@@ -44,11 +51,11 @@ export interface Incidents {
   readonly transitions:
     | (ReturnType<TransitionFinder> extends Task<infer Found> ? Found : never)
     | undefined;
-  readonly search: ReturnType<typeof beginMishapSearch>;
+  readonly search: ReturnType<typeof beginMessageFaultSearch>;
   /**
    * The stop for the first message fault on a lossy or slow network. The list is empty if it gets no stop of its own.
    */
-  readonly mishaps: readonly Stop[];
+  readonly messageFaults: readonly Stop[];
   /** The same first message fault, even if it gets no stop of its own. */
   readonly cause: Stop | null | undefined;
 }
@@ -62,11 +69,13 @@ export function* findIncidents(
 ): Task<Incidents> {
   const retries = findRetryStops(lookahead);
   const transitions = findTransitions && (yield* findTransitions(run, lookahead, firstEvent));
-  const search = beginMishapSearch(run, lookahead);
-  const mishapStop = search && (yield* findMishapStop(search, lookahead, occurrences, retries));
-  const mishaps = mishapStop && hasMishapStops(lookahead) ? [mishapStop] : [];
+  const search = beginMessageFaultSearch(run, lookahead);
+  const messageFaultStop =
+    search && (yield* findMessageFaultStop(search, lookahead, occurrences, retries));
+  const messageFaults =
+    messageFaultStop && hasMessageFaultStops(lookahead) ? [messageFaultStop] : [];
   const cause =
-    mishapStop ??
-    (search && (yield* findMishapStop(search, lookahead, [], transitions?.stops ?? [])));
-  return { cause, mishaps, retries, search, transitions };
+    messageFaultStop ??
+    (search && (yield* findMessageFaultStop(search, lookahead, [], transitions?.stops ?? [])));
+  return { cause, messageFaults, retries, search, transitions };
 }

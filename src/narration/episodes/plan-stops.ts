@@ -150,11 +150,19 @@ interface PlanStart {
 export const planStops = (
   { lookahead, phases }: LookaheadContext,
   { narrated, occurrences }: Pick<Steps, 'narrated' | 'occurrences'>,
-  { mishaps, retries, transitions }: Pick<Incidents, 'mishaps' | 'retries' | 'transitions'>,
+  {
+    messageFaults,
+    retries,
+    transitions,
+  }: Pick<Incidents, 'messageFaults' | 'retries' | 'transitions'>,
   { afterMicros, firstEvent, recovery, untoldActions }: PlanStart,
 ): readonly (Scheduled | Stop)[] => {
   const scheduled = scheduleStops(occurrences, lookahead);
-  const derived = [...findRecoveryStops(recovery, lookahead, narrated), ...retries, ...mishaps]
+  const derived = [
+    ...findRecoveryStops(recovery, lookahead, narrated),
+    ...retries,
+    ...messageFaults,
+  ]
     .filter(({ event }) => event >= firstEvent)
     .map((stop) => afterItsCauses(stop, scheduled, lookahead));
   const arrivals = scheduleArrivals(lookahead, untoldActions, scheduled);

@@ -66,7 +66,7 @@ const asShown = (stop: Stop<'ending'>, run: Run): Stop<'ending'> => {
  */
 export const toEndingPlayCaption = (stop: Stop<'ending'>, run: Run): PlayCaption => {
   const shown = asShown(stop, run);
-  const { allClaims, claims, mishap, recap, violation } = shown.ending;
+  const { allClaims, claims, messageFault, recap, violation } = shown.ending;
   const { gravity } = gravestClaimOf(stop);
   const told = toldClaimsOf(shown);
   const [lead, other] = told;
@@ -84,7 +84,7 @@ export const toEndingPlayCaption = (stop: Stop<'ending'>, run: Run): PlayCaption
   if (claims[0]?.kind === 'claim')
     return { ...playCaption, gravity: gravityOf('damage'), hasLastWord: true };
   const saysMore =
-    other || stop.question || stop.turn || recap || mishap || violation || hasComingLoss;
+    other || stop.question || stop.turn || recap || messageFault || violation || hasComingLoss;
   return lead?.request && !saysMore && repeatsReply(lead)
     ? { ...playCaption, echoes: topicOf.reply(lead.request) }
     : playCaption;

@@ -45,8 +45,9 @@ const endingAt = (run: Run): Ending | undefined => episodeAt(run)?.stops.at(-1)?
 
 const hasStaleRead = ({ claims }: Ending): boolean => claims.some(({ result }) => result?.isStale);
 
-const advisesScaling = ({ claims, mishap }: Ending): boolean =>
-  mishap?.timeoutFactor !== undefined || claims.some(({ advice }) => advice?.kind === 'scale');
+const advisesScaling = ({ claims, messageFault }: Ending): boolean =>
+  messageFault?.timeoutFactor !== undefined ||
+  claims.some(({ advice }) => advice?.kind === 'scale');
 
 /**
  * Returns the kind of remedy that the current ending needs, or null. Longer timeouts wait until the user has followed
@@ -140,10 +141,10 @@ function* listModes(original: Run): Task<readonly Remedy[]> {
     .map(({ remedy }) => remedy);
 }
 
-const longerTimeouts = ({ protocol, scenario }: Run, { mishap }: Ending): Remedy => ({
+const longerTimeouts = ({ protocol, scenario }: Run, { messageFault }: Ending): Remedy => ({
   kind: 'remedy',
-  name: mishap?.timeoutFactor ? 'Try longer timeouts' : 'Scale timeouts',
-  changes: scaleTimeouts(protocol, scenario, mishap?.timeoutFactor),
+  name: messageFault?.timeoutFactor ? 'Try longer timeouts' : 'Scale timeouts',
+  changes: scaleTimeouts(protocol, scenario, messageFault?.timeoutFactor),
 });
 
 /** Replays the user's actions as the button would, and returns whether the harm is gone. */

@@ -58,12 +58,12 @@ const walk = async (protocol, settings, axis, scope) => {
     expect(after).not.toContain('region');
     expect(run().world.badNetwork.extraDelayMicros).toBeGreaterThan(0);
   }
-  let { claims, mishap } = take(requestStep(run()));
+  let { claims, messageFault } = take(requestStep(run()));
   const hasFailed = () => run().operations.at(-1).outcome !== 'ok';
   // Heal leaves the setup's own loss, which can take any request. The caption then names the lost message.
-  const isLostAgain = () => run().scenario.network?.loss && mishap?.kind === 'messages';
+  const isLostAgain = () => run().scenario.network?.loss && messageFault?.kind === 'messages';
   for (let press = 0; press < MAX_PRESSES && hasFailed() && isLostAgain(); press++)
-    ({ claims, mishap } = take(requestStep(run())));
+    ({ claims, messageFault } = take(requestStep(run())));
   // Nor does it reopen an aborted transaction, so the user follows the caption.
   if (told.at(-1).includes('so begin a new transaction')) {
     const begin = namedOperationsOf(protocol).find(({ kind }) => kind === 'begin()');

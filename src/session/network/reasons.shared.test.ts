@@ -38,9 +38,9 @@ export const tests: SharedTests = (protocol) => {
   const reasonOf = (run: Run) => {
     run.advanceTo(episodeAt(run).stops.at(-1).atMicros);
     const stop = stopsOf(run).find(({ ending }) => ending);
-    expect(stop.ending.mishap, stop.text).toBeDefined();
+    expect(stop.ending.messageFault, stop.text).toBeDefined();
     checkReason(stop, run);
-    const { kind, recollection } = stop.ending.mishap;
+    const { kind, recollection } = stop.ending.messageFault;
     // A count runs up to the ending, whose moment depends on the stops before it.
     return { kind, sentence: kind === 'count' ? '' : recollection };
   };

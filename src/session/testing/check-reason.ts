@@ -6,11 +6,11 @@ import type { Run } from '../../sim/run/run.ts';
 
 /** Checks that an ending begins with any failed request, closes with its reason, and blames only a request's own messages. */
 export const checkReason = (stop: Stop<'ending'>, run: Run): void => {
-  const { claims, mishap, recap } = stop.ending;
-  if (mishap === undefined) return;
+  const { claims, messageFault, recap } = stop.ending;
+  if (messageFault === undefined) return;
   const headline = headlineOf(stop);
-  expect(headline.endsWith(mishap.recollection), headline).toBe(true);
-  expect(mishap.messages.length > 0).toBe(mishap.kind === 'messages');
+  expect(headline.endsWith(messageFault.recollection), headline).toBe(true);
+  expect(messageFault.messages.length > 0).toBe(messageFault.kind === 'messages');
   const failed = claims.filter(({ request }) => request && request.outcome !== 'ok');
   if (failed.length > 0 && !recap)
     expect(
@@ -22,7 +22,7 @@ export const checkReason = (stop: Stop<'ending'>, run: Run): void => {
     'operation'
   )
     return;
-  for (const { diesAtMicros, operation, sentAtMicros } of mishap.messages) {
+  for (const { diesAtMicros, operation, sentAtMicros } of messageFault.messages) {
     const request = claims.find((each) => each.request?.id === operation)?.request;
     expect(request, headline).toBeDefined();
     expect(diesAtMicros ?? sentAtMicros).toBeLessThan(request?.completedAtMicros ?? stop.atMicros);

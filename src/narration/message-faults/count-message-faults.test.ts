@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { countSinceFault } from './count-mishaps.ts';
+import { countSinceFault } from './count-message-faults.ts';
 
 const sent = [
   ['PREPARE', 10_000],

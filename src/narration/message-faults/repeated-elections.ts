@@ -12,7 +12,7 @@ import type { RecordedNote } from '../lookahead/notes.ts';
 import { MIN_GAP_MICROS, PLAIN_STOP, type PlaySteps, type Stop } from '../model/stop.ts';
 import { joinSubjects } from '../model/subjects.ts';
 import { createClassifier, type Occurrence } from '../phases/occurrences.ts';
-import { hasMishapStops, requestsOf } from './mishaps.ts';
+import { hasMessageFaultStops, requestsOf } from './message-faults.ts';
 
 const isWin = ({ effect }: RecordedNote): boolean => effect.outcome === 'elected';
 
@@ -22,7 +22,7 @@ const isWin = ({ effect }: RecordedNote): boolean => effect.outcome === 'elected
 const findFoldEvent = (phases: Phases<never>, lookahead: Lookahead): number => {
   const { fromEvent, log, notes } = lookahead;
   const never = Number.POSITIVE_INFINITY;
-  if (!hasMishapStops(lookahead) || !log.protocol.needsLeader) return never;
+  if (!hasMessageFaultStops(lookahead) || !log.protocol.needsLeader) return never;
   const wins = notes.filter(isWin).map(({ record }) => record.index);
   const degradedEvent =
     log.outcomes.findLast(({ action }) => action && degradationIn(action.intervention))?.event ?? 0;

@@ -7,8 +7,8 @@ import { formatCount, formatWithVerb } from '../../kit/presentation/words.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
-import { nameMessages, recallMishaps } from './describe-mishaps.ts';
-import { isLost } from './mishaps.ts';
+import { describePastMessageFaults, nameMessages } from './describe-message-faults.ts';
+import { isLost } from './message-faults.ts';
 
 /**
  * Whether two messages are related: they serve the same request or, if there is none, `other` is to or from the server
@@ -48,14 +48,14 @@ const roundOf = ({ fromEvent, records }: Lookahead, step: EventRecord): EventRec
 export const recallWholeReason = (
   lookahead: Lookahead,
   blamed: readonly MessageInFlight[],
-  mishaps: readonly MessageInFlight[],
+  messageFaults: readonly MessageInFlight[],
   step: EventRecord,
 ): string => {
   const { protocol } = lookahead.log;
   const [first] = blamed;
-  if (!first || !blamed.every(isLost)) return recallMishaps(protocol, blamed);
+  if (!first || !blamed.every(isLost)) return describePastMessageFaults(protocol, blamed);
   const round = roundOf(lookahead, step);
-  const { length } = mishaps.filter(
+  const { length } = messageFaults.filter(
     (each) =>
       isLost(each) &&
       (each.diesAtMicros ?? 0) <= step.atMicros &&
@@ -65,6 +65,6 @@ export const recallWholeReason = (
   const losses =
     length > 0
       ? `${nameMessages(protocol, blamed)} and ${formatCount(length, 'other message')} were lost`
-      : recallMishaps(protocol, blamed);
+      : describePastMessageFaults(protocol, blamed);
   return first.operation === null && !round ? losses : losses + describeAbsence(lookahead, first);
 };

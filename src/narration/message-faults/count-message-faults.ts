@@ -20,7 +20,7 @@ import { hasTakenEffect, type RequestResult } from '../model/result.ts';
 import { nameBadLinks } from '../text/bad-network.ts';
 import { isQuery } from '../text/operations.ts';
 import type { HealthyRun } from './healthy-run.ts';
-import { isLost, isMishap } from './mishaps.ts';
+import { isLost, isMessageFault } from './message-faults.ts';
 import { spreadMicrosOf } from './spread-time.ts';
 
 const isLostBy = (message: MessageInFlight, atMicros: Micros): boolean =>
@@ -51,7 +51,9 @@ const describeToll = (
 ): string | undefined => {
   const sent = listExposed(lookahead, bad, untilMicros);
   const lost = sent.filter((each) => isLostBy(each, untilMicros));
-  const late = sent.filter((each) => !isLost(each) && isMishap(lookahead.world.scenario, each));
+  const late = sent.filter(
+    (each) => !isLost(each) && isMessageFault(lookahead.world.scenario, each),
+  );
   const slowestMicros = late.reduce(
     (most, each) => Math.max(most, each.arrivesAtMicros - each.sentAtMicros),
     0,
@@ -75,7 +77,7 @@ const describeToll = (
 const recallToll = (lookahead: Lookahead, bad: BadNetwork): string | undefined => {
   const past = [...lookahead.eventsBefore(lookahead.fromEvent)];
   const start = past.findIndex(({ sent }) =>
-    sent.some((each) => isMishap(lookahead.world.scenario, each)),
+    sent.some((each) => isMessageFault(lookahead.world.scenario, each)),
   );
   const toll = describeToll(
     { ...lookahead, records: past.slice(start) },
@@ -168,7 +170,7 @@ export const countDuringRequest = (
   const hops = path.flatMap((each) => (each.kind === 'deliver' ? each.message : []));
   const exposed = listExposed(lookahead, bad, endMicros);
   const late = hops.filter(
-    (each) => bad.extraDelayMicros && isMishap(lookahead.world.scenario, each),
+    (each) => bad.extraDelayMicros && isMessageFault(lookahead.world.scenario, each),
   );
   if (isUnharmed && late.length > 0)
     return `The reply ${took}, because it waited for ${formatCount(late.length, 'late message')} on ${links}.`;

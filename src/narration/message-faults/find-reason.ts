@@ -13,19 +13,19 @@ import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { Task } from '../lookahead/task.ts';
 import type { Claim } from '../model/claim.ts';
 import { harmOf, isGrave, selectResult } from '../model/harm.ts';
-import type { Mishap, NetworkReason } from '../model/stop.ts';
-import { countDuringRequest, countSinceFault } from './count-mishaps.ts';
+import type { MessageFault, NetworkReason } from '../model/stop.ts';
+import { countDuringRequest, countSinceFault } from './count-message-faults.ts';
 import { findHealthyRun, type ResultJudge } from './healthy-run.ts';
-import { hasOtherFault, isLost, isMishap } from './mishaps.ts';
+import { hasOtherFault, isLost, isMessageFault } from './message-faults.ts';
 import { findOutlastedTimeout } from './outlasted-timeout.ts';
 import { findRequestCause } from './request-cause.ts';
-import type { MishapSearch } from './timeout-cause.ts';
+import type { MessageFaultSearch } from './timeout-cause.ts';
 
 /** The ending for which to find a reason, and the means to search for one. */
 interface ReasonInput {
   readonly run: Run;
   readonly judge: ResultJudge;
-  readonly search: MishapSearch;
+  readonly search: MessageFaultSearch;
   readonly claims: readonly Claim[];
   readonly atMicros: Micros;
   readonly eventCount: number;
@@ -33,7 +33,7 @@ interface ReasonInput {
    * The lost or late messages that caused the first timeout or retransmission after the action, whether or not they
    * concern the request.
    */
-  readonly first: Mishap | undefined;
+  readonly first: MessageFault | undefined;
 }
 
 /**
@@ -51,8 +51,8 @@ const findSuspicion = (
       (outcome === 'suspected' || (outcome === 'elected' && log.protocol.needsLeader)),
   )?.record;
 
-const isLate = (mishap: Mishap | undefined): boolean =>
-  mishap !== undefined && !mishap.messages.every(isLost);
+const isLate = (messageFault: MessageFault | undefined): boolean =>
+  messageFault !== undefined && !messageFault.messages.every(isLost);
 
 /** Returns an ending's reason, or undefined if a crash or a cut explains it as well as the network does. */
 export function* findReason(
@@ -78,7 +78,7 @@ export function* findReason(
     findSuspicion(lookahead, untilEvent);
   const hasLateMessage = (): boolean =>
     [...lookahead.eventsBefore(eventCount)].some(({ sent }) =>
-      sent.some((each) => !isLost(each) && isMishap(world.scenario, each)),
+      sent.some((each) => !isLost(each) && isMessageFault(world.scenario, each)),
     );
   const isTooSlow =
     isLate(blamed) || (isAlone && (hasFailed || findTimeout(eventCount)) && hasLateMessage());

@@ -14,7 +14,7 @@ import { type Lookahead, viewOf } from '../lookahead/lookahead.ts';
 import { notesOf } from '../lookahead/notes.ts';
 import type { Task } from '../lookahead/task.ts';
 import type { RequestResult } from '../model/result.ts';
-import { isMishap } from './mishaps.ts';
+import { isMessageFault } from './message-faults.ts';
 import { serves } from './request-cause.ts';
 import { EVENTS_PER_STEP } from './timeout-cause.ts';
 
@@ -95,7 +95,7 @@ export function* findHealthyRun(
   const world = run.fork(first.index);
   const limit = fromEvent + lookahead.records.length + EXTRA_EVENTS;
   const hasSuffered = [...lookahead.eventsBefore(first.index)].some(({ sent }) =>
-    sent.some((each) => isMishap(run.scenario, each)),
+    sent.some((each) => isMessageFault(run.scenario, each)),
   );
   const repairs = [
     { kind: 'heal', resetsLinks: true },

@@ -10,14 +10,14 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import { causesOf } from '../lookahead/causes.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { Task } from '../lookahead/task.ts';
-import type { Mishap } from '../model/stop.ts';
-import { dueMicrosOf, isLost } from './mishaps.ts';
+import type { MessageFault } from '../model/stop.ts';
+import { dueMicrosOf, isLost } from './message-faults.ts';
 import {
   findCulprits,
   findTimeoutCause,
   groupSuspects,
   MAX_MESSAGES,
-  type MishapSearch,
+  type MessageFaultSearch,
   type Timeout,
 } from './timeout-cause.ts';
 import { recallWholeReason } from './whole-reason.ts';
@@ -51,16 +51,16 @@ const describeConsequence = (
  * the client's wait.
  */
 export function* findRequestCause(
-  search: MishapSearch,
+  search: MessageFaultSearch,
   lookahead: Lookahead,
   request: OperationRecord,
   last: EventRecord,
-): Task<Mishap | undefined> {
+): Task<MessageFault | undefined> {
   const { delayMicros, scenario } = lookahead.log;
   const timeout = causesOf(last.index, lookahead).find((each) => each.kind === 'timer');
   const isServed = request.outcome === 'ok';
   const untilMicros = last.atMicros - (isServed ? MIN_SAVED_DELAYS * delayMicros : 0);
-  const own = search.mishaps.filter(
+  const own = search.messageFaults.filter(
     (each) =>
       each.operation === request.id &&
       (isLost(each) || !isServed) &&
@@ -75,7 +75,7 @@ export function* findRequestCause(
   // suffer losses of its own.
   const blamed =
     cures.length === 0 && timeout && request.outcome === 'fail'
-      ? yield* findTimeoutCause({ ...search, mishaps: own }, timeout, null)
+      ? yield* findTimeoutCause({ ...search, messageFaults: own }, timeout, null)
       : cures;
   // Also blame similar losses. Delivering any one of three lost forwards to the leader would have been enough, but the
   // wait was caused by losing all three.
@@ -93,6 +93,6 @@ export function* findRequestCause(
   return {
     messages,
     stepEvent: last.index,
-    recollection: `Earlier, ${recallWholeReason(lookahead, messages, search.mishaps, last)}, so ${describeConsequence(request, last, timeout)}.`,
+    recollection: `Earlier, ${recallWholeReason(lookahead, messages, search.messageFaults, last)}, so ${describeConsequence(request, last, timeout)}.`,
   };
 }

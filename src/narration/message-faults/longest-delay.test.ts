@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeMishaps } from './describe-mishaps.ts';
+import { describeMessageFaults } from './describe-message-faults.ts';
 
 it('gives the longest delay of several late messages', () => {
   const protocol = { describeMessage: () => ({ label: 'YES' }) };
@@ -10,7 +10,7 @@ it('gives the longest delay of several late messages', () => {
     sentAtMicros: 1_000_000,
     arrivesAtMicros: 1_000_000 + millis * 1_000,
   }));
-  expect(describeMishaps(protocol, messages)).toMatch(
+  expect(describeMessageFaults(protocol, messages)).toMatch(
     /^3 messages .* take up to 340\sms to arrive$/,
   );
 });

@@ -6,12 +6,12 @@ import { badNetworkOf } from '../../sim/scenario/link-condition.ts';
 import { causesOf } from '../lookahead/causes.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { Task } from '../lookahead/task.ts';
-import { MIN_GAP_MICROS, type Mishap, PLAIN_STOP, type Stop } from '../model/stop.ts';
+import { type MessageFault, MIN_GAP_MICROS, PLAIN_STOP, type Stop } from '../model/stop.ts';
 import { joinSubjects } from '../model/subjects.ts';
 import type { Occurrence } from '../phases/occurrences.ts';
-import { describeMishaps, recallMishaps } from './describe-mishaps.ts';
-import { isLost, listMishaps, requestsOf, streamOf } from './mishaps.ts';
-import { findTimeoutCause, type MishapSearch, type Timeout } from './timeout-cause.ts';
+import { describeMessageFaults, describePastMessageFaults } from './describe-message-faults.ts';
+import { isLost, listMessageFaults, requestsOf, streamOf } from './message-faults.ts';
+import { findTimeoutCause, type MessageFaultSearch, type Timeout } from './timeout-cause.ts';
 import { recallWholeReason } from './whole-reason.ts';
 
 /**
@@ -35,7 +35,7 @@ const toStop = (
   messages: readonly MessageInFlight[],
   { atMicros: stepMicros, index: stepEvent }: EventRecord,
   consequence: { readonly future: string; readonly past: string },
-  reasonAt: (atMicros: Micros) => string = () => recallMishaps(log.protocol, messages),
+  reasonAt: (atMicros: Micros) => string = () => describePastMessageFaults(log.protocol, messages),
 ): Stop => {
   const atMicros = Math.max(
     ...messages.map(
@@ -48,14 +48,14 @@ const toStop = (
     ...PLAIN_STOP,
     type: 'outcome',
     kind: 'lost',
-    mishap: {
+    messageFault: {
       messages,
       stepEvent,
       recollection: `Earlier, ${reasonAt(stepMicros)}, so ${consequence.past}.`,
     },
     atMicros,
     event: records.findLast((each) => each.atMicros <= atMicros)?.index ?? fromEvent - 1,
-    text: `${messages.every(isLost) ? reasonAt(atMicros) : describeMishaps(log.protocol, messages)}, so ${consequence.future}.`,
+    text: `${messages.every(isLost) ? reasonAt(atMicros) : describeMessageFaults(log.protocol, messages)}, so ${consequence.future}.`,
     subject: joinSubjects({ messages, nodes: messages.flatMap(({ from, to }) => [from, to]) }),
   };
 };
@@ -72,7 +72,7 @@ const mayBePeriodic = ({ effects, timer }: Timeout): boolean =>
 
 function* explainTimeout(
   steps: readonly Step[],
-  search: MishapSearch,
+  search: MessageFaultSearch,
   lookahead: Lookahead,
 ): Task<Stop | undefined> {
   const timeouts = steps.flatMap(({ noteId, record }) =>
@@ -90,7 +90,7 @@ function* explainTimeout(
           past: `${record.node} timed out`,
         },
         (atMicros) =>
-          recallWholeReason(lookahead, messages, search.mishaps, { ...record, atMicros }),
+          recallWholeReason(lookahead, messages, search.messageFaults, { ...record, atMicros }),
       );
   }
   return undefined;
@@ -99,13 +99,13 @@ function* explainTimeout(
 /** Finds a step that had to wait for a lost message to be sent again, and returns a stop that says so. */
 const explainResend = (
   steps: readonly Step[],
-  { mishaps }: MishapSearch,
+  { messageFaults }: MessageFaultSearch,
   lookahead: Lookahead,
 ): Stop | undefined => {
   for (const { record } of steps) {
     if (record.kind !== 'deliver') continue;
     const { message } = record;
-    const copies = mishaps.filter(
+    const copies = messageFaults.filter(
       (each) =>
         isLost(each) &&
         each.arrivesAtMicros < message.sentAtMicros &&
@@ -136,7 +136,10 @@ const explainResend = (
  * Prepares to search a lookahead for the lost or late messages behind its steps. Returns undefined if the network is
  * healthy. The lookahead's world must be at the action.
  */
-export const beginMishapSearch = (run: Run, lookahead: Lookahead): MishapSearch | undefined => {
+export const beginMessageFaultSearch = (
+  run: Run,
+  lookahead: Lookahead,
+): MessageFaultSearch | undefined => {
   const { fromEvent, records, untilMicros, world } = lookahead;
   const network = badNetworkOf(world, world.nodeIds);
   const fork = () => {
@@ -144,14 +147,14 @@ export const beginMishapSearch = (run: Run, lookahead: Lookahead): MishapSearch 
     copy.prolong(Math.max(run.scenario.untilMicros, untilMicros));
     return copy;
   };
-  return network && { fork, network, records, mishaps: listMishaps(lookahead) };
+  return network && { fork, network, records, messageFaults: listMessageFaults(lookahead) };
 };
 
 /**
  * Whether a message fault is unrelated to the user's requests: it involves none of their messages, and its effect comes
  * only after their replies.
  */
-const isAside = ({ messages, stepEvent }: Mishap, lookahead: Lookahead): boolean => {
+const isAside = ({ messages, stepEvent }: MessageFault, lookahead: Lookahead): boolean => {
   const requests = requestsOf(lookahead);
   return (
     requests.length > 0 &&
@@ -168,8 +171,8 @@ const isAside = ({ messages, stepEvent }: Mishap, lookahead: Lookahead): boolean
  * that caused a retransmission.
  * @param others the steps without a note: a client's retries, and the changes of state in a user's machine
  */
-export function* findMishapStop(
-  search: MishapSearch,
+export function* findMessageFaultStop(
+  search: MessageFaultSearch,
   lookahead: Lookahead,
   occurrences: readonly Occurrence[],
   others: readonly Stop[],
@@ -184,28 +187,28 @@ export function* findMishapStop(
   ];
   const stop =
     (yield* explainTimeout(steps, search, lookahead)) ?? explainResend(steps, search, lookahead);
-  return stop?.mishap && isAside(stop.mishap, lookahead)
+  return stop?.messageFault && isAside(stop.messageFault, lookahead)
     ? { ...stop, text: `Apart from the request, ${stop.text}` }
     : stop;
 }
 
 /** Appends the sentence about a message fault that has no stop of its own to the caption of the step that it caused. */
-export const joinMishap = (
+export const mergeMessageFaultIntoStep = (
   stops: readonly Stop[],
-  mishap: Mishap | undefined,
+  messageFault: MessageFault | undefined,
   lookahead: Lookahead,
   endingMicros: Micros,
 ): readonly Stop[] => {
-  if (!mishap || isAside(mishap, lookahead)) return stops;
-  const record = lookahead.records[mishap.stepEvent - lookahead.fromEvent];
+  if (!messageFault || isAside(messageFault, lookahead)) return stops;
+  const record = lookahead.records[messageFault.stepEvent - lookahead.fromEvent];
   const step = stops.find(
     ({ beganAtMicros, event }) =>
-      event === mishap.stepEvent ||
-      (event > mishap.stepEvent && beganAtMicros === record?.atMicros),
+      event === messageFault.stepEvent ||
+      (event > messageFault.stepEvent && beganAtMicros === record?.atMicros),
   );
   // A step just before the ending (the last stop) shares the ending's caption, which gives its own reason.
   if (!step || endingMicros - step.atMicros <= MIN_GAP_MICROS) return stops;
   return stops.map((stop) =>
-    stop === step ? { ...stop, text: `${stop.text} ${mishap.recollection}` } : stop,
+    stop === step ? { ...stop, text: `${stop.text} ${messageFault.recollection}` } : stop,
   );
 };

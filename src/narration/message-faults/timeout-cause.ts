@@ -10,7 +10,7 @@ import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { BadNetwork } from '../../sim/scenario/link-condition.ts';
 import type { World } from '../../sim/world/world.ts';
 import type { Task } from '../lookahead/task.ts';
-import { dueMicrosOf, isLost, isMishap, streamOf } from './mishaps.ts';
+import { dueMicrosOf, isLost, isMessageFault, streamOf } from './message-faults.ts';
 
 /** The most groups of suspected messages to test. Each costs a short simulation. */
 const MAX_SUSPECTS = 10;
@@ -43,7 +43,10 @@ function* simulateRescue(
   const pending: { readonly id: string; readonly atMicros: Micros }[] = [];
   const plan = (message: MessageInFlight): void => {
     const id = messageIdOf(message);
-    if (!(rescued.has(id) || consequences.has(message.cause)) || !isMishap(world.scenario, message))
+    if (
+      !(rescued.has(id) || consequences.has(message.cause)) ||
+      !isMessageFault(world.scenario, message)
+    )
       return;
     const atMicros = Math.min(
       dueMicrosOf(world.scenario, message),
@@ -81,7 +84,7 @@ export const groupSuspects = (messages: readonly MessageInFlight[]): readonly Su
  * have made a quorum, the first suspect is cleared and the other is blamed.
  */
 export function* findCulprits(
-  { fork }: MishapSearch,
+  { fork }: MessageFaultSearch,
   all: readonly Suspect[],
   untilMicros: Micros,
   isCured: (records: readonly EventRecord[]) => boolean,
@@ -114,12 +117,12 @@ export function* findCulprits(
 }
 
 /** The input of a search for the lost or late messages that caused something. */
-export interface MishapSearch {
+export interface MessageFaultSearch {
   /** Returns a new copy of the world as it was just after the action. */
   readonly fork: () => World;
   /** The lossy or slow links, including those of clients. */
   readonly network: BadNetwork;
-  readonly mishaps: readonly MessageInFlight[];
+  readonly messageFaults: readonly MessageInFlight[];
   readonly records: readonly EventRecord[];
 }
 
@@ -128,17 +131,17 @@ export interface MishapSearch {
  * the timer would not have emitted that note.
  */
 export function* findTimeoutCause(
-  search: MishapSearch,
+  search: MessageFaultSearch,
   timeout: Timeout,
   noteId: string | null,
 ): Task<readonly MessageInFlight[]> {
-  const { mishaps, records } = search;
+  const { messageFaults, records } = search;
   const { atMicros, cause, index, node, operation } = timeout;
   const lastDelivered = new Map<string, number>();
   for (const record of records)
     if (record.index < index && record.kind === 'deliver')
       lastDelivered.set(streamOf(record.message), record.message.sequence);
-  const related = mishaps.filter(
+  const related = messageFaults.filter(
     (each) =>
       (each.diesAtMicros ?? each.sentAtMicros) < atMicros &&
       (each.from === node ||

@@ -16,7 +16,7 @@ export const isLost = ({ lossReason }: MessageInFlight): boolean => lossReason =
 /**
  * Whether a message suffers a message fault: the network loses it at random, or it takes longer than on a healthy link.
  */
-export const isMishap = (scenario: Scenario, message: MessageInFlight): boolean =>
+export const isMessageFault = (scenario: Scenario, message: MessageInFlight): boolean =>
   isLost(message) ||
   (message.lossReason === null &&
     message.copy === 0 &&
@@ -26,11 +26,11 @@ export const isMishap = (scenario: Scenario, message: MessageInFlight): boolean 
  * Lists the lost and late messages of a lookahead, in the order of sending. The lookahead's world must be at the
  * action.
  */
-export const listMishaps = ({ records, world }: Lookahead): readonly MessageInFlight[] =>
+export const listMessageFaults = ({ records, world }: Lookahead): readonly MessageInFlight[] =>
   [
     ...world.messages().toSorted((one, other) => one.cause - other.cause),
     ...records.flatMap(({ sent }) => sent),
-  ].filter((message) => isMishap(world.scenario, message));
+  ].filter((message) => isMessageFault(world.scenario, message));
 
 /** Whether any server is down or paused, any link is cut, or all messages are being held. */
 export const hasOtherFault = ({ world }: Lookahead): boolean =>
@@ -51,4 +51,5 @@ export const requestsOf = ({ fromEvent, requests }: Lookahead): Lookahead['reque
  * network was made bad, which nothing else here does: a lecture may use a saved URL of any run, so older runs must keep
  * the same presses of Next.
  */
-export const hasMishapStops = ({ world }: Lookahead): boolean => world.degradation !== undefined;
+export const hasMessageFaultStops = ({ world }: Lookahead): boolean =>
+  world.degradation !== undefined;

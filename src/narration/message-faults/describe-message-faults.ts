@@ -3,7 +3,7 @@ import { inNodeOrder } from '../../kit/replica/quorum.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
 import { nameMessage } from '../text/message-name.ts';
-import { isLost } from './mishaps.ts';
+import { isLost } from './message-faults.ts';
 
 /** Names some messages by their senders, receivers and labels: `n4’s message “YES” to n1`. */
 export const nameMessages = (protocol: Protocol, messages: readonly MessageInFlight[]): string => {
@@ -23,7 +23,10 @@ export const nameMessages = (protocol: Protocol, messages: readonly MessageInFli
 /**
  * Returns a past-tense clause that says what the network did to some messages: `n4’s message “YES” to n1 was delayed`.
  */
-export const recallMishaps = (protocol: Protocol, messages: readonly MessageInFlight[]): string => {
+export const describePastMessageFaults = (
+  protocol: Protocol,
+  messages: readonly MessageInFlight[],
+): string => {
   const name = nameMessages(protocol, messages);
   const verb = messages.length === 1 ? 'was' : 'were';
   if (messages.every(isLost)) return `${name} ${verb} lost`;
@@ -34,11 +37,11 @@ export const recallMishaps = (protocol: Protocol, messages: readonly MessageInFl
  * Returns a clause that says what the network is doing to some messages. Messages that are only late are still in
  * flight, so it says how long they take.
  */
-export const describeMishaps = (
+export const describeMessageFaults = (
   protocol: Protocol,
   messages: readonly MessageInFlight[],
 ): string => {
-  if (messages.some(isLost)) return recallMishaps(protocol, messages);
+  if (messages.some(isLost)) return describePastMessageFaults(protocol, messages);
   const time = formatDuration(
     Math.max(...messages.map((each) => each.arrivesAtMicros - each.sentAtMicros)),
   );

@@ -25,7 +25,7 @@ import type { NetworkReason } from '../model/stop.ts';
 import { createClassifier } from '../phases/occurrences.ts';
 import { manualValuesOf } from '../setup/timeouts.ts';
 import { warnOfSlowDisks } from './disk-warning.ts';
-import { hasOtherFault } from './mishaps.ts';
+import { hasOtherFault } from './message-faults.ts';
 import { listSlowWrites, type SlowWrite } from './slow-writes.ts';
 
 /** The ending (the last stop after an action) for which a reason is sought. */

@@ -4,7 +4,7 @@ import { degradationIn } from '../../sim/scenario/degradation.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { RecordedNote } from '../lookahead/notes.ts';
 import type { Occurrence } from '../phases/occurrences.ts';
-import { hasMishapStops } from './mishaps.ts';
+import { hasMessageFaultStops } from './message-faults.ts';
 
 /**
  * Returns a test for events that may undo a step: a server changes its role, repeats the step, or takes another step
@@ -119,5 +119,5 @@ export const withLateMessages = (
  * must keep their stops, whose times are in published share links.
  */
 export const followsBadNetwork = (lookahead: Lookahead): boolean =>
-  hasMishapStops(lookahead) ||
+  hasMessageFaultStops(lookahead) ||
   lookahead.log.outcomes.some(({ action }) => action && degradationIn(action.intervention));
