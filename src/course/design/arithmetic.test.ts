@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { listFailures, prepareDrill, testFailure } from '../../narration/failures.ts';
+import { listFailures, prepareFailureTrials, testFailure } from '../../narration/failures.ts';
 import { loadCaptions } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -231,10 +231,14 @@ describe.each(Object.keys(PREDICTIONS))('the table of failures of %s', (id) => {
       { length: 500 },
       (_, index) => protocol.replicasOfKey?.(state, `k${index}`) ?? [],
     );
-    const drill = prepareDrill(protocol, (await loadCaptions(protocol)).phases, scenario);
+    const trialSetup = prepareFailureTrials(
+      protocol,
+      (await loadCaptions(protocol)).phases,
+      scenario,
+    );
     const disagreements = [];
-    for (const failure of listFailures(drill.setup, seed % 3 === 0 ? 'server' : 'region'))
-      for (const { client, harms, service } of testFailure(drill, failure).cells) {
+    for (const failure of listFailures(trialSetup.setup, seed % 3 === 0 ? 'server' : 'region'))
+      for (const { client, harms, service } of testFailure(trialSetup, failure).cells) {
         const isInside = (each) => failure.clients.includes(each);
         const isCutOff = failure.kind === 'cut-off';
         const side = servers.filter((each) => failure.servers.includes(each) === isInside(client));

@@ -4,9 +4,10 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { currentLeader } from '../cluster/leader.ts';
 import { hasAwaitedTimeout } from './contacts.ts';
+import type { Failure } from './failure.ts';
 import {
-  type Drill,
   type Entry,
+  type FailureTrialSetup,
   fail,
   longestTrip,
   nextWrite,
@@ -16,8 +17,7 @@ import {
   stepUntil,
   tripBetween,
   wait,
-} from './drill.ts';
-import type { Failure } from './failure.ts';
+} from './trial-setup.ts';
 
 /** The write that comes just before a failure. */
 export interface LastWrite {
@@ -51,13 +51,13 @@ export const slowDown = (
  * null if the write is not acknowledged.
  */
 const saveAndFail = (
-  drill: Drill,
+  trialSetup: FailureTrialSetup,
   failure: Failure,
   { client, entry, key, onTimeout, writeMicros }: LastWrite,
   deaf: readonly NodeId[],
 ): Run | null => {
-  const { leader, servers, setup, stepMicros, tripMicros } = drill;
-  const run = openRun(drill);
+  const { leader, servers, setup, stepMicros, tripMicros } = trialSetup;
+  const run = openRun(trialSetup);
   const journeyMicros = Math.floor(tripBetween(setup, client, entry.server) / 2);
   // For a distant client, cut the links only when its request arrives. Otherwise the servers could notice the silence
   // while the request is on its way.
@@ -84,11 +84,11 @@ const saveAndFail = (
   if (isDistant && !isOver()) stepUntil(run, journeyMicros, isOver);
   const reply = write();
   if (reply?.outcome !== 'ok') return null;
-  if (onTimeout && hasAwaitedTimeout(drill, run, reply, entry)) {
+  if (onTimeout && hasAwaitedTimeout(trialSetup, run, reply, entry)) {
     onTimeout();
     return null;
   }
-  fail(drill, run, failure);
+  fail(trialSetup, run, failure);
   return run;
 };
 
@@ -97,12 +97,16 @@ const saveAndFail = (
  * only the fewest other servers that the reply needs, for every choice of those servers. If the leader fails, each
  * server that lacks the write also tries to succeed it.
  */
-export function* listBadMoments(drill: Drill, failure: Failure, write: LastWrite): Generator<Run> {
-  const { leader, protocol, servers, stepMicros } = drill;
+export function* listBadMoments(
+  trialSetup: FailureTrialSetup,
+  failure: Failure,
+  write: LastWrite,
+): Generator<Run> {
+  const { leader, protocol, servers, stepMicros } = trialSetup;
   const others = servers.filter((id) => !failure.servers.includes(id));
   const save = (receivers: readonly NodeId[]): Run | null =>
     saveAndFail(
-      drill,
+      trialSetup,
       failure,
       write,
       others.filter((id) => !receivers.includes(id)),

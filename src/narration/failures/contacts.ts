@@ -17,20 +17,20 @@ import { descriptionOf } from '../cluster/descriptions.ts';
 import { traceWait } from '../waits/trace-wait.ts';
 import {
   ask,
-  type Drill,
   type Entry,
+  type FailureTrialSetup,
   latencyOf,
   listTargets,
   openRun,
   tripBetween,
-} from './drill.ts';
+} from './trial-setup.ts';
 
 /**
  * Keeps one server from each set of interchangeable servers, that is, one for each region. The `special` servers are
  * always kept.
  */
 export const selectDistinct = (
-  { setup }: Drill,
+  { setup }: FailureTrialSetup,
   servers: readonly NodeId[],
   special: readonly (NodeId | null | undefined)[],
 ): readonly NodeId[] => {
@@ -60,7 +60,7 @@ const selectAble = (
 
 /** Lists the equally near servers that a client may contact first, preferring those that can serve its operation. */
 export const listContacts = (
-  { setup }: Drill,
+  { setup }: FailureTrialSetup,
   run: Run,
   client: NodeId,
   operation: Operation,
@@ -82,13 +82,13 @@ const idleMicrosOf = (run: Run, { id }: OperationRecord): Micros =>
  * whose normal waits for polling or batching are allowed for.
  */
 export const hasAwaitedTimeout = (
-  drill: Drill,
+  trialSetup: FailureTrialSetup,
   run: Run,
   request: OperationRecord,
   usual?: Entry,
 ): boolean => {
   // Use half the timeout as the limit, because a timeout runs from the last heartbeat, which came before the request.
-  const limitMicros = drill.timeoutMicros / 2 + 2 * (usual?.idleMicros ?? 0);
+  const limitMicros = trialSetup.timeoutMicros / 2 + 2 * (usual?.idleMicros ?? 0);
   return latencyOf(request) >= limitMicros && idleMicrosOf(run, request) >= limitMicros;
 };
 
@@ -97,24 +97,24 @@ export const hasAwaitedTimeout = (
  * client first contacts one of its nearest servers, or any server.
  */
 export const listEntries = (
-  drill: Drill,
+  trialSetup: FailureTrialSetup,
   client: NodeId,
   kind: 'put' | 'get',
   key: string,
   asked: 'nearest' | 'any' = 'nearest',
 ): readonly Entry[] => {
   const name = [client, kind, key, asked].join();
-  const cached = drill.entryCache.get(name);
+  const cached = trialSetup.entryCache.get(name);
   if (cached) return cached;
   const operation: Operation = kind === 'put' ? { kind, key, value: 'tea' } : { kind, key };
-  const run = openRun(drill);
+  const run = openRun(trialSetup);
   const contacts =
     asked === 'any'
-      ? selectAble(run, drill.servers, operation)
-      : listContacts(drill, run, client, operation, drill.servers);
+      ? selectAble(run, trialSetup.servers, operation)
+      : listContacts(trialSetup, run, client, operation, trialSetup.servers);
   const entries: Entry[] = [];
   for (const contact of contacts) {
-    const reply = ask(run, client, operation, drill.patienceMicros, contact);
+    const reply = ask(run, client, operation, trialSetup.patienceMicros, contact);
     if (!reply) break;
     const server = listTargets(run, reply).at(-1) ?? contact;
     if (entries.every((each) => each.server !== server))
@@ -124,17 +124,17 @@ export const listEntries = (
         idleMicros: idleMicrosOf(run, reply),
       });
   }
-  drill.entryCache.set(name, entries);
+  trialSetup.entryCache.set(name, entries);
   return entries;
 };
 
 /** Like `selectDistinct`, for entries. The first leader is always kept. */
 export const selectDistinctEntries = (
-  drill: Drill,
+  trialSetup: FailureTrialSetup,
   entries: readonly Entry[],
   special: readonly NodeId[] = [],
 ): readonly Entry[] => {
   const servers = entries.map(({ server }) => server);
-  const distinct = selectDistinct(drill, servers, [drill.leader, ...special]);
+  const distinct = selectDistinct(trialSetup, servers, [trialSetup.leader, ...special]);
   return entries.filter(({ server }) => distinct.includes(server));
 };

@@ -15,8 +15,8 @@ import { regionNameOf } from '../../sim/scenario/regions.ts';
 import { holdingsOf, isCopyOf, requestCopies } from '../cluster/copies.ts';
 import { currentLeader } from '../cluster/leader.ts';
 import { hasAwaitedTimeout, isManager, listEntries } from './contacts.ts';
-import { type Drill, latencyOf } from './drill.ts';
 import { type Caveat, type Failure, formatLatency } from './failure.ts';
+import { type FailureTrialSetup, latencyOf } from './trial-setup.ts';
 
 /** Words a failure for the end of a sentence: ` while Dublin is cut off`. */
 export const formatDuring = ({ kind, name, scope }: Failure): string => {
@@ -28,7 +28,7 @@ export const formatDuring = ({ kind, name, scope }: Failure): string => {
 };
 
 /** Names a node with its region, since a design problem shows only the regions: `c1 in Dublin`. */
-export const formatPlaced = ({ setup }: Drill, id: NodeId): string =>
+export const formatPlaced = ({ setup }: FailureTrialSetup, id: NodeId): string =>
   `${id} in ${regionNameOf(setup.regions, id)}`;
 
 const timeOfFirst = ({ scenario }: Run, kind: Intervention['kind']): Micros =>
@@ -44,7 +44,7 @@ export const wordOf = ({ operation }: OperationRecord): string =>
 
 /** Lists the servers that have stored a write at any time. */
 const listPastHolders = (
-  { protocol, servers }: Drill,
+  { protocol, servers }: FailureTrialSetup,
   run: Run,
   request: OperationRecord,
 ): readonly NodeId[] => {
@@ -63,7 +63,7 @@ const listPastHolders = (
 
 /** Says which write a stale read missed, and under which circumstances. */
 export const describeStaleRead = (
-  drill: Drill,
+  trialSetup: FailureTrialSetup,
   run: Run,
   failure: Failure,
   read: OperationRecord,
@@ -71,10 +71,10 @@ export const describeStaleRead = (
 ): string => {
   const { forgotten, missed } = freshnessOf(read, cluster) ?? {};
   const reason = missed
-    ? `the write of ${wordOf(missed)} was already saved${missed.answeredBy ? ` by ${formatPlaced(drill, missed.answeredBy)}` : ''}`
+    ? `the write of ${wordOf(missed)} was already saved${missed.answeredBy ? ` by ${formatPlaced(trialSetup, missed.answeredBy)}` : ''}`
     : `an earlier read returned ${forgotten ? wordOf(forgotten) : 'a newer value'}`;
   const late = run.scenario.script
-    .slice(drill.setup.script.length)
+    .slice(trialSetup.setup.script.length)
     .flatMap(({ intervention }) =>
       intervention.kind === 'setLink' ? (intervention.to ?? []) : [],
     );
@@ -85,7 +85,7 @@ export const describeStaleRead = (
   const when = endsAfterHeal(run, read)
     ? ` after ${failure.name} was cut off`
     : formatDuring(failure);
-  return `${formatPlaced(drill, read.client)} reads ${(read.result && resultText(read.result)) || 'nothing'} at ${read.answeredBy}${when}, although ${reason}.${slow}`;
+  return `${formatPlaced(trialSetup, read.client)} reads ${(read.result && resultText(read.result)) || 'nothing'} at ${read.answeredBy}${when}, although ${reason}.${slow}`;
 };
 
 /**
@@ -93,7 +93,7 @@ export const describeStaleRead = (
  * timeout as a result. Otherwise returns the empty string.
  */
 const describeEarlierCut = (
-  drill: Drill,
+  trialSetup: FailureTrialSetup,
   run: Run,
   { name, servers }: Failure,
   write: OperationRecord,
@@ -101,8 +101,8 @@ const describeEarlierCut = (
   const deaf = run.scenario.script.flatMap(({ intervention }) =>
     intervention.kind === 'cut' && servers.includes(intervention.from) ? intervention.to : [],
   );
-  const usual = listEntries(drill, write.client, 'put', keyOf(write.operation) ?? '');
-  return deaf.length > 0 && usual.every((entry) => hasAwaitedTimeout(drill, run, write, entry))
+  const usual = listEntries(trialSetup, write.client, 'put', keyOf(write.operation) ?? '');
+  return deaf.length > 0 && usual.every((entry) => hasAwaitedTimeout(trialSetup, run, write, entry))
     ? `${name} is first cut off from ${formatList([...new Set(deaf)])}, and stops waiting after a timeout. `
     : '';
 };
@@ -112,11 +112,11 @@ const describeEarlierCut = (
  * failing region or server reaches no other server.
  */
 export const describeCutCaveat = (
-  drill: Drill,
+  trialSetup: FailureTrialSetup,
   run: Run,
   { name, servers }: Failure,
 ): Pick<Caveat, 'detail' | 'label'> => {
-  const others = drill.servers.filter((id) => !servers.includes(id));
+  const others = trialSetup.servers.filter((id) => !servers.includes(id));
   const reached = others.filter((to) => servers.some((from) => !run.world.isCut(from, to)));
   if (reached.length === 0)
     return { label: `Lost if ${name} is first cut off`, detail: 'and then destroyed' };
@@ -130,7 +130,7 @@ export const describeCutCaveat = (
 
 /** Says when a lost write was acknowledged, and why it is gone. */
 export const describeLoss = (
-  drill: Drill,
+  trialSetup: FailureTrialSetup,
   run: Run,
   failure: Failure,
   write: OperationRecord,
@@ -138,10 +138,10 @@ export const describeLoss = (
   const { clients, kind, name, scope, servers } = failure;
   const saved = `A write of ${wordOf(write)} was saved in ${formatLatency(latencyOf(write))}`;
   if (kind === 'none') return `${saved}, and is lost although nothing failed.`;
-  const holders = listPastHolders(drill, run, write);
+  const holders = listPastHolders(trialSetup, run, write);
   const leader = currentLeader(run)?.id;
   const takeover =
-    leader && leader !== drill.leader && !holders.includes(leader)
+    leader && leader !== trialSetup.leader && !holders.includes(leader)
       ? `${leader} took over without it`
       : '';
   if (kind === 'destroyed') {
@@ -150,7 +150,7 @@ export const describeLoss = (
       others.length === 0
         ? `: it had not left ${name} when that ${scope} was destroyed`
         : ` with ${name}: of the others only ${formatList(others)} had it${takeover && `, and ${takeover}`}`;
-    return `${describeEarlierCut(drill, run, failure, write)}${saved}, and is lost${cause}.`;
+    return `${describeEarlierCut(trialSetup, run, failure, write)}${saved}, and is lost${cause}.`;
   }
   const rival = run.operations.find(
     ({ client, operation }) =>
@@ -158,7 +158,9 @@ export const describeLoss = (
   );
   const cause =
     takeover ||
-    (rival ? `${formatPlaced(drill, rival.client)} wrote ${wordOf(rival)} on the other side` : '');
+    (rival
+      ? `${formatPlaced(trialSetup, rival.client)} wrote ${wordOf(rival)} on the other side`
+      : '');
   if (write.invokedAtMicros >= timeOfFirst(run, 'heal'))
     return `${saved} just as ${name} was reconnected, and is lost in the election that the heal caused${cause && `: ${cause}`}.`;
   const isEarlier = (write.completedAtMicros ?? 0) <= timeOfFirst(run, 'partition');

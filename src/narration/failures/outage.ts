@@ -9,9 +9,9 @@ import { phasesFor } from '../endings/factual-phases.ts';
 import { conditionOf, fatesOf } from '../endings/fates.ts';
 import { formatPartPhrase } from '../model/evidence.ts';
 import { inSentence } from '../setup/parameter-text.ts';
-import { type Drill, reachableServers } from './drill.ts';
 import type { Failure, Service } from './failure.ts';
 import { clusterOf } from './findings.ts';
+import { type FailureTrialSetup, reachableServers } from './trial-setup.ts';
 
 /**
  * Restricts a cluster's running servers to one side of a partition. The cluster as a whole may work, so the protocol
@@ -25,7 +25,7 @@ const viewOfSide = (cluster: ClusterView<never>, side: readonly NodeId[]): Clust
 
 /** Says what the servers on a client's side lack, for a protocol that does not itself report them as blocked. */
 const describeLack = (
-  { protocol, servers }: Drill,
+  { protocol, servers }: FailureTrialSetup,
   { world }: Run,
   side: readonly NodeId[],
   key: string,
@@ -44,16 +44,16 @@ const describeLack = (
 
 /** Returns the cause of an unanswered request, in the protocol's words where it has any. */
 export const explainOutage = (
-  drill: Drill,
+  trialSetup: FailureTrialSetup,
   run: Run,
   failure: Failure,
   { client, id, operation }: OperationRecord,
 ): Pick<Service, 'awaitsOperator' | 'reason'> => {
-  const side = reachableServers(drill, failure, client);
+  const side = reachableServers(trialSetup, failure, client);
   const where = failure.kind === 'cut-off' ? 'on that side' : 'left';
   const cluster = clusterOf(run);
   if (side.length === 0 || !cluster) return { reason: `No server is ${where}.` };
-  const phases = phasesFor(run, drill.phases);
+  const phases = phasesFor(run, trialSetup.phases);
   const condition = conditionOf(phases, viewOfSide(cluster, side));
   if (condition?.harm === 'blocked') {
     const isGeneral = condition.text === conditionOf(phases, cluster)?.text;
@@ -62,14 +62,14 @@ export const explainOutage = (
       awaitsOperator: condition.advice?.kind === 'promote',
     };
   }
-  const stuck = fatesOf(drill.protocol, phases, cluster).find(
+  const stuck = fatesOf(trialSetup.protocol, phases, cluster).find(
     ({ request, source }) => request.id === id && source === 'fate',
   );
   return {
     reason:
-      describeLack(drill, run, side, keyOf(operation) ?? '', where) ??
+      describeLack(trialSetup, run, side, keyOf(operation) ?? '', where) ??
       stuck?.brief ??
       stuck?.text ??
-      `${client} reaches ${side.length} of the ${drill.servers.length} servers, and gets no answer.`,
+      `${client} reaches ${side.length} of the ${trialSetup.servers.length} servers, and gets no answer.`,
   };
 };

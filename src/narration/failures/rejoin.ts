@@ -9,9 +9,10 @@ import type { Run } from '../../sim/run/run.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 import { currentLeader } from '../cluster/leader.ts';
 import { slowDown } from './bad-moment.ts';
+import type { Failure } from './failure.ts';
 import {
   ask,
-  type Drill,
+  type FailureTrialSetup,
   fail,
   longestTrip,
   nextWrite,
@@ -19,22 +20,21 @@ import {
   replay,
   tripBetween,
   wait,
-} from './drill.ts';
-import type { Failure } from './failure.ts';
+} from './trial-setup.ts';
 
 /**
  * Returns a partitioned run, positioned just before one of the `far` servers starts another election. Returns null
  * unless those servers keep losing elections while the leader stays in office.
  */
 const awaitCandidate = (
-  drill: Drill,
+  trialSetup: FailureTrialSetup,
   failure: Failure,
   leader: NodeId,
   far: readonly NodeId[],
 ): Run | null => {
-  const { protocol, stepMicros } = drill;
-  const run = openRun(drill);
-  fail(drill, run, failure);
+  const { protocol, stepMicros } = trialSetup;
+  const run = openRun(trialSetup);
+  fail(trialSetup, run, failure);
   wait(run, 3 * stepMicros);
   const epochOf = (id: NodeId): number =>
     descriptionOf(protocol, run.world.node(id).state).epoch ?? 0;
@@ -52,12 +52,12 @@ const awaitCandidate = (
  * a returning candidate reaches the other servers first.
  */
 export function* listRejoins(
-  drill: Drill,
+  trialSetup: FailureTrialSetup,
   failure: Failure,
   key: string,
   writers: readonly NodeId[],
 ): Generator<Run> {
-  const { leader, servers, setup, stepMicros } = drill;
+  const { leader, servers, setup, stepMicros } = trialSetup;
   if (!leader || writers.length === 0) return;
   const far = servers.filter(
     (id) => failure.servers.includes(id) !== failure.servers.includes(leader),
@@ -65,10 +65,10 @@ export function* listRejoins(
   const neighbours = servers.filter((id) => id !== leader && !far.includes(id));
   const minority = [leader, ...neighbours].slice(0, Math.ceil(servers.length / 2) - 1);
   const voters = servers.filter((id) => !minority.includes(id));
-  const cut = minority.length > 0 && awaitCandidate(drill, failure, leader, far);
+  const cut = minority.length > 0 && awaitCandidate(trialSetup, failure, leader, far);
   if (!cut) return;
   for (const writer of writers) {
-    const run = replay(drill, cut.scenario, cut.nowMicros);
+    const run = replay(trialSetup, cut.scenario, cut.nowMicros);
     const journeyMicros = Math.ceil(tripBetween(setup, writer, leader) / 2);
     const delayMicros = journeyMicros + longestTrip(setup, servers) + milliseconds(20);
     const delay = (sign: 1 | -1): void => {

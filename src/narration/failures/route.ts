@@ -7,11 +7,14 @@ import { describeLastQuorum } from '../waits/describe-wait.ts';
 import type { RequestWait } from '../waits/request-wait.ts';
 import { traceWait } from '../waits/trace-wait.ts';
 import { formatPlaced } from './describe-harm.ts';
-import { type Drill, replay } from './drill.ts';
 import type { Service, Witness } from './failure.ts';
 import { endWith } from './findings.ts';
+import { type FailureTrialSetup, replay } from './trial-setup.ts';
 
-const traceRoute = ({ setup }: Drill, { request, steps }: RequestWait): readonly WorldRegion[] => {
+const traceRoute = (
+  { setup }: FailureTrialSetup,
+  { request, steps }: RequestWait,
+): readonly WorldRegion[] => {
   const placement = placementOf(setup);
   return [request.client, ...steps.map(({ node }) => node)]
     .flatMap((node) => placement[node] ?? [])
@@ -27,9 +30,13 @@ const describeRoute = (route: readonly WorldRegion[], { parts }: RequestWait): s
  * Returns the run that demonstrates a service, cut off after its write or its read. If that request was answered, the
  * run's `claim` says where it had to travel.
  */
-export const explainRequest = (drill: Drill, service: Service, kind: 'write' | 'read'): Witness => {
+export const explainRequest = (
+  trialSetup: FailureTrialSetup,
+  service: Service,
+  kind: 'write' | 'read',
+): Witness => {
   const witness = (kind === 'read' && service.readWitness) || service.witness;
-  const run = replay(drill, witness.scenario, witness.untilMicros);
+  const run = replay(trialSetup, witness.scenario, witness.untilMicros);
   const request = run.operations.find(
     ({ id, operation }) =>
       witness.requests.includes(id) && isRead(operation.kind) === (kind === 'read'),
@@ -41,12 +48,12 @@ export const explainRequest = (drill: Drill, service: Service, kind: 'write' | '
     run,
     wait.steps.map(({ node }) => node),
   )?.id;
-  const route = traceRoute(drill, wait);
+  const route = traceRoute(trialSetup, wait);
   const claim = [
-    drill.leader &&
+    trialSetup.leader &&
       leader &&
-      leader !== drill.leader &&
-      `${formatPlaced(drill, leader)} has taken over.`,
+      leader !== trialSetup.leader &&
+      `${formatPlaced(trialSetup, leader)} has taken over.`,
     describeRoute(route, wait),
     describeLastQuorum(wait),
   ];

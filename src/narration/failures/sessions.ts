@@ -6,12 +6,12 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { regionIndexOf } from '../../sim/scenario/regions.ts';
 import { clientSettingsOf } from '../../sim/world/nodes.ts';
-import type { Drill } from './drill.ts';
 import type { Failure } from './failure.ts';
+import type { FailureTrialSetup } from './trial-setup.ts';
 
 /** A trial setup and its failure, extended with one more client. */
 interface SecondSession {
-  readonly drill: Drill;
+  readonly trialSetup: FailureTrialSetup;
   readonly failure: Failure;
   readonly writer: NodeId;
 }
@@ -21,11 +21,11 @@ interface SecondSession {
  * one client then represents all those in its region.
  */
 export const addSession = (
-  drill: Drill,
+  trialSetup: FailureTrialSetup,
   failure: Failure,
   client: NodeId,
 ): SecondSession | null => {
-  const { clients, protocol, setup } = drill;
+  const { clients, protocol, setup } = trialSetup;
   const { regions } = setup;
   if (!regions || clientSettingsOf(protocol, setup).tokens !== 'session') return null;
   const writer = `c${clients.length + 1}`;
@@ -38,8 +38,8 @@ export const addSession = (
   });
   return {
     writer,
-    drill: {
-      ...drill,
+    trialSetup: {
+      ...trialSetup,
       clients: [...clients, writer],
       entryCache: new Map(),
       setup: {

@@ -8,8 +8,9 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { currentLeader } from '../cluster/leader.ts';
 import { selectDistinct } from './contacts.ts';
+import type { Failure } from './failure.ts';
 import {
-  type Drill,
+  type FailureTrialSetup,
   fail,
   isIdle,
   longestTrip,
@@ -20,8 +21,7 @@ import {
   stepUntil,
   tripBetween,
   wait,
-} from './drill.ts';
-import type { Failure } from './failure.ts';
+} from './trial-setup.ts';
 
 /**
  * The most attempts to get one server elected. Each heartbeat draws new random timeouts, so each later time of failure
@@ -33,7 +33,7 @@ const MAX_ATTEMPTS = 16;
 const DISK_MICROS = 3_000;
 
 interface Election {
-  readonly drill: Drill;
+  readonly trialSetup: FailureTrialSetup;
   readonly failure: Failure;
   readonly leader: NodeId;
   readonly survivors: readonly NodeId[];
@@ -41,8 +41,8 @@ interface Election {
   readonly client: NodeId;
 }
 
-const awaitLeader = ({ drill, survivors }: Election, run: Run): NodeId | undefined => {
-  stepUntil(run, drill.patienceMicros, () => currentLeader(run, survivors) !== null);
+const awaitLeader = ({ trialSetup, survivors }: Election, run: Run): NodeId | undefined => {
+  stepUntil(run, trialSetup.patienceMicros, () => currentLeader(run, survivors) !== null);
   return currentLeader(run, survivors)?.id;
 };
 
@@ -51,16 +51,16 @@ const awaitLeader = ({ drill, survivors }: Election, run: Run): NodeId | undefin
  * null if no election would follow.
  */
 const timeOutFirst = (
-  { drill, failure, survivors }: Election,
+  { trialSetup, failure, survivors }: Election,
   node: NodeId,
   attempt: number,
 ): Run | null => {
-  const run = openRun(drill, Math.round((attempt * drill.stepMicros) / 4));
-  const timer = drill.protocol.ringTimer;
+  const run = openRun(trialSetup, Math.round((attempt * trialSetup.stepMicros) / 4));
+  const timer = trialSetup.protocol.ringTimer;
   const dueMicrosOf = (id: NodeId): Micros =>
     run.world.node(id).timers.find(({ name }) => name === timer)?.firesAtMicros ?? Infinity;
-  const tripMicros = longestTrip(drill.setup, drill.servers);
-  fail(drill, run, failure);
+  const tripMicros = longestTrip(trialSetup.setup, trialSetup.servers);
+  fail(trialSetup, run, failure);
   // Let the leader's last heartbeats arrive first.
   wait(run, Math.ceil(tripMicros / 2));
   if (timer === null || dueMicrosOf(node) === Infinity) return null;
@@ -77,12 +77,15 @@ const timeOutFirst = (
 };
 
 /** Returns a run in which the leader's last write reaches only `node`, which then has the longest log. */
-const getAhead = ({ client, drill, failure, leader, survivors }: Election, node: NodeId): Run => {
+const getAhead = (
+  { client, trialSetup, failure, leader, survivors }: Election,
+  node: NodeId,
+): Run => {
   const {
     keys: [key = ''],
     setup,
-  } = drill;
-  const run = openRun(drill);
+  } = trialSetup;
+  const run = openRun(trialSetup);
   silence(
     run,
     failure.servers,
@@ -94,7 +97,7 @@ const getAhead = ({ client, drill, failure, leader, survivors }: Election, node:
     DISK_MICROS +
       Math.ceil(tripBetween(setup, client, leader) / 2 + 0.75 * tripBetween(setup, leader, node)),
   );
-  fail(drill, run, failure);
+  fail(trialSetup, run, failure);
   return run;
 };
 
@@ -115,12 +118,12 @@ const voteTogether = (election: Election, node: NodeId): Run => {
 const TACTICS = [timeOutFirst, timeOutFirst, getAhead, voteTogether];
 
 const elect = (election: Election, node: NodeId): Run | null => {
-  const { client, drill, survivors } = election;
+  const { client, trialSetup, survivors } = election;
   const hasWon = (run: Run): boolean => {
     if (awaitLeader(election, run) !== node) return false;
-    wait(run, drill.stepMicros);
+    wait(run, trialSetup.stepMicros);
     return (
-      stepUntil(run, drill.patienceMicros, () => isIdle(run, client)) &&
+      stepUntil(run, trialSetup.patienceMicros, () => isIdle(run, client)) &&
       currentLeader(run, survivors)?.id === node
     );
   };
@@ -135,19 +138,22 @@ const elect = (election: Election, node: NodeId): Run | null => {
  * Returns a run for each region in which the leader's successor can be elected. Each run is positioned after the
  * election.
  */
-export const electSuccessors = (drill: Drill, failure: Failure): readonly Run[] => {
-  const { clients, leader, protocol, servers } = drill;
+export const electSuccessors = (
+  trialSetup: FailureTrialSetup,
+  failure: Failure,
+): readonly Run[] => {
+  const { clients, leader, protocol, servers } = trialSetup;
   const client = clients.find((id) => !failure.clients.includes(id));
   const survivors = servers.filter((id) => !failure.servers.includes(id));
   if (!protocol.loadElection || !client || !leader) return [];
-  if (survivors.includes(leader) || selectDistinct(drill, survivors, []).length < 2) return [];
-  const election = { client, drill, failure, leader, survivors };
-  const run = openRun(drill);
-  fail(drill, run, failure);
+  if (survivors.includes(leader) || selectDistinct(trialSetup, survivors, []).length < 2) return [];
+  const election = { client, trialSetup, failure, leader, survivors };
+  const run = openRun(trialSetup);
+  fail(trialSetup, run, failure);
   const usual = awaitLeader(election, run);
   if (usual === undefined) return [];
   // Include the usual winner's region too, because a client's requests can change who wins.
-  return selectDistinct(drill, [usual, ...survivors], []).flatMap(
+  return selectDistinct(trialSetup, [usual, ...survivors], []).flatMap(
     (node) => elect(election, node) ?? [],
   );
 };

@@ -9,7 +9,6 @@ import { regionNameOf } from '../../sim/scenario/regions.ts';
 import { clientIds } from '../../sim/world/nodes.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
 import { summariseCell } from '../failures/cell-words.ts';
-import { prepareDrill } from '../failures/drill.ts';
 import {
   type Failure,
   type FailureHarm,
@@ -19,6 +18,7 @@ import {
   type Witness,
 } from '../failures/failure.ts';
 import { testFailure } from '../failures/test-failure.ts';
+import { prepareFailureTrials } from '../failures/trial-setup.ts';
 import { type Look, lookOf } from '../model/report.ts';
 import { allowedIn } from '../outcomes/allowed.ts';
 import { explainThreeRegions } from '../setup/three-regions.ts';
@@ -186,11 +186,11 @@ export const fillFailureTable = async (
   });
   if (isOutline) return snapshot();
   report(snapshot());
-  const drill = prepareDrill(protocol, (await loadNarrator(protocol)).phases, setup);
+  const trialSetup = prepareFailureTrials(protocol, (await loadNarrator(protocol)).phases, setup);
   let healthy: FailureRow | undefined;
   for (const [index, failure] of failures.entries()) {
     if (index > 0) report(snapshot());
-    const row = testFailure(drill, failure);
+    const row = testFailure(trialSetup, failure);
     healthy ??= row;
     const { kind, name } = failure;
     const results = resultsOf(protocol, row, healthy);

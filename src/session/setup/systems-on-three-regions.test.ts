@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { listFailures, prepareDrill, testFailure } from '../../narration/failures.ts';
+import { listFailures, prepareFailureTrials, testFailure } from '../../narration/failures.ts';
 import { loadCaptions } from '../../narration/index.ts';
 import {
   changeKeepingLeader,
@@ -78,8 +78,14 @@ it.each(REAL_SYSTEMS.filter((each) => !systemNotesOf(each).withdrawn))(
   'gives $name its documented table',
   async ({ id }) => {
     const [protocol, scenario] = await place(id);
-    const drill = prepareDrill(protocol, (await loadCaptions(protocol)).phases, scenario);
-    const rows = listFailures(drill.setup, 'region').map((failure) => testFailure(drill, failure));
+    const trialSetup = prepareFailureTrials(
+      protocol,
+      (await loadCaptions(protocol)).phases,
+      scenario,
+    );
+    const rows = listFailures(trialSetup.setup, 'region').map((failure) =>
+      testFailure(trialSetup, failure),
+    );
     const stale = rows.find(({ cells }) =>
       cells.some(({ harms }) => harms.some(({ kind }) => kind === 'stale')),
     );

@@ -1,6 +1,6 @@
 import { buildDesign } from '../../course/design/build-design.ts';
 import { DESIGN_PROTOCOLS } from '../../course/design/problem.ts';
-import { listFailures, prepareDrill, testFailure } from '../../narration/failures.ts';
+import { listFailures, prepareFailureTrials, testFailure } from '../../narration/failures.ts';
 import { loadCaptions } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { type BenchCase, cpuMillis, rowCase } from './case.ts';
@@ -17,9 +17,9 @@ export const failureCases: readonly BenchCase[] = DESIGN_PROTOCOLS.map((id) =>
     const design = { protocol: id, modes: {}, servers: SERVERS };
     const { scenario } = buildDesign(protocol, { users: USERS }, design);
     const start = cpuMillis();
-    const drill = prepareDrill(protocol, phases, scenario);
-    const rows = listFailures(drill.setup, 'region').map((failure) => ({
-      runCount: testFailure(drill, failure).runCount,
+    const trialSetup = prepareFailureTrials(protocol, phases, scenario);
+    const rows = listFailures(trialSetup.setup, 'region').map((failure) => ({
+      runCount: testFailure(trialSetup, failure).runCount,
       millis: cpuMillis() - start,
     }));
     return {

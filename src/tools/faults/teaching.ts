@@ -11,10 +11,10 @@ export const teachingFaults: readonly Fault[] = [
   },
   {
     name: 'only one key of a ring is tried',
-    file: 'src/narration/failures/drill.ts',
+    file: 'src/narration/failures/trial-setup.ts',
     find: 'keys: listKeys(run),',
     replace: 'keys: listKeys(run).slice(0, 1),',
-    tests: ['src/narration/failures/drill.test.ts'],
+    tests: ['src/narration/failures/trial-setup.test.ts'],
   },
   {
     name: 'an old placed link with only a partition gets the new engine',

@@ -2,7 +2,7 @@ import type { FailureScope } from '../../../narration/failures/failure.ts';
 import {
   type FailureRow,
   listFailures,
-  prepareDrill,
+  prepareFailureTrials,
   testFailure,
 } from '../../../narration/failures.ts';
 import { loadCaptions } from '../../../narration/index.ts';
@@ -24,10 +24,10 @@ export const runFailures = async (
     ? withLeaderIn(protocol, { ...built.scenario, seed }, built.design.leader)
     : built.scenario;
   const { phases } = await loadCaptions(protocol);
-  const drill = prepareDrill(protocol, phases, scenario);
-  return listFailures(drill.setup, scope)
+  const trialSetup = prepareFailureTrials(protocol, phases, scenario);
+  return listFailures(trialSetup.setup, scope)
     .filter(({ kind }) => scope === 'region' || kind === 'destroyed')
-    .map((failure) => testFailure(drill, failure));
+    .map((failure) => testFailure(trialSetup, failure));
 };
 
 /** Returns all that a requirement can read from some rows, for each client: `76 150 lost stale`. */

@@ -35,7 +35,7 @@ export interface Entry {
 /**
  * A trial setup: a store whose servers have regions, with the values that all the runs that test its failures share.
  */
-export interface Drill {
+export interface FailureTrialSetup {
   readonly protocol: Protocol;
   readonly phases: Phases<never>;
   readonly setup: Scenario;
@@ -118,11 +118,11 @@ const listKeys = ({ protocol, world }: Run): readonly string[] => {
  * Creates the trial setup for testing the failures of a store with regions.
  * @throws ScenarioError if the scenario cannot run
  */
-export const prepareDrill = (
+export const prepareFailureTrials = (
   protocol: Protocol,
   phases: Phases<never>,
   scenario: Scenario,
-): Drill => {
+): FailureTrialSetup => {
   const setup = failureSetupOf(protocol, scenario);
   const [servers, clients] = [serverIds(setup), clientIds(setup)];
   const values = parametersOf(protocol, setup);
@@ -160,15 +160,19 @@ export const prepareDrill = (
 };
 
 /** Runs a scenario of the trial setup's protocol up to `untilMicros`. */
-export const replay = ({ protocol }: Drill, scenario: Scenario, untilMicros: Micros): Run => {
+export const replay = (
+  { protocol }: FailureTrialSetup,
+  scenario: Scenario,
+  untilMicros: Micros,
+): Run => {
   const run = Run.start(protocol, scenario, { monitors: false });
   run.advanceTo(untilMicros);
   return run;
 };
 
 /** Starts a run, and advances it until the cluster has finished starting, plus `afterMicros`. */
-export const openRun = (drill: Drill, afterMicros = 0): Run =>
-  replay(drill, drill.setup, drill.opensAtMicros + afterMicros);
+export const openRun = (trialSetup: FailureTrialSetup, afterMicros = 0): Run =>
+  replay(trialSetup, trialSetup.setup, trialSetup.opensAtMicros + afterMicros);
 
 /** Advances a run by `micros`. */
 export const wait = (run: Run, micros: Micros): void => run.advanceTo(run.nowMicros + micros);
@@ -219,7 +223,7 @@ export const ask = (
  * successful request's record, if any.
  */
 export const insist = (
-  { patienceMicros, stepMicros }: Drill,
+  { patienceMicros, stepMicros }: FailureTrialSetup,
   run: Run,
   client: NodeId,
   next: () => Operation,
@@ -257,18 +261,24 @@ export const silence = (
 };
 
 /** Applies a failure now. */
-export const fail = (drill: Drill, run: Run, { clients, kind, servers }: Failure): void => {
+export const fail = (
+  trialSetup: FailureTrialSetup,
+  run: Run,
+  { clients, kind, servers }: Failure,
+): void => {
   if (kind === 'destroyed')
     for (const node of servers) run.intervene({ kind: 'kill', node, destroys: true });
   if (kind !== 'cut-off') return;
   const inside = [...servers, ...clients];
-  const outside = [...drill.servers, ...drill.clients].filter((id) => !inside.includes(id));
+  const outside = [...trialSetup.servers, ...trialSetup.clients].filter(
+    (id) => !inside.includes(id),
+  );
   run.intervene({ kind: 'partition', groups: [inside, outside] });
 };
 
 /** Lists the servers that a client can reach during a failure. */
 export const reachableServers = (
-  { servers }: Drill,
+  { servers }: FailureTrialSetup,
   failure: Failure,
   client: NodeId,
 ): readonly NodeId[] =>
