@@ -18,7 +18,7 @@ export const formatStrength = (axis: Dial['axis'], strength: number, isBrief = f
 /** The marker on a delay dial at the point from which the delay can exceed a timeout. */
 interface Mark {
   /** The index of the first snap point beyond the marker. */
-  readonly notch: number;
+  readonly snapPoint: number;
   /** True if the marker's text is shown before it, because there is no room after it. */
   readonly isBefore: boolean;
   readonly isAssumed: boolean;
@@ -33,14 +33,14 @@ export const markOf = (run: Run, { axis, ends }: Dial): Mark | null => {
   const { extraMicros, isAssumed, label, micros, tripMicros } = limit;
   const commonMicros = ends.length > 0 ? strengthOf(run, { axis, ends: [] }) : 0;
   const strengths = strengthsOf(run.scenario, axis);
-  const notch = strengths.findIndex((each) => each + commonMicros > extraMicros);
-  if (notch < 0) return null;
-  const isBefore = notch > strengths.length / 2;
+  const snapPoint = strengths.findIndex((each) => each + commonMicros > extraMicros);
+  if (snapPoint < 0) return null;
+  const isBefore = snapPoint > strengths.length / 2;
   const wait =
     micros === tripMicros ? 'a round trip' : micros < tripMicros ? 'a message' : 'an exchange';
   const claim = isBefore ? `Up to here, ${wait} fits in` : `From here, ${wait} can outlast`;
   return {
-    notch,
+    snapPoint,
     isBefore,
     isAssumed,
     text: `${claim} the ${uncapitalised(label)} (${formatDuration(micros)})${isAssumed ? ', on which safety depends' : ''}`,

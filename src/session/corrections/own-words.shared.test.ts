@@ -55,9 +55,9 @@ const EDITS: Record<string, (play: FreePlay, pick: Pick) => unknown> = {
     if (action === undefined) return;
     const filling = fillRuler(run().protocol, { scenario, actionIndex: action.index });
     holdAction(session, action, filling);
-    const { notches } = await filling;
+    const { snapPoints } = await filling;
     const { held } = session.store.getState();
-    held.moveTo(pick([...notches.keys()]));
+    held.moveTo(pick([...snapPoints.keys()]));
     held.keep();
   },
   'a further action': (play, pick) => actAt(play, pick, play.run().scenario.untilMicros),

@@ -27,5 +27,5 @@ export const withOmitted = (ruler: Ruler, names: readonly string[]): Ruler => {
     ...edited,
     omitted: [...edited.omitted, ...names],
   });
-  return { ...ruler, notches: ruler.notches.map(add), without: add(ruler.without) };
+  return { ...ruler, snapPoints: ruler.snapPoints.map(add), without: add(ruler.without) };
 };

@@ -36,7 +36,7 @@ export const startGlide = (
 ): Glide | null => {
   const cell = suggestCell(ruler);
   if (cell === null) return null;
-  const toIndex = cell.firstIndex + Math.floor((cell.notches.length - 1) / 2);
+  const toIndex = cell.firstIndex + Math.floor((cell.snapPoints.length - 1) / 2);
   const startMillis = readClock();
   const step = (lastIndex: number): void => {
     const index = prefersReducedMotion()

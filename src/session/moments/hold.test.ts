@@ -29,7 +29,7 @@ const open = async (actions = [crash], prepare = (_: FreePlay) => {}) => {
   };
   const moveTo = async (index: number) => {
     state().held.moveTo(index);
-    await until(() => state().held.shown.notch === state().held.ruler.notches[index]);
+    await until(() => state().held.shown.snapPoint === state().held.ruler.snapPoints[index]);
   };
   return { ...play, call, state, pickUp, moveTo };
 };
@@ -46,7 +46,7 @@ describe('a held action', () => {
     expect(state().held.index).toBe(2);
     expect(run()).toBe(before);
     held.keep();
-    expect(run().scenario).toEqual(held.ruler.notches[2].scenario);
+    expect(run().scenario).toEqual(held.ruler.snapPoints[2].scenario);
     expect(state().held).toBeNull();
   });
 

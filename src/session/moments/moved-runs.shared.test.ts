@@ -2,7 +2,12 @@ import { expect, vi } from 'vitest';
 import { summarise } from '../../narration/endings/summary.ts';
 import { episodeAt } from '../../narration/index.ts';
 import type { ScriptAction } from '../../narration/moments/actions.ts';
-import { type BandCell, bandOf, type JudgedNotch, listMovable } from '../../narration/moments.ts';
+import {
+  type BandCell,
+  bandOf,
+  type JudgedSnapPoint,
+  listMovable,
+} from '../../narration/moments.ts';
 import { allowedIn, fatesAt, toRow } from '../../narration/results.ts';
 import { fillRuler } from '../../narration/run-moments.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
@@ -45,7 +50,12 @@ const isQueued = ({ operations }: Run, { atMicros, entries }: ScriptAction): boo
   );
 
 /** Checks a cell against the ending and the rows of its run, with only what a link holds. */
-const checkCell = (shown: Run, cell: BandCell, notch: JudgedNotch, request: ScriptAction): void => {
+const checkCell = (
+  shown: Run,
+  cell: BandCell,
+  snapPoint: JudgedSnapPoint,
+  request: ScriptAction,
+): void => {
   const { nowMicros: atMicros, protocol, scenario } = shown;
   const link = decodeLink(encodeLink({ scenario, atMicros, eventCount: null }, []).hash);
   const run = Run.start(protocol, link.scenario);
@@ -53,21 +63,23 @@ const checkCell = (shown: Run, cell: BandCell, notch: JudgedNotch, request: Scri
   expect(run.fingerprint()).toBe(shown.fingerprint());
   const stop = episodeAt(run).stops.at(-1);
   const fates = fatesAt(stop)
-    .filter(({ request }) => notch.requests.includes(request.id))
+    .filter(({ request }) => snapPoint.requests.includes(request.id))
     .map((fate) => ({
       ...fate,
       result: { ...fate.result, label: toRow(protocol, fate, allowedIn(run)).label },
     }));
   const sentCount = isQueued(run, request) ? 0 : 1;
   expect(fates.length).toBeGreaterThanOrEqual(sentCount);
-  if (notch.violation)
-    expect(run.broken.map(({ monitor }) => monitor.title)).toContain(notch.violation.title);
-  if (cell.label === 'Violated') expect(cell.detail).toContain(notch.violation.title);
+  if (snapPoint.violation)
+    expect(run.broken.map(({ monitor }) => monitor.title)).toContain(snapPoint.violation.title);
+  if (cell.label === 'Violated') expect(cell.detail).toContain(snapPoint.violation.title);
   else
-    expect(cell.label, notch.when).toBe(
+    expect(cell.label, snapPoint.when).toBe(
       summarise({ allows: allowedIn(run), fates, condition: stop.ending.allClaims.at(-1) }).label,
     );
-  expect(selectHeldRows(historyEntriesOf(run), notch).length).toBeGreaterThanOrEqual(1 + sentCount);
+  expect(selectHeldRows(historyEntriesOf(run), snapPoint).length).toBeGreaterThanOrEqual(
+    1 + sentCount,
+  );
 };
 
 export const tests: SharedTests = (protocol) => {
@@ -91,12 +103,12 @@ export const tests: SharedTests = (protocol) => {
         const held = () => session.store.getState().held;
         const later = scenario.script.filter(({ atMicros }) => atMicros > action.atMicros);
         for (const cell of bandOf(ruler)) {
-          const notch = pick(cell.notches);
-          held().moveTo(ruler.notches.indexOf(notch));
-          await vi.waitUntil(() => held().shown?.notch === notch, { interval: 5 });
-          checkCell(run(), cell, notch, action.request);
-          expect(later.filter(({ atMicros }) => atMicros <= notch.atMicros)).toEqual([]);
-          if (notch.omitted.length === 0)
+          const snapPoint = pick(cell.snapPoints);
+          held().moveTo(ruler.snapPoints.indexOf(snapPoint));
+          await vi.waitUntil(() => held().shown?.snapPoint === snapPoint, { interval: 5 });
+          checkCell(run(), cell, snapPoint, action.request);
+          expect(later.filter(({ atMicros }) => atMicros <= snapPoint.atMicros)).toEqual([]);
+          if (snapPoint.omitted.length === 0)
             expect(run().scenario.script).toEqual(expect.arrayContaining(later));
         }
         if (held().index === ruler.ownIndex || pick([true, false])) held().putBack();

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { holdingsOf, requestCopies } from '../../narration/cluster.ts';
 import { finalStateOf } from '../../narration/endings/final-state.ts';
 import { loadedPhases } from '../../narration/index.ts';
-import { type JudgedNotch, listMovable } from '../../narration/moments.ts';
+import { type JudgedSnapPoint, listMovable } from '../../narration/moments.ts';
 import { type FateClaim, hasTakenEffect, isCopyOf, toRow } from '../../narration/results.ts';
 import { fillRuler } from '../../narration/run-moments.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
@@ -48,11 +48,11 @@ const holdsByUnsavedStep = ({ protocol, records, scenario }: Run, node: NodeId):
   return !presentFateOf(earlier)?.result.holders?.running.includes(node);
 };
 
-/** Restarts the victim of one notch, and lists what was said about it that proves false. */
-const findFalseClaims = (protocol: Protocol, notch: JudgedNotch): readonly string[] => {
+/** Restarts the victim of one snap point, and lists what was said about it that proves false. */
+const findFalseClaims = (protocol: Protocol, snapPoint: JudgedSnapPoint): readonly string[] => {
   const phases = loadedPhases(protocol);
-  const run = Run.start(protocol, notch.scenario, { monitors: false });
-  run.advanceTo(notch.atMicros + DOWNTIME_MICROS);
+  const run = Run.start(protocol, snapPoint.scenario, { monitors: false });
+  run.advanceTo(snapPoint.atMicros + DOWNTIME_MICROS);
   const node = run.world.nodeIds.find((id) => run.world.node(id).status === 'down');
   const said = presentFateOf(run);
   if (!node || !said || isRead(said.request.operation.kind)) return [];
@@ -74,12 +74,12 @@ const findFalseClaims = (protocol: Protocol, notch: JudgedNotch): readonly strin
     if (!has) faults.push(`${node} restarts without it.`);
   }
   const isCommitted =
-    hasTakenEffect(said.result) || /\bcommitted/i.test(`${notch.label} ${notch.detail}`);
+    hasTakenEffect(said.result) || /\bcommitted/i.test(`${snapPoint.label} ${snapPoint.detail}`);
   if (said.request.operation.kind === 'transaction' && isCommitted) {
     const { result, text } = finalStateOf(run, phases).fates.at(-1);
     if (!hasTakenEffect(result)) faults.push(text);
   }
-  return faults.map((fault) => `${notch.when}: "${said.text}" But: ${fault}`);
+  return faults.map((fault) => `${snapPoint.when}: "${said.text}" But: ${fault}`);
 };
 
 const checkBand = async (play: FreePlay, crash: () => void): Promise<void> => {
@@ -90,8 +90,8 @@ const checkBand = async (play: FreePlay, crash: () => void): Promise<void> => {
   const { protocol, scenario } = play.run();
   const [action] = listMovable(protocol, scenario);
   if (action === undefined) return;
-  const { notches } = await fillRuler(protocol, { scenario, actionIndex: action.index });
-  expect(notches.flatMap((notch) => findFalseClaims(protocol, notch))).toEqual([]);
+  const { snapPoints } = await fillRuler(protocol, { scenario, actionIndex: action.index });
+  expect(snapPoints.flatMap((snapPoint) => findFalseClaims(protocol, snapPoint))).toEqual([]);
 };
 
 export const tests: SharedTests = (protocol) => {

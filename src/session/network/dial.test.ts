@@ -69,10 +69,10 @@ it.each([
   ],
 ])(
   'takes the first strengths and the mark of %s from its timeout',
-  async (id, micros, loss, notch, words) => {
+  async (id, micros, loss, snapPoint, words) => {
     const { run } = await open(id);
     expect([DELAY, LOSS].map(({ axis }) => firstStrengthOf(run(), axis))).toEqual([micros, loss]);
-    expect(markOf(run(), DELAY)).toMatchObject({ notch, text: `From here, ${words}` });
+    expect(markOf(run(), DELAY)).toMatchObject({ snapPoint, text: `From here, ${words}` });
   },
 );
 

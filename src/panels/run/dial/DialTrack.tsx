@@ -24,8 +24,8 @@ const KEY_STEPS: Readonly<Record<string, number>> = {
   End: Number.POSITIVE_INFINITY,
 };
 
-/** About this many characters fit below a notch on a phone. */
-const BRIEF_NOTCH_CHARACTERS = 6;
+/** About this many characters fit below a snap point on a phone. */
+const BRIEF_SNAP_POINT_CHARACTERS = 6;
 
 const SAMPLE = `This is a sample of ${SEEDS} runs at each step`;
 
@@ -35,9 +35,9 @@ interface DialTrackProps {
   readonly run: Run;
   readonly dial: Dial;
   readonly band: Band;
-  /** The handle's strength, its notch and its zone. A story's strength may lie between two notches. */
+  /** The handle's strength, its snap point and its zone. A story's strength may lie between two snap points. */
   readonly value: number;
-  readonly notch: number;
+  readonly snapPoint: number;
   readonly zone: Zone | undefined;
   readonly isBrief: boolean;
   readonly takesFocus: boolean;
@@ -47,10 +47,21 @@ interface DialTrackProps {
   readonly onDone: () => void;
 }
 
-/** The slider of a dial: the timeout's mark, the notches and the band. */
+/** The slider of a dial: the timeout's mark, the snap points and the band. */
 export const DialTrack = (props: DialTrackProps) => {
-  const { band, dial, isBrief, notch, onDone, onMove, onRelease, run, takesFocus, value, zone } =
-    props;
+  const {
+    band,
+    dial,
+    isBrief,
+    snapPoint,
+    onDone,
+    onMove,
+    onRelease,
+    run,
+    takesFocus,
+    value,
+    zone,
+  } = props;
   const strengths = strengthsOf(run.scenario, dial.axis);
   const mark = markOf(run, dial);
   const moveTo = (index: number): void =>
@@ -68,14 +79,14 @@ export const DialTrack = (props: DialTrackProps) => {
   const press = (event: KeyboardEvent): void => {
     const step = KEY_STEPS[event.key];
     if (event.altKey || event.ctrlKey || event.metaKey) return;
-    if (step !== undefined) moveTo(notch + step);
+    if (step !== undefined) moveTo(snapPoint + step);
     else if (event.key === 'Escape' || event.key === 'Enter') onDone();
     else return;
     event.preventDefault();
   };
   const spoken = [
     formatStrength(dial.axis, value),
-    mark && notch === mark.notch - Number(mark.isBefore) && mark.text,
+    mark && snapPoint === mark.snapPoint - Number(mark.isBefore) && mark.text,
     band.isWhole ? zone && describeZone(zone) : 'Finding its effect',
   ];
   return (
@@ -89,7 +100,7 @@ export const DialTrack = (props: DialTrackProps) => {
       aria-description={SAMPLE}
       aria-valuemin={0}
       aria-valuemax={strengths.length - 1}
-      aria-valuenow={notch}
+      aria-valuenow={snapPoint}
       aria-valuetext={spoken.filter(Boolean).join('. ')}
       onPointerDown={grab}
       onPointerMove={follow}
@@ -102,7 +113,9 @@ export const DialTrack = (props: DialTrackProps) => {
       {mark && (
         <span
           className={styles['mark']}
-          style={{ gridColumn: mark.isBefore ? `1 / ${mark.notch + 1}` : `${mark.notch + 1} / -1` }}
+          style={{
+            gridColumn: mark.isBefore ? `1 / ${mark.snapPoint + 1}` : `${mark.snapPoint + 1} / -1`,
+          }}
           data-before={mark.isBefore}
           data-assumed={mark.isAssumed}
         >
@@ -115,9 +128,9 @@ export const DialTrack = (props: DialTrackProps) => {
           key={each}
           className={styles['notch']}
           style={{ gridColumn: index + 1 }}
-          data-held={index === notch}
+          data-held={index === snapPoint}
         >
-          <span>{formatStrength(dial.axis, index === notch ? value : each, isBrief)}</span>
+          <span>{formatStrength(dial.axis, index === snapPoint ? value : each, isBrief)}</span>
         </span>
       ))}
       {band.zones.map((each) => (
@@ -130,7 +143,7 @@ export const DialTrack = (props: DialTrackProps) => {
           data-tip={`${describeZone(each)}. ${SAMPLE}.`}
         >
           <b>{each.label}</b>
-          {each.count > (isBrief ? each.detail.length / BRIEF_NOTCH_CHARACTERS : 1) && (
+          {each.count > (isBrief ? each.detail.length / BRIEF_SNAP_POINT_CHARACTERS : 1) && (
             <small>{each.detail}</small>
           )}
         </span>

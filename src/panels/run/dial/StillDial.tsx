@@ -12,7 +12,7 @@ export const StillDial = ({ dial }: { readonly dial: Dial }) => {
   const run = useSession((state) => state.run);
   const value = useSession((state) => (state.run ? strengthOf(state.run, dial) : 0));
   if (run === null) return null;
-  const notch = strengthsOf(run.scenario, dial.axis).findLastIndex((each) => each <= value);
+  const snapPoint = strengthsOf(run.scenario, dial.axis).findLastIndex((each) => each <= value);
   return (
     <div className={styles['still']} data-loading={band.isWhole ? undefined : true} inert>
       <p>
@@ -22,7 +22,7 @@ export const StillDial = ({ dial }: { readonly dial: Dial }) => {
         {band.zones.length > 0 && ` · A sample: ${SEEDS} runs at each step`}
       </p>
       <DialTrack
-        {...{ band, dial, notch, run, value }}
+        {...{ band, dial, snapPoint, run, value }}
         zone={undefined}
         isBrief={false}
         takesFocus={false}

@@ -3,7 +3,7 @@ import { cellAt, formatWaits, groupAdjacent } from '../../../narration/moments.t
 import type { HeldAction } from '../../../session/moments/state.ts';
 import { focus } from '../../../ui/focus.ts';
 import styles from './Band.module.css';
-import { notchAtShare, notchWidthsOf } from './band-layout.ts';
+import { snapPointAtFraction, snapPointWidthsOf } from './band-layout.ts';
 import type { RulerView } from './ruler-view.ts';
 
 interface BandProps {
@@ -14,14 +14,14 @@ interface BandProps {
 
 /** A slider over the moments of a request, with the result of each. The ruler around it handles its keys. */
 export const Band = ({ held, isWide, view: { band, ownIndex, spoken } }: BandProps) => {
-  const notches = band.flatMap((cell) => cell.notches);
-  const widths = notchWidthsOf(band, isWide);
+  const snapPoints = band.flatMap((cell) => cell.snapPoints);
+  const widths = snapPointWidthsOf(band, isWide);
   // A drag that began on the action's label arrives with its button already down.
   const follow = ({ buttons, clientX, currentTarget, pointerId }: PointerEvent): void => {
     if (buttons !== 1) return;
     currentTarget.setPointerCapture(pointerId);
     const { left, width } = currentTarget.getBoundingClientRect();
-    held.moveTo(notchAtShare(widths, (clientX - left) / width));
+    held.moveTo(snapPointAtFraction(widths, (clientX - left) / width));
   };
   return (
     <div
@@ -33,14 +33,14 @@ export const Band = ({ held, isWide, view: { band, ownIndex, spoken } }: BandPro
       tabIndex={0}
       aria-label={`Moment of “${held.action.name}” after “${held.action.request.name}”`}
       aria-valuemin={0}
-      aria-valuemax={notches.length - 1}
+      aria-valuemax={snapPoints.length - 1}
       aria-valuenow={held.index}
       aria-valuetext={spoken}
       onPointerDown={follow}
       onPointerMove={follow}
     >
       {isWide &&
-        groupAdjacent(notches, ({ phase }) => phase).map((group) => (
+        groupAdjacent(snapPoints, ({ phase }) => phase).map((group) => (
           <span
             key={group[0].atMicros}
             className={styles['phase']}
@@ -49,7 +49,7 @@ export const Band = ({ held, isWide, view: { band, ownIndex, spoken } }: BandPro
             <span translate="no">{group[0].phase}</span>
           </span>
         ))}
-      {notches.map(({ atMicros }, index) => (
+      {snapPoints.map(({ atMicros }, index) => (
         <span
           key={atMicros}
           className={styles['notch']}
@@ -61,7 +61,7 @@ export const Band = ({ held, isWide, view: { band, ownIndex, spoken } }: BandPro
         <span
           key={cell.firstIndex}
           className={styles['cell']}
-          style={{ gridColumn: `span ${cell.notches.length}` }}
+          style={{ gridColumn: `span ${cell.snapPoints.length}` }}
           data-tone={cell.tone}
           data-grave={cell.isGrave}
           data-held={cell === cellAt(band, held.index)}

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { notchAfterKey, notchAtShare, notchWidthsOf } from './band-layout.ts';
+import { snapPointAfterKey, snapPointAtFraction, snapPointWidthsOf } from './band-layout.ts';
 
 const cell = (firstIndex: number, count: number) => ({
   firstIndex,
   label: 'Blocked',
   detail: '',
-  notches: Array(count).fill({ phase: 'YES' }),
+  snapPoints: Array(count).fill({ phase: 'YES' }),
 });
 const BAND = [cell(0, 10), cell(10, 1), cell(11, 10)];
 
@@ -18,10 +18,12 @@ it.each([
   [3, 'End', false, 20],
   [3, 'k', false, null],
 ])('moves from notch %i with %s (Shift: %s) to %s', (index, key, shiftKey, expected) => {
-  expect(notchAfterKey(BAND, index, { key, shiftKey })).toBe(expected);
+  expect(snapPointAfterKey(BAND, index, { key, shiftKey })).toBe(expected);
 });
 
 it.each([true, false])('makes a window of one notch easy to hit (wide: %s)', (isWide) => {
-  const widths = notchWidthsOf(BAND, isWide);
-  expect([-1, 0.42, 0.58, 2].map((share) => notchAtShare(widths, share))).toEqual([0, 10, 10, 20]);
+  const widths = snapPointWidthsOf(BAND, isWide);
+  expect([-1, 0.42, 0.58, 2].map((share) => snapPointAtFraction(widths, share))).toEqual([
+    0, 10, 10, 20,
+  ]);
 });

@@ -2,7 +2,7 @@ import {
   type BandCell,
   bandOf,
   cellAt,
-  type JudgedNotch,
+  type JudgedSnapPoint,
   type MovableAction,
   shortenBand,
 } from '../../../narration/moments.ts';
@@ -10,7 +10,7 @@ import { formatInSentence } from '../../../narration/results.ts';
 import { capitalised } from '../../../scenario/wording.ts';
 import type { HeldAction } from '../../../session/moments/state.ts';
 
-/** The cells and the words of a ruler, with the handle at one notch. */
+/** The cells and the words of a ruler, with the handle at one snap point. */
 export interface RulerView {
   readonly band: readonly BandCell[];
   readonly ownIndex: number;
@@ -21,7 +21,7 @@ export interface RulerView {
   readonly spoken: string;
 }
 
-const warnOf = ({ kind }: MovableAction, { busyClient, omitted }: JudgedNotch): string => {
+const warnOf = ({ kind }: MovableAction, { busyClient, omitted }: JudgedSnapPoint): string => {
   if (omitted.length > 0) return `Leaves out: ${omitted.join('; ')}`;
   return kind === 'request' && busyClient ? `Waits for ${busyClient}’s earlier request` : '';
 };
@@ -34,18 +34,18 @@ export const rulerViewOf = (
   if (ruler === null) return null;
   const band = bandOf(ruler);
   const cell = cellAt(band, index);
-  const notch = ruler.notches[index];
-  if (cell === undefined || notch === undefined) return null;
+  const snapPoint = ruler.snapPoints[index];
+  if (cell === undefined || snapPoint === undefined) return null;
   const result = capitalised(formatInSentence(cell));
-  const warning = warnOf(action, notch);
+  const warning = warnOf(action, snapPoint);
   const subject = `Result of “${action.request.name}”`;
   const about = action.kind === 'request' ? `${subject} and this` : subject;
   return {
     band: isWide ? band : shortenBand(band),
     ownIndex: ruler.ownIndex,
-    when: notch.when,
+    when: snapPoint.when,
     note: warning || (isWide ? about : result),
     isWarning: warning !== '',
-    spoken: [`${capitalised(notch.when)}: ${result}`, warning].filter(Boolean).join('. '),
+    spoken: [`${capitalised(snapPoint.when)}: ${result}`, warning].filter(Boolean).join('. '),
   };
 };

@@ -36,14 +36,14 @@ export const Requests = ({ isCompact }: RequestsProps) => {
   const isWide = useArrangement() === 'wide';
   const stepThrough = useStepThrough();
   const isSeeking = useSession(({ pendingSeek }) => pendingSeek !== null);
-  const notch = useSession(({ held }) => held?.shown?.notch);
+  const snapPoint = useSession(({ held }) => held?.shown?.snapPoint);
   if (run === null || isSeekingFar(run) || (isSeeking && awaitsResults(run))) return null;
   const all = historyEntriesOf(run);
   const omitsOlder = awaitsResults(run) || omitsOlderRows(run, all);
   if (all.length === 0 && !omitsOlder) return null;
   const rowCount = showsAll || isWaitTab(view) ? ROWS[size] : Math.min(ROWS[size], rowRoom);
-  const latest = notch
-    ? selectHeldRows(all, notch)
+  const latest = snapPoint
+    ? selectHeldRows(all, snapPoint)
     : shortenHistory(all, Math.max(1, rowCount - Number(omitsOlder)));
   const hiddenCount = all.filter((entry) => !latest.includes(entry)).length;
   return (
@@ -52,7 +52,7 @@ export const Requests = ({ isCompact }: RequestsProps) => {
       className={styles['docked']}
       data-view={view}
       data-size={size}
-      data-held={notch !== undefined && !showsAll}
+      data-held={snapPoint !== undefined && !showsAll}
     >
       <div className={styles['scroller']}>
         <HistoryTable
@@ -68,7 +68,7 @@ export const Requests = ({ isCompact }: RequestsProps) => {
               aria-expanded={showsAll}
               onClick={() => setShowsAll(!showsAll)}
             >
-              {showsAll ? 'Fewer' : `${hiddenCount} ${notch ? 'more' : 'earlier'}`}
+              {showsAll ? 'Fewer' : `${hiddenCount} ${snapPoint ? 'more' : 'earlier'}`}
             </button>
           )}
           {isWide && <SummaryButton className={styles['summary']} />}

@@ -5,9 +5,9 @@ import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { broadcastName, receiversOf } from '../cluster/broadcast.ts';
 import { withoutRoutine } from '../cluster/routine-messages.ts';
-import type { Notch } from './ruler.ts';
+import type { SnapPoint } from './ruler.ts';
 
-const SAMPLED_NOTCHES = 24;
+const SAMPLED_SNAP_POINTS = 24;
 /**
  * The shortest gap between events that gets a snap point. In a shorter gap, the two snap points of an interrupted
  * broadcast would not fit before its middle.
@@ -60,7 +60,7 @@ const interruptBroadcast = (
   sentAtMicros: Micros,
   phase: string,
   receivers: readonly NodeId[],
-): readonly Notch[] =>
+): readonly SnapPoint[] =>
   receivers.slice(0, 2).map((_, count) => ({
     atMicros: sentAtMicros + 1 + count,
     phase,
@@ -72,16 +72,16 @@ const interruptBroadcast = (
  * Lists the snap points to which an action can be moved: one between each two message events since a request, and two
  * inside each new broadcast of the servers that crash (the `victims`).
  */
-export const listNotches = (
+export const listSnapPoints = (
   { protocol, records }: Run,
   fromMicros: Micros,
   victims: readonly NodeId[],
-): readonly Notch[] => {
+): readonly SnapPoint[] => {
   const events = [...records]
     .filter(({ atMicros }) => atMicros >= fromMicros)
     .flatMap((record) => readEvent(protocol, record, victims) ?? []);
   const phases = ['request'];
-  const notches: Notch[] = [];
+  const snapPoints: SnapPoint[] = [];
   for (const [index, { atMicros, node, sent, when }] of events.entries()) {
     const inner = sent.filter(({ from, to }) => isServerId(from) && isServerId(to));
     const isReply = sent.some(({ to }) => !isServerId(to));
@@ -89,35 +89,38 @@ export const listNotches = (
     if (!phases.includes(name)) {
       phases.push(name);
       if (victims.some((id) => id === node))
-        notches.push(...interruptBroadcast(atMicros, name, receiversOf(inner)));
+        snapPoints.push(...interruptBroadcast(atMicros, name, receiversOf(inner)));
     }
     const gapMicros = (events[index + 1]?.atMicros ?? atMicros + LAST_GAP_MICROS) - atMicros;
     if (gapMicros < MIN_GAP_MICROS) continue;
     const phase = phases.at(-1) ?? name;
     for (const share of index === 0 && victims.length === 0 ? FIRST_GAP_SHARES : [0.5])
-      notches.push({ atMicros: atMicros + Math.ceil(gapMicros * share), phase, when });
+      snapPoints.push({ atMicros: atMicros + Math.ceil(gapMicros * share), phase, when });
   }
-  return [...new Map(notches.map((notch) => [notch.atMicros, notch])).values()];
+  return [...new Map(snapPoints.map((snapPoint) => [snapPoint.atMicros, snapPoint])).values()];
 };
 
 /**
  * Thins out a list of snap points. It keeps the first and last of each phase, the interrupted broadcasts with the
  * complete one after them, and an even sample of the rest.
  */
-export const thinNotches = (notches: readonly Notch[]): readonly Notch[] =>
-  notches.filter(
+export const thinSnapPoints = (snapPoints: readonly SnapPoint[]): readonly SnapPoint[] =>
+  snapPoints.filter(
     ({ broadcast, phase }, index) =>
-      index % Math.ceil(notches.length / SAMPLED_NOTCHES) === 0 ||
+      index % Math.ceil(snapPoints.length / SAMPLED_SNAP_POINTS) === 0 ||
       broadcast ||
-      notches[index - 1]?.broadcast ||
-      notches[index - 1]?.phase !== phase ||
-      notches[index + 1]?.phase !== phase,
+      snapPoints[index - 1]?.broadcast ||
+      snapPoints[index - 1]?.phase !== phase ||
+      snapPoints[index + 1]?.phase !== phase,
   );
 
 /** Returns the snap point for the moment at which the action was actually taken. */
-export const findOwnNotch = (notches: readonly Notch[], atMicros: Micros): Notch => {
-  const before = notches.findLast((notch) => notch.atMicros <= atMicros);
+export const findOriginalSnapPoint = (
+  snapPoints: readonly SnapPoint[],
+  atMicros: Micros,
+): SnapPoint => {
+  const before = snapPoints.findLast((snapPoint) => snapPoint.atMicros <= atMicros);
   if (before?.atMicros === atMicros) return before;
-  const phase = before === notches.at(-1) ? 'later' : (before?.phase ?? 'request');
+  const phase = before === snapPoints.at(-1) ? 'later' : (before?.phase ?? 'request');
   return { atMicros, phase, when: 'at its original moment' };
 };
