@@ -17,9 +17,12 @@ import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { decodeLink, type LinkPosition } from '../../scenario/links/link.ts';
 import { linkNotices } from '../../scenario/links/link-notices.ts';
 import { normalizeLink } from '../../scenario/links/link-text.ts';
-import { findNamedPartner, withoutPartner } from '../../scenario/links/partner-link.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
-import { hasPartner, readView, type View } from '../../scenario/links/view.ts';
+import {
+  findNamedSecondCluster,
+  withoutSecondCluster,
+} from '../../scenario/links/second-cluster-link.ts';
+import { hasSecondCluster, readView, type View } from '../../scenario/links/view.ts';
 import { findPreparedPair } from '../../scenario/prepared-pairs.ts';
 import type { RealSystem } from '../../scenario/real-systems.ts';
 import type { ScenarioPath } from '../../scenario/schema/report.ts';
@@ -90,14 +93,14 @@ const loadFirstCluster = async (hash: string, warn: Warn): Promise<LoadedScenari
   if (pair.kind === 'problem') {
     if (findPreparedPair(hash)) return problem(pair.problem.sentence);
     warn('This link is a pair that cannot be opened whole. Only its first cluster is used.\n');
-    return loadLink(withoutPartner(hash), warn);
+    return loadLink(withoutSecondCluster(hash), warn);
   }
-  const { partner, position, protocol, scenario } = pair;
-  const [first, second] = nameClusters(pair, partner);
+  const { secondCluster, position, protocol, scenario } = pair;
+  const [first, second] = nameClusters(pair, secondCluster);
   const other = encodeLink(
     {
-      scenario: partner.scenario,
-      revision: partner.protocol.revision,
+      scenario: secondCluster.scenario,
+      revision: secondCluster.protocol.revision,
       atMicros: position.atMicros,
       eventCount: null,
     },
@@ -105,9 +108,9 @@ const loadFirstCluster = async (hash: string, warn: Warn): Promise<LoadedScenari
   );
   warn(`This is a pair of clusters, and only the first (${first.title}) is run.\n`);
   if (other.kind === 'link') warn(`To run the second (${second.title}), use '${other.hash}'\n`);
-  return findPreparedPair(hash) || findNamedPartner(hash)
+  return findPreparedPair(hash) || findNamedSecondCluster(hash)
     ? { kind: 'scenario', protocol, scenario }
-    : loadLink(withoutPartner(hash), warn);
+    : loadLink(withoutSecondCluster(hash), warn);
 };
 
 /** Loads a link's code into the sandbox, and never into this process. A mistake in it is refused as in a `--protocol` file. */
@@ -133,7 +136,7 @@ const loadLink = async (link: string, warn: Warn): Promise<LoadedScenario> => {
   const hash = normalizeLink(link);
   const codeProblem = await findCodeProblem(hash);
   if (codeProblem !== null) return problem(codeProblem);
-  if (hasPartner(hash) || findPreparedPair(hash)) return loadFirstCluster(hash, warn);
+  if (hasSecondCluster(hash) || findPreparedPair(hash)) return loadFirstCluster(hash, warn);
   const view = readView(hash);
   const decoded = decodeLink(link);
   const hasTime = 'position' in decoded && (decoded.position?.atMicros ?? 0) > 0;

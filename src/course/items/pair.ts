@@ -9,20 +9,20 @@ import { unmarkedItem } from './unmarked.ts';
 export const loadPairItem = async (link: string, title: string): Promise<Item> => {
   const first = await loadPair(link, loadProtocol);
   if (first.kind === 'problem') throw new CourseError(first.problem.sentence);
-  const { partner, protocol, scenario } = first;
-  const [problem] = [first, partner].flatMap((each) =>
+  const { secondCluster, protocol, scenario } = first;
+  const [problem] = [first, secondCluster].flatMap((each) =>
     findProblems(each.protocol, each.scenario, () => 0),
   );
   if (problem !== undefined) throw new CourseError(problem.sentence);
-  const protocols = [...new Set([protocol, partner.protocol])];
-  const names = nameClusters(first, partner)
+  const protocols = [...new Set([protocol, secondCluster.protocol])];
+  const names = nameClusters(first, secondCluster)
     .map((name) => name.title)
     .join(' / ');
   return {
     ...unmarkedItem(
       'story',
       link,
-      title || (partner.prepared?.title ?? names),
+      title || (secondCluster.prepared?.title ?? names),
       protocols.map((each) => each.title).join(' and '),
     ),
     isView: true,

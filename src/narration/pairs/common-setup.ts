@@ -22,7 +22,7 @@ import { isSetupEntry } from '../setup/setup-entry.ts';
 import { clientScaleOf, timeoutScaleOf } from '../setup/timeouts.ts';
 import { type Cluster, canShareNames, type Ranking, rankServers } from './counterparts.ts';
 import { usualParametersOf } from './designs.ts';
-import { allowedAttempts, partnerSetup } from './partner.ts';
+import { allowedAttempts, secondClusterSetup } from './second-cluster.ts';
 
 /*
  * Each protocol's free play has its own size, seed and client timeout. If a pair took them from its first cluster,
@@ -80,7 +80,10 @@ const sharePatience = (first: Cluster, second: Cluster): ScenarioChanges => {
 
 const rankBoth = (first: Cluster, second: Cluster, seed: number): readonly [Ranking, Ranking] => {
   const seeded = change(first, { seed });
-  return [rankServers(seeded), rankServers({ ...second, scenario: partnerSetup(seeded, second) })];
+  return [
+    rankServers(seeded),
+    rankServers({ ...second, scenario: secondClusterSetup(seeded, second) }),
+  ];
 };
 
 /** Returns a seed with which the same server leads in both clusters, if there is one. */
@@ -110,7 +113,7 @@ const seatClients = (first: Cluster, second: Cluster): Scenario['clients'] => {
   }));
 };
 
-const adaptToPartner = (first: Cluster, second: Cluster, keepsSize = false): Scenario => {
+const adaptToSecondCluster = (first: Cluster, second: Cluster, keepsSize = false): Scenario => {
   const { protocol, scenario } = first;
   const isOtherProtocol = protocol.id !== second.protocol.id;
   const isFree = isOtherProtocol && !namesServers(scenario);
@@ -141,13 +144,13 @@ const adaptToPartner = (first: Cluster, second: Cluster, keepsSize = false): Sce
 export const findCommonSetup = (first: Cluster, second: Cluster): Scenario => {
   const { protocol, scenario } = first;
   if (!isOnMap(scenario) || protocol.id === second.protocol.id)
-    return adaptToPartner(first, second);
+    return adaptToSecondCluster(first, second);
   const unplaced = change(first, { regions: NO_REGIONS });
-  if (namesServers(unplaced.scenario)) return adaptToPartner(first, second);
+  if (namesServers(unplaced.scenario)) return adaptToSecondCluster(first, second);
   // A predefined placement fits any number of servers, but a custom one fits only its own.
   const ready = findReadyPlacement(scenario);
-  const base = adaptToPartner(unplaced, second, !ready);
-  if (!ready && base.nodes !== scenario.nodes) return adaptToPartner(first, second);
+  const base = adaptToSecondCluster(unplaced, second, !ready);
+  if (!ready && base.nodes !== scenario.nodes) return adaptToSecondCluster(first, second);
   const placement = ready
     ? { ...layOut(protocol, ready, base), ...withServersIn([], scenario) }
     : placementOf(scenario);

@@ -2,13 +2,13 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { decodeLink, type LinkPosition } from '../../scenario/links/link.ts';
 import { linkNotices } from '../../scenario/links/link-notices.ts';
 import { type LinkFailure, linkFailure } from '../../scenario/links/link-problem.ts';
-import { loadPartner } from '../../scenario/links/load-partner.ts';
-import {
-  findNamedPartner,
-  type Partner,
-  withoutPartner,
-} from '../../scenario/links/partner-link.ts';
+import { loadSecondCluster } from '../../scenario/links/load-second-cluster.ts';
 import { type ResolvedLink, resolveLink } from '../../scenario/links/resolve-link.ts';
+import {
+  findNamedSecondCluster,
+  type SecondCluster,
+  withoutSecondCluster,
+} from '../../scenario/links/second-cluster-link.ts';
 import { canPair, isStore } from '../../scenario/pairable.ts';
 import { findPreparedPair, type PreparedPair } from '../../scenario/prepared-pairs.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
@@ -19,7 +19,7 @@ import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { findCommonSetup } from './common-setup.ts';
 import { type Design, MODES, usualParametersOf } from './designs.ts';
-import { createPartner, setupOfDesign } from './partner.ts';
+import { createSecondCluster, setupOfDesign } from './second-cluster.ts';
 
 interface Plan {
   readonly first: Partial<Scenario>;
@@ -129,28 +129,28 @@ type ResolvedRun = Extract<ResolvedLink, { readonly kind: 'scenario' }>;
 
 /** A link to a pair of clusters, with both protocols loaded. */
 interface LoadedPair extends ResolvedRun {
-  readonly partner: Partner;
+  readonly secondCluster: SecondCluster;
   readonly position: LinkPosition;
   readonly notices: readonly string[];
 }
 
 const NO_FIRST = linkFailure('invalid', 'This link names no first cluster.');
 
-const setUp = (prepared: PreparedPair, protocol: Protocol, other: Protocol): Partner => {
+const setUp = (prepared: PreparedPair, protocol: Protocol, other: Protocol): SecondCluster => {
   const plan = PLANS[prepared.id];
   const script = plan.actions.map(([atMillis, intervention]) => ({
     atMicros: milliseconds(atMillis),
     intervention,
   }));
   const first = { protocol, scenario: { ...freePlayOf(protocol).scenario, ...plan.first, script } };
-  const partner = createPartner(first, setupOfDesign(first, other, plan.second));
-  return { ...partner, prepared, originals: [partner.basis, partner.scenario] };
+  const secondCluster = createSecondCluster(first, setupOfDesign(first, other, plan.second));
+  return { ...secondCluster, prepared, originals: [secondCluster.basis, secondCluster.scenario] };
 };
 
 /** Sets up a second cluster as the “Compare with…” button does in free play without any actions. */
-const setUpFresh = (first: ResolvedRun, other: Protocol): Partner => {
+const setUpFresh = (first: ResolvedRun, other: Protocol): SecondCluster => {
   const second = setupOfDesign(first, other, { parameters: usualParametersOf(other.id) });
-  return createPartner({ ...first, scenario: findCommonSetup(first, second) }, second);
+  return createSecondCluster({ ...first, scenario: findCommonSetup(first, second) }, second);
 };
 
 /** Sets up the second cluster for a link that gives only its protocol's ID. */
@@ -159,7 +159,7 @@ const prepare = async (
   first: ResolvedRun,
   loadProtocol: LoadProtocol,
   prepared?: PreparedPair,
-): ReturnType<typeof loadPartner> => {
+): ReturnType<typeof loadSecondCluster> => {
   const other = await resolveLink(decodeLink(`#/${id}/free-play`), loadProtocol);
   if (other.kind !== 'scenario') return other.kind === 'problem' ? other : NO_FIRST;
   const areStores = id !== first.protocol.id && [first.protocol, other.protocol].every(isStore);
@@ -168,26 +168,26 @@ const prepare = async (
       'invalid',
       `${first.protocol.title} cannot be paired with ${other.protocol.title}. Choose two different stores or two different commit protocols.`,
     );
-  const partner = prepared
+  const secondCluster = prepared
     ? setUp(prepared, first.protocol, other.protocol)
     : setUpFresh(first, other.protocol);
-  return { kind: 'partner', partner, notices: [] };
+  return { kind: 'partner', secondCluster, notices: [] };
 };
 
 /**
  * Restores the original scenarios of a prepared pair. A link stores only the name of the prepared pair that it began
  * as, so they are set up again.
  */
-const withOriginals = (protocol: Protocol, partner: Partner): Partner => {
-  const { originals, prepared } = partner;
+const withOriginals = (protocol: Protocol, secondCluster: SecondCluster): SecondCluster => {
+  const { originals, prepared } = secondCluster;
   return !originals &&
     prepared &&
-    isSameValue(prepared.protocols, [protocol.id, partner.protocol.id])
-    ? { ...setUp(prepared, protocol, partner.protocol), ...partner }
-    : partner;
+    isSameValue(prepared.protocols, [protocol.id, secondCluster.protocol.id])
+    ? { ...setUp(prepared, protocol, secondCluster.protocol), ...secondCluster }
+    : secondCluster;
 };
 
-/** Loads both clusters of a link to a prepared pair, or of any link for which `hasPartner` is true. */
+/** Loads both clusters of a link to a prepared pair, or of any link for which `hasSecondCluster` is true. */
 export const loadPair = async (
   hash: string,
   loadProtocol: LoadProtocol,
@@ -195,16 +195,16 @@ export const loadPair = async (
   const prepared = findPreparedPair(hash);
   const address = prepared
     ? hash.replace(/^[^?]*/, `#/${prepared.protocols[0]}/free-play`)
-    : withoutPartner(hash);
+    : withoutSecondCluster(hash);
   const link = decodeLink(address);
   const first = await resolveLink(link, loadProtocol);
   if (first.kind !== 'scenario') return first.kind === 'problem' ? first : NO_FIRST;
-  const named = prepared?.protocols[1] ?? findNamedPartner(hash);
+  const named = prepared?.protocols[1] ?? findNamedSecondCluster(hash);
   const second = await (named
     ? prepare(named, first, loadProtocol, prepared)
-    : loadPartner(hash, first.scenario, loadProtocol));
+    : loadSecondCluster(hash, first.scenario, loadProtocol));
   if (second.kind === 'problem') return second;
-  const partner = withOriginals(first.protocol, second.partner);
+  const secondCluster = withOriginals(first.protocol, second.secondCluster);
   const notices = [...new Set([...linkNotices(address, link, first), ...second.notices])];
-  return { ...first, scenario: partner.basis, partner, notices };
+  return { ...first, scenario: secondCluster.basis, secondCluster, notices };
 };

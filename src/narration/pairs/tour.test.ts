@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { encodeLink } from '../../scenario/links/encode-link.ts';
-import { withPartner } from '../../scenario/links/partner-link.ts';
+import { withSecondCluster } from '../../scenario/links/second-cluster-link.ts';
 import { PREPARED_PAIRS } from '../../scenario/prepared-pairs.ts';
 import { Run } from '../../sim/run/run.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
@@ -90,16 +90,16 @@ test.each(PREPARED_PAIRS)(
   'the stops of $id are distinct, and true of both runs',
   async ({ id }) => {
     const pair = await loadPair(`#/pair/${id}`, loadProtocol);
-    const partner = withRepair(pair.partner);
-    const { conclusion, stops } = tourOf(partner);
+    const secondCluster = withRepair(pair.secondCluster);
+    const { conclusion, stops } = tourOf(secondCluster);
     const texts = [...stops.map(({ text }) => text), conclusion];
     expect(new Set(texts).size).toBe(CLAIMS[id].length + 1);
     expect(texts.filter(({ length }) => length > HEADLINE_CHARACTERS)).toEqual([]);
     expect(texts.slice(0, -2).join()).toContain('?');
     expect(texts.slice(-2).join()).not.toContain('?');
     const runs = [
-      Run.start(pair.protocol, partner.basis),
-      Run.start(partner.protocol, partner.scenario),
+      Run.start(pair.protocol, secondCluster.basis),
+      Run.start(secondCluster.protocol, secondCluster.scenario),
     ];
     for (const [side, run] of runs.entries()) {
       await loadNarrator(run.protocol);
@@ -115,16 +115,20 @@ test.each(PREPARED_PAIRS)(
 test.each(PREPARED_PAIRS)(
   'a link to $id has the tour only if both runs are unchanged',
   async ({ id }) => {
-    const partner = withRepair((await loadPair(`#/pair/${id}`, loadProtocol)).partner);
+    const secondCluster = withRepair((await loadPair(`#/pair/${id}`, loadProtocol)).secondCluster);
     const linkedTour = async (side, changes) => {
-      const changed = { ...partner, [side]: { ...partner[side], ...changes } };
+      const changed = { ...secondCluster, [side]: { ...secondCluster[side], ...changes } };
       const { hash } = encodeLink({ scenario: changed.basis, atMicros: 0, eventCount: null }, []);
-      return tourOf((await loadPair(withPartner(hash, changed).hash, loadProtocol)).partner);
+      return tourOf(
+        (await loadPair(withSecondCluster(hash, changed).hash, loadProtocol)).secondCluster,
+      );
     };
     for (const side of ['basis', 'scenario']) {
-      expect(await linkedTour(side, { positions: { n1: [0.5, 0.5] } })).toEqual(tourOf(partner));
+      expect(await linkedTour(side, { positions: { n1: [0.5, 0.5] } })).toEqual(
+        tourOf(secondCluster),
+      );
       expect(await linkedTour(side, { seed: 99 })).toBeNull();
-      expect(await linkedTour(side, { script: partner[side].script.slice(1) })).toBeNull();
+      expect(await linkedTour(side, { script: secondCluster[side].script.slice(1) })).toBeNull();
     }
   },
 );

@@ -1,4 +1,4 @@
-import type { Partner } from '../../scenario/links/partner-link.ts';
+import type { SecondCluster } from '../../scenario/links/second-cluster-link.ts';
 import { sameData } from '../../scenario/schema/same-data.ts';
 import { type Micros, milliseconds } from '../../sim/data/time.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
@@ -33,9 +33,9 @@ const eventInputsOf = (scenario: Scenario): Scenario => ({
  * Returns the tour of a prepared pair, or null if the user has changed either run in any way other than by the tour's
  * repair.
  */
-export const tourOf = (partner: Partner | undefined): Tour | null => {
-  if (!partner?.prepared || !partner.originals) return null;
-  const { basis, originals, prepared, scenario } = partner;
+export const tourOf = (secondCluster: SecondCluster | undefined): Tour | null => {
+  if (!secondCluster?.prepared || !secondCluster.originals) return null;
+  const { basis, originals, prepared, scenario } = secondCluster;
   const hasAdded = (...entries: readonly ScriptEntry[]): boolean =>
     sameData(
       [basis, scenario].map(eventInputsOf),
@@ -66,15 +66,15 @@ export const tourOf = (partner: Partner | undefined): Tour | null => {
 };
 
 /** Adds the repair of a pair's tour to both scenarios, if it is still to be taken. */
-export const withRepair = (partner: Partner): Partner => {
-  const entry = tourOf(partner)?.repair?.entry;
+export const withRepair = (secondCluster: SecondCluster): SecondCluster => {
+  const entry = tourOf(secondCluster)?.repair?.entry;
   return entry
     ? {
-        ...partner,
-        basis: withEntries(partner.basis, [entry]),
-        scenario: withEntries(partner.scenario, [entry]),
+        ...secondCluster,
+        basis: withEntries(secondCluster.basis, [entry]),
+        scenario: withEntries(secondCluster.scenario, [entry]),
       }
-    : partner;
+    : secondCluster;
 };
 
 /** Returns whether a tour has reached its last caption, and so has shown everything that its conclusion claims. */
@@ -86,14 +86,16 @@ export const isFinished = (tour: Tour | null, nowMicros: Micros): boolean =>
  * at, or while moving between, the captions that lead up to the question.
  */
 export const isAskingAt = (
-  partner: Partner | undefined,
+  secondCluster: SecondCluster | undefined,
   nowMicros: Micros,
   isMoving: boolean,
 ): boolean => {
-  const asking = partner?.prepared && WRITTEN_STOPS[partner.prepared.id].asking;
+  const asking = secondCluster?.prepared && WRITTEN_STOPS[secondCluster.prepared.id].asking;
   if (!asking || nowMicros < milliseconds(asking[0]) || nowMicros > milliseconds(asking[1]))
     return false;
-  return tourOf(partner)?.stops.some(({ atMicros }) => isMoving || atMicros === nowMicros) === true;
+  return (
+    tourOf(secondCluster)?.stops.some(({ atMicros }) => isMoving || atMicros === nowMicros) === true
+  );
 };
 
 /** Returns the tour's latest stop, if its caption is mainly about one of the two clusters. */

@@ -1,7 +1,7 @@
 import { isFreePlay } from '../../protocols/free-play.ts';
 import { MAXIMUM_BRANCH_NAME, MAXIMUM_BRANCHES } from '../../scenario/links/branch-limits.ts';
 import type { SharedTree, TwinOrigin } from '../../scenario/links/branch-tree.ts';
-import type { Partner } from '../../scenario/links/partner-link.ts';
+import type { SecondCluster } from '../../scenario/links/second-cluster-link.ts';
 import { sameData } from '../../scenario/schema/same-data.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
@@ -40,7 +40,7 @@ export interface Branch {
   /** The ID of the experiment that this branch showed until the user moved one of its actions. Not stored in links. */
   readonly movedExperiment?: string;
   /** The second cluster, which takes the same actions. */
-  readonly partner?: Partner | undefined;
+  readonly secondCluster?: SecondCluster | undefined;
   readonly twin?: TwinOrigin;
   /**
    * Set if the user opened this indistinguishable run from a pair of clusters: the pair to return to, and the server
@@ -102,9 +102,9 @@ export const withScenario = (tree: BranchTree, scenario: Scenario): BranchTree =
   currentBranch(tree).scenario === scenario ? tree : changed(tree, tree.current, { scenario });
 
 /** Returns the current branch's second cluster, if it has one. A story has none. */
-export const partnerOf = (tree: BranchTree): Partner | undefined => {
-  const { partner, scenario } = currentBranch(tree);
-  return partner && isFreePlay(scenario) ? partner : undefined;
+export const secondClusterOf = (tree: BranchTree): SecondCluster | undefined => {
+  const { secondCluster, scenario } = currentBranch(tree);
+  return secondCluster && isFreePlay(scenario) ? secondCluster : undefined;
 };
 
 /**
@@ -178,7 +178,7 @@ export const forkBranch = (tree: BranchTree, fork: Fork): BranchTree => {
     authored: fork.authored ?? parent.authored,
     edited: fork.edited ?? null,
     ...(fork.correction && { correction: fork.correction }),
-    ...(parent.partner && { partner: parent.partner }),
+    ...(parent.secondCluster && { secondCluster: parent.secondCluster }),
   };
   return { branches: [...tree.branches, branch], current: id };
 };

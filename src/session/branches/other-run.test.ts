@@ -8,7 +8,7 @@ import { linkTo } from '../routing/address.ts';
 import { createSession } from '../store.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { openForPair } from '../two-clusters/testing/open-pair.ts';
-import { partnerOf, toSharedTree } from './branches.ts';
+import { secondClusterOf, toSharedTree } from './branches.ts';
 import { backToMyRun, canOfferOtherRun, isAsOffered, showOtherRun } from './other-run.ts';
 import { fromSharedTree } from './rebuild-tree.ts';
 import { twinBranchOf } from './twin-branch.ts';
@@ -140,7 +140,7 @@ it.each(['first', 'second'])(
     backToMyRun(first);
     settle();
     expect([first, second].map(momentOf)).toEqual(home);
-    expect(partnerOf(first.treeNow()).isInFront).toBe(side === 'second');
+    expect(secondClusterOf(first.treeNow()).isInFront).toBe(side === 'second');
     expect(session.store.getState().selection.id).toBe('n3');
   },
 );

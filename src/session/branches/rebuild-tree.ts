@@ -1,10 +1,12 @@
 import type { SharedTree } from '../../scenario/links/branch-tree.ts';
-import type { Partner } from '../../scenario/links/partner-link.ts';
+import type { SecondCluster } from '../../scenario/links/second-cluster-link.ts';
 import { type Branch, type BranchTree, changed, clipped, freeName } from './branches.ts';
 
 /** Sets or removes the current branch's second cluster. */
-export const withPartnerIn = (tree: BranchTree, partner: Partner | undefined): BranchTree =>
-  changed(tree, tree.current, { partner });
+export const withSecondClusterIn = (
+  tree: BranchTree,
+  secondCluster: SecondCluster | undefined,
+): BranchTree => changed(tree, tree.current, { secondCluster });
 
 /**
  * Restores a tree from a link. All script entries count as authored, and empty or duplicate names are

@@ -5,7 +5,7 @@ import {
   listActions,
   nameClusters,
 } from '../../narration/pairs.ts';
-import type { Partner } from '../../scenario/links/partner-link.ts';
+import type { SecondCluster } from '../../scenario/links/second-cluster-link.ts';
 import type { View } from '../../scenario/links/view.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -39,31 +39,31 @@ const toPages = (clusters: readonly (readonly StillSide[])[]): readonly (readonl
 /** Returns the moment `from` of a pair, followed by every later moment at which Next stops. */
 export const listPairMoments = async (
   protocol: Protocol,
-  partner: Partner,
+  secondCluster: SecondCluster,
   from: Moment,
 ): Promise<readonly Moment[]> => {
-  await Promise.all([protocol, partner.protocol].map(loadNarrator));
-  const first = Run.start(protocol, partner.basis);
-  const second = Run.start(partner.protocol, partner.scenario);
-  return [from, ...playStops(partner, [first, second], from)];
+  await Promise.all([protocol, secondCluster.protocol].map(loadNarrator));
+  const first = Run.start(protocol, secondCluster.basis);
+  const second = Run.start(secondCluster.protocol, secondCluster.scenario);
+  return [from, ...playStops(secondCluster, [first, second], from)];
 };
 
 /** Opens a pair at each moment. The view and the event counts belong to the first cluster. */
 export const loadPairPages = async (
   protocol: Protocol,
-  partner: Partner,
+  secondCluster: SecondCluster,
   moments: readonly Moment[],
   view: View,
   signal: AbortSignal,
 ): Promise<readonly PairPage[]> => {
-  await Promise.all([protocol, partner.protocol].map(loadNarrator));
-  const [left, right] = nameClusters({ protocol, scenario: partner.basis }, partner);
-  const first = { ...NO_CAPTION, title: left.title, scenario: partner.basis };
+  await Promise.all([protocol, secondCluster.protocol].map(loadNarrator));
+  const [left, right] = nameClusters({ protocol, scenario: secondCluster.basis }, secondCluster);
+  const first = { ...NO_CAPTION, title: left.title, scenario: secondCluster.basis };
   const second = {
     ...NO_CAPTION,
     title: right.title,
-    scenario: partner.scenario,
-    seating: partner.opposite,
+    scenario: secondCluster.scenario,
+    seating: secondCluster.opposite,
     eventCount: null,
   };
   const clusters = await Promise.all([
@@ -74,7 +74,7 @@ export const loadPairPages = async (
       signal,
     ),
     openStills(
-      partner.protocol,
+      secondCluster.protocol,
       moments.map((each) => ({ ...each, ...second })),
       {},
       signal,

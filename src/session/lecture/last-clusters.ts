@@ -46,9 +46,9 @@ export const loadLastPair = async (address: string, signal: AbortSignal): Promis
   const { position, protocol } = loaded;
   const { end: saved, tab } = readView(address);
   const end = saved && saved.atMicros <= loaded.scenario.untilMicros ? saved : undefined;
-  const partner = end ? loaded.partner : withRepair(loaded.partner);
-  const last = end ?? (await listPairMoments(protocol, partner, position)).at(-1) ?? position;
-  const tour = tourOf(partner);
+  const secondCluster = end ? loaded.secondCluster : withRepair(loaded.secondCluster);
+  const last = end ?? (await listPairMoments(protocol, secondCluster, position)).at(-1) ?? position;
+  const tour = tourOf(secondCluster);
   const written = isFinished(tour, last.atMicros)
     ? tour?.conclusion
     : writtenCaption(tour, last.atMicros, false);
@@ -59,12 +59,12 @@ export const loadLastPair = async (address: string, signal: AbortSignal): Promis
     ({ text }) => text.endsWith('?'),
   );
   const moments = questions.map(({ stop }) => ({ atMicros: stop.atMicros, eventCount: null }));
-  const pages = await loadPairPages(protocol, partner, [...moments, last], { tab }, signal);
+  const pages = await loadPairPages(protocol, secondCluster, [...moments, last], { tab }, signal);
   const { rows = [], runs = [], sides = [] } = pages.at(-1) ?? {};
   const first = sides[0]?.view;
   const waitRow =
     first && findWaitRow(rows, first.playback.theRun(), 0, first.store.getState().sideView);
-  const names = nameClusters({ protocol, scenario: partner.basis }, partner);
+  const names = nameClusters({ protocol, scenario: secondCluster.basis }, secondCluster);
   return {
     kind: 'clusters',
     caption: written ?? captionOfPair(runs, waitRow ? [waitRow] : rows, names, false),

@@ -4,7 +4,7 @@ import { CourseError } from '../../course/course.ts';
 import { type LinkedProblem, readDesignAddress } from '../../course/design/address.ts';
 import type { Item, PrintedQuestion } from '../../course/items/item.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { hasPartner, isComparisonLink } from '../../scenario/links/view.ts';
+import { hasSecondCluster, isComparisonLink } from '../../scenario/links/view.ts';
 import { findPreparedPair } from '../../scenario/prepared-pairs.ts';
 import type { PrintedDecision } from '../role-play/print.ts';
 import { type LastClusters, loadLastBranches, loadLastPair } from './last-clusters.ts';
@@ -34,7 +34,8 @@ export const loadLastPicture = async (
 ): Promise<LastPicture | null> => {
   switch (kind) {
     case 'story':
-      if (hasPartner(address) || findPreparedPair(address)) return loadLastPair(address, signal);
+      if (hasSecondCluster(address) || findPreparedPair(address))
+        return loadLastPair(address, signal);
       return (isComparisonLink(address) ? loadLastBranches : loadLastRun)(address, signal);
     case 'comparison': {
       const { normaliseComparison } = await import('../../compare/runs/opening.ts');

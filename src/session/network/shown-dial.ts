@@ -3,7 +3,7 @@ import type { Dial } from '../../narration/dial.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { linkChangesInForce } from '../../sim/scenario/degradation.ts';
 import { isScenery } from '../../sim/scenario/link-condition.ts';
-import { partnerOf } from '../branches/branches.ts';
+import { secondClusterOf } from '../branches/branches.ts';
 import type { SessionState, ShownDial } from '../state.ts';
 
 /**
@@ -42,7 +42,7 @@ const isObsolete = (
   secondRun: () => Run | undefined,
 ): boolean => {
   if (shown === null) return false;
-  if (run === null || (shown.isSecond && !partnerOf(tree))) return true;
+  if (run === null || (shown.isSecond && !secondClusterOf(tree))) return true;
   // A pair's second cluster opens a little after the first.
   const turned = shown.isSecond ? secondRun() : run;
   return turned !== undefined && !canTurn(turned, shown.dial);

@@ -5,10 +5,10 @@
 import { FREE_PLAY, hasFreeActions, isFreePlay, scenariosOf } from '../../protocols/free-play.ts';
 import { withEarlierRun } from '../../scenario/links/earlier-run.ts';
 import { encodeLink, encodeTreeLink } from '../../scenario/links/encode-link.ts';
-import { withPartner } from '../../scenario/links/partner-link.ts';
+import { withSecondCluster } from '../../scenario/links/second-cluster-link.ts';
 import { withView } from '../../scenario/links/view.ts';
 import { pendingStopsBefore } from '../../scenario/stories/pending-stops.ts';
-import { hasBranchData, partnerOf, toSharedTree } from '../branches/branches.ts';
+import { hasBranchData, secondClusterOf, toSharedTree } from '../branches/branches.ts';
 import { submissionOf } from '../labs/protocol.ts';
 import type { RunLocation } from '../state.ts';
 import { pageSession } from '../store.ts';
@@ -37,9 +37,9 @@ export const encodePlace = (
   if (encoded.kind === 'problem') return encoded;
   if (isLab) return linkOf(encoded.hash);
   const complete = (hash: string): Link => linkOf(withView(hash, view));
-  const partner = partnerOf(tree);
-  if (partner) {
-    const pair = withPartner(encoded.hash, partner);
+  const secondCluster = secondClusterOf(tree);
+  if (secondCluster) {
+    const pair = withSecondCluster(encoded.hash, secondCluster);
     return pair.kind === 'problem' ? pair : complete(pair.hash);
   }
   const { setupChange: change } = pageSession.store.getState();

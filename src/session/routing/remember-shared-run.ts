@@ -1,4 +1,4 @@
-import { partnerOf } from '../branches/branches.ts';
+import { secondClusterOf } from '../branches/branches.ts';
 import { beginningOf } from '../lecture/beginning.ts';
 import type { Moment } from '../state.ts';
 import type { Session } from '../store.ts';
@@ -11,7 +11,7 @@ import { isStory } from '../story/story-state.ts';
 export const rememberSharedRun = (session: Session, moment: Moment): void => {
   const place = session.currentPlace();
   if (place === null || isStory(place.scenario)) return;
-  const beginnings = [place, partnerOf(place.tree)].flatMap((each) =>
+  const beginnings = [place, secondClusterOf(place.tree)].flatMap((each) =>
     each?.scenario.script.length ? (beginningOf(each, moment.atMicros) ?? []) : [],
   );
   if (beginnings.length > 0)

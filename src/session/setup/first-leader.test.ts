@@ -12,7 +12,7 @@ import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { WORLD_REGIONS } from '../../sim/scenario/world-regions.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
 import { writeNow } from '../actions/instant-requests.ts';
-import { partnerOf } from '../branches/branches.ts';
+import { secondClusterOf } from '../branches/branches.ts';
 import { regionCrashes } from '../network/region-faults.ts';
 import { openForPair } from '../two-clusters/testing/open-pair.ts';
 import { applySetup } from './apply-setup.ts';
@@ -157,7 +157,7 @@ it.each([
   const [here, there] = runs().map(({ scenario }) => placementOf(scenario));
   expect(there[moved]).toBe('tokyo');
   expect(leaders()).toEqual(['dublin']);
-  const { opposite } = partnerOf(first.treeNow());
+  const { opposite } = secondClusterOf(first.treeNow());
   expect([...opposite, 'c1', 'c2'].map((node) => there[node])).toEqual(Object.values(here));
 });
 

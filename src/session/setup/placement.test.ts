@@ -8,7 +8,7 @@ import { resolveLink } from '../../scenario/links/resolve-link.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
 import { cardOperations, sendFrom } from '../actions/client-requests.ts';
 import { writeNow } from '../actions/instant-requests.ts';
-import { partnerOf } from '../branches/branches.ts';
+import { secondClusterOf } from '../branches/branches.ts';
 import { regionCrashes, regionPartitions } from '../network/region-faults.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { openForPair } from '../two-clusters/testing/open-pair.ts';
@@ -140,7 +140,7 @@ it.each([
   pair.settle();
   if (isPlacedFirst) await pair.compare(other);
   const [first, second] = pair.runs().map(({ scenario }) => placementOf(scenario));
-  const { opposite } = partnerOf(pair.first.treeNow());
+  const { opposite } = secondClusterOf(pair.first.treeNow());
   expect([...opposite, 'c1', 'c2'].map((each) => second[each])).toEqual(Object.values(first));
   const scales = () =>
     pair.runs().map(({ protocol, scenario }) => timeoutScaleOf(protocol, scenario));

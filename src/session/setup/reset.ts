@@ -1,11 +1,11 @@
-import { findCommonSetup, partnerSetup } from '../../narration/pairs.ts';
+import { findCommonSetup, secondClusterSetup } from '../../narration/pairs.ts';
 import {
   changeKeepingLeader,
   differencesOf,
   type ScenarioChanges,
   settingsOf,
 } from '../../narration/setup.ts';
-import type { Partner } from '../../scenario/links/partner-link.ts';
+import type { SecondCluster } from '../../scenario/links/second-cluster-link.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
@@ -49,12 +49,15 @@ export const listResets = (
 };
 
 /** Returns the setups of a fresh pair of two protocols, at a size that suits both. Empty if there is no such size. */
-const freshPairOf = (protocol: Protocol, partner: Partner): readonly Scenario[] => {
-  const first = { protocol, scenario: defaultOf(protocol, partner.basis) };
-  const second = { ...partner, scenario: defaultOf(partner.protocol, partner.scenario) };
+const freshPairOf = (protocol: Protocol, secondCluster: SecondCluster): readonly Scenario[] => {
+  const first = { protocol, scenario: defaultOf(protocol, secondCluster.basis) };
+  const second = {
+    ...secondCluster,
+    scenario: defaultOf(secondCluster.protocol, secondCluster.scenario),
+  };
   try {
     const scenario = findCommonSetup(first, second);
-    return [scenario, partnerSetup({ protocol, scenario }, second)];
+    return [scenario, secondClusterSetup({ protocol, scenario }, second)];
   } catch (error) {
     if (error instanceof ScenarioError) return [];
     throw error;
@@ -64,14 +67,14 @@ const freshPairOf = (protocol: Protocol, partner: Partner): readonly Scenario[] 
 /** Returns the setup to which one cluster of a pair is reset. `protocol` is the first cluster's. */
 export const pairBaseOf = (
   protocol: Protocol,
-  partner: Partner,
+  secondCluster: SecondCluster,
   isSecond: boolean,
 ): Scenario | undefined => {
-  const [first, second] = partner.originals ?? freshPairOf(protocol, partner);
+  const [first, second] = secondCluster.originals ?? freshPairOf(protocol, secondCluster);
   if (!isSecond || !second) return first;
   // The second cluster keeps its present clients, because each must use the counterpart of its server in the first.
   return {
     ...second,
-    clients: second.clients.map((each, index) => partner.scenario.clients[index] ?? each),
+    clients: second.clients.map((each, index) => secondCluster.scenario.clients[index] ?? each),
   };
 };

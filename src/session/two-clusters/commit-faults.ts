@@ -5,8 +5,8 @@ import { Run } from '../../sim/run/run.ts';
 import type { Intervention, ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { rewritten } from '../actions/scenario-edits.ts';
-import { currentBranch, partnerOf } from '../branches/branches.ts';
-import { withPartnerIn } from '../branches/rebuild-tree.ts';
+import { currentBranch, secondClusterOf } from '../branches/branches.ts';
+import { withSecondClusterIn } from '../branches/rebuild-tree.ts';
 import type { Session } from '../store.ts';
 
 const COORDINATOR = 'n1';
@@ -52,8 +52,8 @@ const interruptTransaction = (
 ): void => {
   const run = session.playback.theRun();
   const tree = session.treeNow();
-  const partner = partnerOf(tree);
-  if (partner === undefined) return;
+  const secondCluster = secondClusterOf(tree);
+  if (secondCluster === undefined) return;
   const planned = planTransaction(run);
   const startMicros = planned.at(-1)?.atMicros ?? run.nowMicros;
   const endMicros = startMicros + COMMIT_DELAYS * delayOf(run.scenario);
@@ -66,7 +66,7 @@ const interruptTransaction = (
     ],
     untilMicros: Math.max(scenario.untilMicros, endMicros),
   });
-  const triggers = [run, partner].flatMap(({ protocol, scenario }): readonly Micros[] => {
+  const triggers = [run, secondCluster].flatMap(({ protocol, scenario }): readonly Micros[] => {
     const trial = Run.start(protocol, extend(scenario), { monitors: false });
     trial.advanceTo(endMicros);
     return [...trial.records.between(trial.events.countUntil(startMicros), trial.eventCount)]
@@ -82,10 +82,10 @@ const interruptTransaction = (
   const { authored, off } = currentBranch(tree);
   session.replaceTree(
     run.protocol,
-    withPartnerIn(rewritten(tree, basis, off, authored), {
-      ...partner,
+    withSecondClusterIn(rewritten(tree, basis, off, authored), {
+      ...secondCluster,
       basis,
-      scenario: extend(partner.scenario, entry),
+      scenario: extend(secondCluster.scenario, entry),
     }),
   );
   if (!session.playback.isPlaying()) session.playTo(entry.atMicros);

@@ -4,10 +4,10 @@ import { compareVerdicts } from '../../narration/pairs.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { restartLastCrashed, toggleCrash } from '../actions/commands.ts';
 import { readNow, writeNow } from '../actions/instant-requests.ts';
-import { partnerOf } from '../branches/branches.ts';
+import { secondClusterOf } from '../branches/branches.ts';
 import { clearActions } from '../free-play/actions.ts';
 import { applySetup } from '../setup/apply-setup.ts';
-import { closePartner, openAlone, replaceFirst } from './choose-partner.ts';
+import { closeSecondCluster, openAlone, replaceFirst } from './choose-second-cluster.ts';
 import { stepPair } from './steps.ts';
 import { openForPair } from './testing/open-pair.ts';
 
@@ -23,11 +23,11 @@ test('a second cluster repeats the actions so far, and closing it keeps the firs
   const { caption, first, runs } = await openWritten();
   const fingerprints = runs().map((run) => run.fingerprint());
   expect(caption()).toMatch(/^Each cluster has saved c1’s write x=1\./);
-  closePartner(first);
+  closeSecondCluster(first);
   expect(first.store.getState().companion).toBeNull();
   expect(runs()[0].fingerprint()).toBe(fingerprints[0]);
   first.undo();
-  expect(partnerOf(first.treeNow())).toBeDefined();
+  expect(secondClusterOf(first.treeNow())).toBeDefined();
   expect(runs().map((run) => run.fingerprint())).toEqual(fingerprints);
 });
 

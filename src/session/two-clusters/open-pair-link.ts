@@ -1,11 +1,11 @@
 import { loadNarrator } from '../../narration/index.ts';
 import { loadPair, withRepair } from '../../narration/pairs.ts';
 import type { LinkProblem } from '../../scenario/links/link-problem.ts';
-import type { Partner } from '../../scenario/links/partner-link.ts';
+import type { SecondCluster } from '../../scenario/links/second-cluster-link.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import { singleBranch, withScenario } from '../branches/branches.ts';
-import { fromSharedTree, withPartnerIn } from '../branches/rebuild-tree.ts';
+import { fromSharedTree, withSecondClusterIn } from '../branches/rebuild-tree.ts';
 import { useCourseContext } from '../course/context.ts';
 import type { enterItem } from '../lecture/enter-item.ts';
 import { shownSlide } from '../lecture/slides.ts';
@@ -23,13 +23,13 @@ import { hasConclusion, nextPairMicros } from './steps.ts';
 
 /** Advances both runs of a pair as repeated presses of Next would, and returns every stop after `from`. */
 export const playStops = (
-  partner: Partner,
+  secondCluster: SecondCluster,
   runs: readonly [Run, Run],
   from: Moment,
 ): readonly Moment[] => {
   for (const run of runs) run.seekTo(from.atMicros);
-  const next = { atMicros: nextPairMicros(partner, runs) ?? 0, eventCount: null };
-  return next.atMicros > from.atMicros ? [next, ...playStops(partner, runs, next)] : [];
+  const next = { atMicros: nextPairMicros(secondCluster, runs) ?? 0, eventCount: null };
+  return next.atMicros > from.atMicros ? [next, ...playStops(secondCluster, runs, next)] : [];
 };
 
 /**
@@ -49,18 +49,18 @@ export const openPairLink = async (
     const entry = await entryOf(protocol, { ...position, scenario: loaded.scenario }, hash, signal);
     const isReturning = shownSlide() !== undefined && useCourseContext.getState().isReturning;
     const opensAtEnding = isReturning && !shownSpan(loaded.scenario)?.end;
-    const partner = opensAtEnding ? withRepair(loaded.partner) : loaded.partner;
-    const scenario = partner.basis;
+    const secondCluster = opensAtEnding ? withRepair(loaded.secondCluster) : loaded.secondCluster;
+    const scenario = secondCluster.basis;
     const start = opensAtEnding ? position : entry;
     const [run, second] = await Promise.all([
       beginRun(protocol, scenario, start.atMicros),
-      beginRun(partner.protocol, partner.scenario, start.atMicros),
+      beginRun(secondCluster.protocol, secondCluster.scenario, start.atMicros),
       loadNarrator(protocol),
-      loadNarrator(partner.protocol),
+      loadNarrator(secondCluster.protocol),
     ]);
     if (signal.aborted) return null;
     const { atMicros, eventCount } = opensAtEnding
-      ? (playStops(partner, [run, second], start).at(-1) ?? start)
+      ? (playStops(secondCluster, [run, second], start).at(-1) ?? start)
       : start;
     const branches = tree ? fromSharedTree(tree) : singleBranch(scenario);
     const view = viewOfLink(hash);
@@ -69,9 +69,9 @@ export const openPairLink = async (
       run,
       eventCount,
       notices,
-      tree: withPartnerIn(
-        partner === loaded.partner ? branches : withScenario(branches, scenario),
-        partner,
+      tree: withSecondClusterIn(
+        secondCluster === loaded.secondCluster ? branches : withScenario(branches, scenario),
+        secondCluster,
       ),
       view,
       play: !hasMoment && !shownSlide() && !prefersReducedMotion(),
@@ -79,7 +79,7 @@ export const openPairLink = async (
       greeting: 'none',
       remember: false,
     });
-    if (isReturning && hasConclusion(partner, run)) showConclusion(pageSession, atMicros);
+    if (isReturning && hasConclusion(secondCluster, run)) showConclusion(pageSession, atMicros);
     if (hasMoment) rememberSharedRun(pageSession, { atMicros, eventCount });
     showSharedView(pageSession, { atMicros, eventCount }, view);
     return null;

@@ -1,6 +1,6 @@
 import { type ActionRow, compareActions, listActions } from '../../narration/pairs.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { partnerOf } from '../branches/branches.ts';
+import { secondClusterOf } from '../branches/branches.ts';
 import type { SideView } from '../state.ts';
 import type { Session } from '../store.ts';
 import { isWaitTab, requestOfTab, waitTab } from '../view/wait-tab.ts';
@@ -36,7 +36,13 @@ export const shareWait = (first: Session, second: Session): (() => void) => {
     const { run, sideView } = source.store.getState();
     const runs = sessions.flatMap(({ store }) => store.getState().run ?? []);
     const isShown = sessions.some(({ store }) => isWaitTab(store.getState().sideView));
-    if (isCopying || !isShown || run === null || runs.length < 2 || !partnerOf(first.treeNow()))
+    if (
+      isCopying ||
+      !isShown ||
+      run === null ||
+      runs.length < 2 ||
+      !secondClusterOf(first.treeNow())
+    )
       return;
     const row = findWaitRow(
       compareActions(runs.map((each) => listActions(each))),

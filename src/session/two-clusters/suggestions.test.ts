@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Design, listDesigns } from '../../narration/pairs.ts';
 import { STORES } from '../../scenario/pairable.ts';
-import { partnerOf } from '../branches/branches.ts';
+import { secondClusterOf } from '../branches/branches.ts';
 import { openForPair, type TestPair } from './testing/open-pair.ts';
 
 const SUGGESTIONS_PER_ROUND = 7;
@@ -50,7 +50,7 @@ test.each([
   ['zab', 'viewstamped-replication', false],
 ])('%s and %s give the same results in either order', async (one, other, sharesNames) => {
   const columnsOf = ({ first, follow, rows, wait }: TestPair) => {
-    const { opposite = [] } = partnerOf(first.treeNow()) ?? {};
+    const { opposite = [] } = secondClusterOf(first.treeNow()) ?? {};
     expect(opposite.every((id, index) => id === `n${index + 1}`)).toBe(sharesNames);
     follow();
     follow();

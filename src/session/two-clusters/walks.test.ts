@@ -7,7 +7,7 @@ import { Run } from '../../sim/run/run.ts';
 import { clientSettingsOf, serverIds } from '../../sim/world/nodes.ts';
 import { healAll, restartLastCrashed, toggleCrash } from '../actions/commands.ts';
 import { readNow, writeNow } from '../actions/instant-requests.ts';
-import { partnerOf } from '../branches/branches.ts';
+import { secondClusterOf } from '../branches/branches.ts';
 import { partitionNodes, withTheirClients } from '../network/create-partition.ts';
 import { linkTo } from '../routing/address.ts';
 import { fakeBrowser } from '../testing/fake-browser.ts';
@@ -22,7 +22,7 @@ const requestsOf = ({ scenario }: Run) =>
 
 const checkFairness = ({ first, runs }: TestPair): void => {
   const [one, other] = runs();
-  const [map] = toServerMaps(partnerOf(first.treeNow())?.opposite ?? []);
+  const [map] = toServerMaps(secondClusterOf(first.treeNow())?.opposite ?? []);
   const opposite = (id: string): string => counterpartOf(map, id);
   expect(other.nowMicros).toBe(one.nowMicros);
   expect(
@@ -78,7 +78,7 @@ const walk = async (
       () => choose([toggleCrash, restartLastCrashed, healAll])(session),
       () => {
         session.undo();
-        if (step >= joinsAt && !partnerOf(pair.first.treeNow())) session.redo();
+        if (step >= joinsAt && !secondClusterOf(pair.first.treeNow())) session.redo();
       },
     ])();
     pair.settle();
@@ -105,7 +105,7 @@ test.each(
     const loaded = link.kind === 'link' ? await loadPair(link.hash, loadProtocol) : link;
     if (loaded.kind === 'problem') throw new Error(loaded.problem.sentence);
     expect(loaded.notices).toEqual([]);
-    const replayed = [loaded, loaded.partner].map(({ protocol, scenario }) => {
+    const replayed = [loaded, loaded.secondCluster].map(({ protocol, scenario }) => {
       const run = Run.start(protocol, scenario);
       run.advanceTo(loaded.position.atMicros);
       return run.fingerprint();

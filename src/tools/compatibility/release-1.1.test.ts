@@ -12,7 +12,7 @@ import { runCommand } from './testing/command.ts';
 
 it.each(Object.entries(pairs))('opens %s as the same two runs', async (link, fingerprints) => {
   const first = await loadPair(link, loadProtocol);
-  const runs = [first, first.partner].map(({ protocol, scenario }) =>
+  const runs = [first, first.secondCluster].map(({ protocol, scenario }) =>
     Run.start(protocol, scenario),
   );
   for (const run of runs) run.advanceTo(5_000_000);

@@ -12,7 +12,7 @@ import { pinOf } from './testing/run-pin.ts';
 
 it.each(Object.entries(pairs))('opens %s as the same two runs', async (link, pins) => {
   const first = await loadPair(link, loadProtocol);
-  expect([first, first.partner].map(pinOf)).toEqual(pins);
+  expect([first, first.secondCluster].map(pinOf)).toEqual(pins);
 });
 
 it.each(Object.entries(questions))(

@@ -21,7 +21,7 @@ it.each(Object.entries(runs))('opens %s with the same setup and run', async (lin
   const first = await (pins.length === 2
     ? loadPair(link, loadProtocol)
     : resolveLink(decodeLink(link), loadProtocol));
-  expect([first, first.partner].filter(Boolean).map(pinOf)).toEqual(pins);
+  expect([first, first.secondCluster].filter(Boolean).map(pinOf)).toEqual(pins);
 });
 
 /** The parameter that corrected each system's waits in 1.3.0. Stored payloads lack it. */

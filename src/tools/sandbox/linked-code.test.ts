@@ -113,7 +113,7 @@ describe('the code in a link', () => {
       withCode(`#/${store.id}/free-play?with=raft`, store.id),
       loadProtocol,
     );
-    expect([pair.protocol.id, pair.partner.protocol.id, pair.notices]).toEqual([
+    expect([pair.protocol.id, pair.secondCluster.protocol.id, pair.notices]).toEqual([
       store.id,
       'raft',
       [],

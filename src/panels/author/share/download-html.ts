@@ -5,7 +5,7 @@ import { formatSize } from '../../../course/export/size.ts';
 import { exportHtml } from '../../../course/export/standalone-html.ts';
 import { formatCourse } from '../../../course/format-course.ts';
 import { readCustomSite } from '../../../sandbox/native/site.ts';
-import { hasBranchData, partnerOf } from '../../../session/branches/branches.ts';
+import { hasBranchData, secondClusterOf } from '../../../session/branches/branches.ts';
 import { twinBranchOf } from '../../../session/branches/twin-branch.ts';
 import { linkTo } from '../../../session/routing/address.ts';
 import type { SharedView } from '../../../session/routing/shared-view.ts';
@@ -43,12 +43,13 @@ export const download = async (opening: Opening): Promise<string> => {
 const openingOf = async (shared: SharedView): Promise<Opening> => {
   const { tree, view } = shared;
   const plain = openingOfRun(shared);
-  const partner = partnerOf(tree);
+  const secondCluster = secondClusterOf(tree);
   const hasChange = pageSession.store.getState().setupChange?.after === shared.scenario;
-  if (!(partner || hasBranchData(tree) || hasChange || view.note || view.inspected)) return plain;
+  if (!(secondCluster || hasBranchData(tree) || hasChange || view.note || view.inspected))
+    return plain;
   const link = await linkTo({ ...shared, scenario: omitFields(shared.scenario, 'challenge') });
   if (link.kind === 'problem') throw new CourseError(link.problem.sentence);
-  const pairHash = partner ? link.hash : twinBranchOf(tree)?.twin?.pairHash;
+  const pairHash = secondCluster ? link.hash : twinBranchOf(tree)?.twin?.pairHash;
   const { protocols = [], title } = pairHash
     ? await (await import('../../../course/items/pair.ts')).loadPairItem(pairHash, '')
     : plain;

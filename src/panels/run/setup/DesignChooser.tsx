@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { type Design, listDesigns } from '../../../narration/pairs.ts';
 import { pageSession } from '../../../session/store.ts';
-import { compareWith } from '../../../session/two-clusters/choose-partner.ts';
+import { compareWith } from '../../../session/two-clusters/choose-second-cluster.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { canOpen } from '../../../standalone/page.ts';
 import { Popover } from '../../../ui/Popover.tsx';

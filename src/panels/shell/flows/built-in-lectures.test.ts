@@ -9,7 +9,7 @@ import { textSlidesOf } from '../../../course/lecture/text-slides.ts';
 import { loadCourse } from '../../../course/load-course.ts';
 import { tourOf } from '../../../narration/pairs.ts';
 import { readView } from '../../../scenario/links/view.ts';
-import { partnerOf } from '../../../session/branches/branches.ts';
+import { secondClusterOf } from '../../../session/branches/branches.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
 import { isSlideRequested, openSlide, slidesOf } from '../../../session/lecture/slides.ts';
 import { listLectures } from '../../../session/lecture/stored-lectures.ts';
@@ -57,7 +57,7 @@ it.each(lectures)('asks before it shows in every run of $title', async (lecture)
     await show(index);
     expect(state().notices, title).toEqual([]);
     const { end, question, tab } = readView(address);
-    const tour = tourOf(partnerOf(state().tree));
+    const tour = tourOf(secondClusterOf(state().tree));
     // An excerpt would drift if its story or pair were retimed.
     if (end)
       expect(

@@ -10,7 +10,7 @@ import { linkTo } from '../../../session/routing/address.ts';
 import { sharedViewOf } from '../../../session/routing/shared-view.ts';
 import { applySetup } from '../../../session/setup/apply-setup.ts';
 import { pageSession } from '../../../session/store.ts';
-import { compareWith } from '../../../session/two-clusters/choose-partner.ts';
+import { compareWith } from '../../../session/two-clusters/choose-second-cluster.ts';
 import { lectureItem } from '../../author/share/lecture-item.ts';
 import { eventually, find, openPage } from '../../testing/open-page.tsx';
 

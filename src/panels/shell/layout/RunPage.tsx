@@ -1,4 +1,4 @@
-import { partnerOf } from '../../../session/branches/branches.ts';
+import { secondClusterOf } from '../../../session/branches/branches.ts';
 import { useSession } from '../../../session/store.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { useArrangement, useHasWideLayout } from '../../common/use-arrangement.ts';
@@ -15,7 +15,7 @@ const PairLayout = lazyComponent(
 export const RunPage = (props: LayoutProps) => {
   const arrangement = useArrangement();
   const isWide = useHasWideLayout();
-  const isPair = useSession(({ run, tree }) => run !== null && partnerOf(tree) !== undefined);
+  const isPair = useSession(({ run, tree }) => run !== null && secondClusterOf(tree) !== undefined);
   if (isPair) return <PairLayout {...props} isWide={isWide} />;
   return isWide ? (
     <WideLayout {...props} />

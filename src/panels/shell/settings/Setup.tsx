@@ -10,7 +10,7 @@ import {
 } from 'react';
 import { useStore } from 'zustand';
 import { shortTimeoutsOf } from '../../../scenario/timeout-notices.ts';
-import { partnerOf } from '../../../session/branches/branches.ts';
+import { secondClusterOf } from '../../../session/branches/branches.ts';
 import { openSetup } from '../../../session/page/column.ts';
 import { pageLayout, type SetupSection, usePageLayout } from '../../../session/page/layout.ts';
 import { canReset, listResets, pairBaseOf } from '../../../session/setup/reset.ts';
@@ -88,9 +88,10 @@ const SetupOfRun = ({ children, isSheet, name, run }: SetupProps & { readonly ru
   const session = useContextSession();
   const editor = useSetupEditor(run);
   const { flush, onChoose, problem, protocol, scenario } = editor;
-  const partner = useStore(pageSession.store, ({ tree }) => partnerOf(tree));
+  const secondCluster = useStore(pageSession.store, ({ tree }) => secondClusterOf(tree));
   const base =
-    partner && pairBaseOf(pageSession.playback.theRun().protocol, partner, session !== pageSession);
+    secondCluster &&
+    pairBaseOf(pageSession.playback.theRun().protocol, secondCluster, session !== pageSession);
   const sections = listSections(protocol);
   const active = usePageLayout(({ setupSection }) =>
     sections.includes(setupSection) ? setupSection : 'cluster',

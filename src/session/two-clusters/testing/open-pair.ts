@@ -7,9 +7,9 @@ import {
 } from '../../../narration/pairs.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { partnerOf } from '../../branches/branches.ts';
+import { secondClusterOf } from '../../branches/branches.ts';
 import { openFreePlay } from '../../testing/open-free-play.ts';
-import { compareWith } from '../choose-partner.ts';
+import { compareWith } from '../choose-second-cluster.ts';
 import { createSecondSession, linkSessions } from '../link-sessions.ts';
 import { nextResultMicros } from '../steps.ts';
 import { suggestForPair } from '../suggestions.ts';
@@ -43,7 +43,7 @@ export const openForPair = async (id: string, settings: Partial<Scenario> = {}) 
     },
     /** Takes the suggested action, goes to its results as the page does, and returns its label. */
     follow(): string {
-      const { opposite = [] } = partnerOf(first.treeNow()) ?? {};
+      const { opposite = [] } = secondClusterOf(first.treeNow()) ?? {};
       const { label, take } = suggestForPair({ runs: runs(), rows: rows(), opposite });
       take(first);
       settle();

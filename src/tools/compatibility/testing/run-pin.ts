@@ -3,7 +3,7 @@ import { loadProtocol } from '../../../protocols/index.ts';
 import { differenceBetween } from '../../../scenario/links/difference.ts';
 import { decodeLink } from '../../../scenario/links/link.ts';
 import { resolveLink } from '../../../scenario/links/resolve-link.ts';
-import { hasPartner } from '../../../scenario/links/view.ts';
+import { hasSecondCluster } from '../../../scenario/links/view.ts';
 import { findPreparedPair } from '../../../scenario/prepared-pairs.ts';
 import { loadPreset } from '../../../session/free-play/preset.ts';
 import { Run } from '../../../sim/run/run.ts';
@@ -18,9 +18,9 @@ export const pinOf = ({ protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>
 type Setup = Pick<Run, 'protocol' | 'scenario'>;
 
 const openLink = async (link: string): Promise<readonly Setup[]> => {
-  if (hasPartner(link) || findPreparedPair(link)) {
+  if (hasSecondCluster(link) || findPreparedPair(link)) {
     const pair = await loadPair(link, loadProtocol);
-    if (pair.kind === 'scenario') return [pair, pair.partner];
+    if (pair.kind === 'scenario') return [pair, pair.secondCluster];
   } else if (/[?&](try|system)=/.test(link)) {
     const preset = await loadPreset(link, loadProtocol);
     if (typeof preset === 'object' && preset !== null) return [preset];

@@ -1,6 +1,6 @@
 import { formatCount } from '../../../../kit/presentation/words.ts';
 import { nameClusters, tourOf, withRepair } from '../../../../narration/pairs.ts';
-import type { Partner } from '../../../../scenario/links/partner-link.ts';
+import type { SecondCluster } from '../../../../scenario/links/second-cluster-link.ts';
 import type { ComparisonPlayer } from '../../../../session/comparison/player.ts';
 import { beginningOf } from '../../../../session/lecture/beginning.ts';
 import {
@@ -23,19 +23,19 @@ import { describeRunBefore, keepLatestActions, MAX_PAGES } from './latest-steps.
  */
 export const loadPairPrintout = async (
   run: Run,
-  given: Partner,
+  given: SecondCluster,
   signal: AbortSignal,
 ): Promise<Printout> => {
-  const partner = withRepair(given);
-  const tour = tourOf(partner);
-  const names = nameClusters(run, partner);
+  const secondCluster = withRepair(given);
+  const tour = tourOf(secondCluster);
+  const names = nameClusters(run, secondCluster);
   const titles = names.map(({ title }) => title);
   const atMicros = tour?.stops[0]?.atMicros ?? beginningOf(run, run.nowMicros) ?? run.nowMicros;
-  const all = await listPairMoments(run.protocol, partner, { atMicros, eventCount: null });
+  const all = await listPairMoments(run.protocol, secondCluster, { atMicros, eventCount: null });
   const moments = keepLatestActions(all, (moment) =>
-    partner.basis.script.some((entry) => entry.atMicros === moment.atMicros),
+    secondCluster.basis.script.some((entry) => entry.atMicros === moment.atMicros),
   );
-  const pages = await loadPairPages(run.protocol, partner, moments, {}, signal);
+  const pages = await loadPairPages(run.protocol, secondCluster, moments, {}, signal);
   const { atMicros: endMicros = 0, rows = [] } = pages.at(-1) ?? {};
   const caption = concludingCaption(tour, endMicros, rows, null);
   return {

@@ -1,5 +1,5 @@
 import { freePlayOf } from '../../protocols/free-play.ts';
-import type { Partner } from '../../scenario/links/partner-link.ts';
+import type { SecondCluster } from '../../scenario/links/second-cluster-link.ts';
 import { milliseconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -100,7 +100,7 @@ const translateClient = (
  * Returns the regions for the second cluster. A different protocol numbers its servers as it would alone, because a
  * chain or a ring depends on their order.
  */
-const regionsOfPartner = (
+const regionsOfSecondCluster = (
   first: Cluster,
   { protocol, scenario }: Cluster,
   map: ServerMap,
@@ -139,7 +139,7 @@ const withSharedLeader = (
  * `first`.
  * @throws ScenarioError if `second` cannot run with those
  */
-export const partnerSetup = (
+export const secondClusterSetup = (
   first: Cluster,
   second: Cluster,
   map: ServerMap = new Map(),
@@ -171,7 +171,7 @@ export const partnerSetup = (
     diskSettings: Object.fromEntries(
       Object.entries(diskSettings).map(([id, each]) => [rename(id), each]),
     ),
-    regions: regionsOfPartner(first, second, map),
+    regions: regionsOfSecondCluster(first, second, map),
   });
   const fitted = isNewPlacement(scenario, setup)
     ? rebaseScenario(setup, { parameters: fitTimeouts(protocol, scenario, setup).parameters ?? {} })
@@ -181,16 +181,16 @@ export const partnerSetup = (
 };
 
 /** Sets up a second cluster under the conditions of the first, and repeats all its actions at the same times. */
-export const createPartner = (first: Cluster, second: Cluster): Partner => {
+export const createSecondCluster = (first: Cluster, second: Cluster): SecondCluster => {
   const { protocol } = second;
   const basis = first.scenario;
   const opposite = matchServers(first, {
     protocol,
-    scenario: { ...partnerSetup(first, second), script: basis.script },
+    scenario: { ...secondClusterSetup(first, second), script: basis.script },
   });
   const [map] = toServerMaps(opposite);
   const source = Run.start(first.protocol, basis, { monitors: false });
-  const target = Run.start(protocol, partnerSetup(first, second, map), { monitors: false });
+  const target = Run.start(protocol, secondClusterSetup(first, second, map), { monitors: false });
   for (const atMicros of new Set(
     basis.script.map((entry) => entry.atMicros).sort((a, b) => a - b),
   )) {

@@ -1,7 +1,7 @@
 import { complete, loadNarrator } from '../../narration/index.ts';
 import {
   type Cell,
-  createPartner,
+  createSecondCluster,
   type Design,
   describeCommonSetup,
   findCommonSetup,
@@ -16,8 +16,8 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { MAX_REPLAYED_EVENTS } from '../actions/add-client.ts';
 import { rewritten } from '../actions/scenario-edits.ts';
-import { currentBranch, partnerOf, singleBranch } from '../branches/branches.ts';
-import { withPartnerIn } from '../branches/rebuild-tree.ts';
+import { currentBranch, secondClusterOf, singleBranch } from '../branches/branches.ts';
+import { withSecondClusterIn } from '../branches/rebuild-tree.ts';
 import { loadForRun } from '../playback/for-run.ts';
 import type { Session } from '../store.ts';
 import { waitTab } from '../view/wait-tab.ts';
@@ -62,7 +62,7 @@ const pairWith = (kept: Run, protocol: Protocol, design: Design) => {
     : complete(askAgainInSteps(kept, setup));
   const scenario = withoutExperiment((replay?.run ?? kept).scenario);
   return {
-    partner: createPartner({ protocol: kept.protocol, scenario }, other),
+    secondCluster: createSecondCluster({ protocol: kept.protocol, scenario }, other),
     replay,
     notice: [...describeCommonSetup(kept, setup), ...(replay?.gaps ?? [])].join(' '),
   };
@@ -72,15 +72,15 @@ const pairWith = (kept: Run, protocol: Protocol, design: Design) => {
 export const compareWith = (session: Session, design: Design): Promise<void> =>
   withProtocol(session, design, (protocol) => {
     const shown = session.playback.theRun();
-    const { notice, partner, replay } = pairWith(shown, protocol, design);
+    const { notice, secondCluster, replay } = pairWith(shown, protocol, design);
     const { authored, off } = currentBranch(session.treeNow());
     const tree = rewritten(
       session.treeNow(),
-      partner.basis,
+      secondCluster.basis,
       replay ? [] : off,
       replay?.authored ?? authored,
     );
-    session.replaceTree(shown.protocol, withPartnerIn(tree, partner), replay?.atMicros);
+    session.replaceTree(shown.protocol, withSecondClusterIn(tree, secondCluster), replay?.atMicros);
     if (notice) session.announce(notice);
   });
 
@@ -89,22 +89,26 @@ export const replaceFirst = (session: Session, design: Design): Promise<void> =>
   withProtocol(session, design, (protocol) => {
     const kept = session.playback.clockLink().secondRun();
     if (kept === undefined) return;
-    const { notice, partner: first, replay } = pairWith(kept, protocol, design);
+    const { notice, secondCluster: first, replay } = pairWith(kept, protocol, design);
     const second = { protocol: kept.protocol, scenario: first.basis };
-    const partner = { ...second, basis: first.scenario, opposite: matchServers(first, second) };
+    const secondCluster = {
+      ...second,
+      basis: first.scenario,
+      opposite: matchServers(first, second),
+    };
     session.replaceTree(
       protocol,
-      withPartnerIn(singleBranch(first.scenario), partner),
+      withSecondClusterIn(singleBranch(first.scenario), secondCluster),
       replay?.atMicros,
     );
     if (notice) session.announce(notice);
   });
 
 /** Closes the second cluster, as an undoable edit. */
-export const closePartner = (session: Session): void =>
+export const closeSecondCluster = (session: Session): void =>
   session.replaceTree(
     session.playback.theRun().protocol,
-    withPartnerIn(session.treeNow(), undefined),
+    withSecondClusterIn(session.treeNow(), undefined),
   );
 
 /**
@@ -112,11 +116,11 @@ export const closePartner = (session: Session): void =>
  * opens at that request's result.
  */
 export const openAlone = (session: Session, side: number, cell?: Cell): void => {
-  const partner = partnerOf(session.treeNow());
-  if (partner === undefined) return;
+  const secondCluster = secondClusterOf(session.treeNow());
+  if (secondCluster === undefined) return;
   if (cell) session.pause();
-  if (side === 0) closePartner(session);
-  else session.replaceTree(partner.protocol, singleBranch(partner.scenario));
+  if (side === 0) closeSecondCluster(session);
+  else session.replaceTree(secondCluster.protocol, singleBranch(secondCluster.scenario));
   if (!cell?.request) return;
   const { atMicros, changedAtMicros = atMicros, inDoubt, request, tone, wait } = cell;
   // If the result went wrong later, seek to that later time. A write may be lost long after its reply, and "Why?" is

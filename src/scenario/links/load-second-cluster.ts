@@ -6,21 +6,21 @@ import { PREPARED_PAIRS } from '../prepared-pairs.ts';
 import { decodeLink } from './link.ts';
 import { linkNotices } from './link-notices.ts';
 import { type LinkFailure, linkFailure } from './link-problem.ts';
-import type { Partner } from './partner-link.ts';
 import { resolveLink } from './resolve-link.ts';
+import type { SecondCluster } from './second-cluster-link.ts';
 
-interface LinkedPartner {
+interface LinkedSecondCluster {
   readonly kind: 'partner';
-  readonly partner: Partner;
+  readonly secondCluster: SecondCluster;
   readonly notices: readonly string[];
 }
 
 /** Loads the second cluster of a normalised link whose first has the scenario `basis`. */
-export const loadPartner = async (
+export const loadSecondCluster = async (
   hash: string,
   basis: Scenario,
   loadProtocol: (id: string) => Promise<Protocol | null>,
-): Promise<LinkedPartner | LinkFailure> => {
+): Promise<LinkedSecondCluster | LinkFailure> => {
   const query = new URLSearchParams(hash.split('?')[1]);
   const path = query.get('with') ?? '';
   const address = `#/${path}?t=0`;
@@ -52,7 +52,7 @@ export const loadPartner = async (
   const prepared = PREPARED_PAIRS.find(({ id }) => id === query.get('pair'));
   return {
     kind: 'partner',
-    partner: { protocol, scenario, opposite, basis, prepared },
+    secondCluster: { protocol, scenario, opposite, basis, prepared },
     notices: linkNotices(address, link, resolved),
   };
 };

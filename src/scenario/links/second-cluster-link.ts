@@ -15,7 +15,7 @@ import { linkFailure } from './link-problem.ts';
  */
 
 /** The second cluster of a pair. */
-export interface Partner {
+export interface SecondCluster {
   readonly protocol: Protocol;
   readonly scenario: Scenario;
   /** Its servers that are opposite the first cluster's n1, n2 and so on. */
@@ -30,9 +30,9 @@ export interface Partner {
 }
 
 /** Adds a second cluster to the link of a run. */
-export const withPartner = (
+export const withSecondCluster = (
   hash: string,
-  { opposite, prepared, protocol: { revision }, scenario }: Partner,
+  { opposite, prepared, protocol: { revision }, scenario }: SecondCluster,
 ): EncodedLink => {
   const own = encodeLink({ scenario, revision, atMicros: 0, eventCount: null }, []);
   if (own.kind === 'problem') return own;
@@ -49,12 +49,12 @@ export const withPartner = (
 };
 
 /** Returns the link of a pair's first cluster alone. */
-export const withoutPartner = (hash: string): string => {
+export const withoutSecondCluster = (hash: string): string => {
   const alone = hash.replace(/(?<=[?&])(?:opposite|pair|with)=[^&]*&?/g, '');
   const hasUserCode = findStampedId(alone) !== undefined;
   return (hasUserCode ? alone : alone.replace(/(?<=[?&])code=[^&]*&?/, '')).replace(/[?&]$/, '');
 };
 
 /** Returns the second protocol of a link that only names two, such as `#/raft/free-play?with=dynamo`. */
-export const findNamedPartner = (hash: string): string | undefined =>
+export const findNamedSecondCluster = (hash: string): string | undefined =>
   /^#\/[\w-]+\/free-play\?(?!.*opposite=)(?:.*&)?with=([\w-]+)(?:&|$)/.exec(hash)?.[1];
