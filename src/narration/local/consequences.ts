@@ -10,11 +10,11 @@ import type { Trace } from './trace.ts';
 export const WEIGHTS = { none: 0, leader: 1, decision: 2, success: 3 } as const;
 
 /** Describes a success that a client has been told of in the indistinguishable run, but not in the real one. */
-const describeSuccess = (real: Run, twin: Run): string | undefined => {
+const describeSuccess = (real: Run, indistinguishableRun: Run): string | undefined => {
   const listSuccesses = ({ eventCount, operations }: Run) =>
     operationsAfter(operations, eventCount).filter(({ outcome }) => outcome === 'ok');
   const known = new Set(listSuccesses(real).map(({ id }) => id));
-  const success = listSuccesses(twin).find(
+  const success = listSuccesses(indistinguishableRun).find(
     ({ id, operation }) => !known.has(id) && operation.kind !== 'get',
   );
   const card = success && clientCardOf([success], real.protocol);
@@ -24,13 +24,13 @@ const describeSuccess = (real: Run, twin: Run): string | undefined => {
 };
 
 /** Describes an abort that only the indistinguishable run has, or a commit in place of the real run's abort. */
-const describeDecision = (real: Trace, twin: Trace): string | undefined => {
+const describeDecision = (real: Trace, indistinguishableRun: Trace): string | undefined => {
   const surplus = (id: NodeId, wanted: 'committed' | 'aborted'): number => {
     const count = ({ decisions }: Trace): number =>
       decisions.filter(({ node, outcome }) => node === id && outcome === wanted).length;
-    return count(twin) - count(real);
+    return count(indistinguishableRun) - count(real);
   };
-  for (const id of new Set(twin.decisions.map(({ node }) => node))) {
+  for (const id of new Set(indistinguishableRun.decisions.map(({ node }) => node))) {
     if (surplus(id, 'aborted') > 0) return `${id} has decided to abort`;
     if (surplus(id, 'aborted') < 0 && surplus(id, 'committed') > 0)
       return `${id} has decided to commit`;
@@ -42,22 +42,22 @@ const describeDecision = (real: Trace, twin: Trace): string | undefined => {
  * Describes a leader that only the indistinguishable run has: a new one, or an old one that carries on beside its
  * successor.
  */
-const describeLeader = (real: Run, twin: Run): string | undefined => {
+const describeLeader = (real: Run, indistinguishableRun: Run): string | undefined => {
   const descriptionIn = ({ protocol, world }: Run, id: NodeId) =>
     descriptionOf(protocol, world.node(id).state);
   const leadersOf = (run: Run): readonly NodeId[] =>
     membersOf(run.world).servers.filter(
       (id) => run.world.node(id).status === 'up' && descriptionIn(run, id).leads,
     );
-  const [known, leaders] = [leadersOf(real), leadersOf(twin)];
+  const [known, leaders] = [leadersOf(real), leadersOf(indistinguishableRun)];
   const id = leaders.find((each) => !known.includes(each) && real.world.nodeIds.includes(each));
   if (id === undefined) return undefined;
   const isOld = descriptionIn(real, id).leads;
   if (isOld && leaders.length === 1) return undefined;
-  const { belief, epoch } = descriptionIn(twin, id);
+  const { belief, epoch } = descriptionIn(indistinguishableRun, id);
   return epoch === null
     ? `${id} ${belief}`
-    : `${id} ${isOld ? 'still leads' : 'leads'} ${twin.protocol.epochWord} ${epoch}`;
+    : `${id} ${isOld ? 'still leads' : 'leads'} ${indistinguishableRun.protocol.epochWord} ${epoch}`;
 };
 
 /**
@@ -66,10 +66,10 @@ const describeLeader = (real: Run, twin: Run): string | undefined => {
  */
 export const consequenceOf = (
   real: Trace,
-  twin: Trace,
+  indistinguishableRun: Trace,
 ): { readonly text?: string | undefined; readonly weight: number } =>
   [
-    { text: describeSuccess(real.run, twin.run), weight: WEIGHTS.success },
-    { text: describeDecision(real, twin), weight: WEIGHTS.decision },
-    { text: describeLeader(real.run, twin.run), weight: WEIGHTS.leader },
+    { text: describeSuccess(real.run, indistinguishableRun.run), weight: WEIGHTS.success },
+    { text: describeDecision(real, indistinguishableRun), weight: WEIGHTS.decision },
+    { text: describeLeader(real.run, indistinguishableRun.run), weight: WEIGHTS.leader },
   ].find(({ text }) => text !== undefined) ?? { weight: WEIGHTS.none };

@@ -6,7 +6,7 @@ import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import { notesOf } from '../lookahead/notes.ts';
-import type { Viewpoint } from './twin.ts';
+import type { Viewpoint } from './indistinguishable-run.ts';
 
 type Timed = Pick<EventRecord, 'index' | 'atMicros'>;
 

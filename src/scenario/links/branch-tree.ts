@@ -9,7 +9,7 @@ import { hasControl, uncapitalised } from '../wording.ts';
 import { MAXIMUM_BRANCH_NAME, MAXIMUM_BRANCHES } from './branch-limits.ts';
 
 /** Marks a temporary branch that one node could not tell from its parent. */
-export interface TwinOrigin {
+export interface IndistinguishableRunOrigin {
   readonly observer: NodeId;
   /** The moment at which the user left the parent. */
   readonly atMicros: Micros;
@@ -34,7 +34,7 @@ export interface SharedBranch {
   readonly scenario: Scenario;
   /** Entries of the script that are switched off. */
   readonly off: readonly ScriptEntry[];
-  readonly twin?: TwinOrigin;
+  readonly twin?: IndistinguishableRunOrigin;
 }
 
 /** Branches, parents first, and the index of the current one. */
@@ -47,7 +47,7 @@ const place = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAXIMUM_
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 
-const twinSchema = v.strictObject({
+const indistinguishableRunSchema = v.strictObject({
   observer: v.pipe(v.string(), v.regex(/^[nc]\d{1,4}$/)),
   atMicros: count,
   eventCount: v.nullable(count),
@@ -73,7 +73,7 @@ const treeSchema = v.strictObject({
         forkMicros: v.exactOptional(count),
         scenario: v.unknown(),
         off: v.exactOptional(v.array(v.unknown())),
-        twin: v.exactOptional(twinSchema),
+        twin: v.exactOptional(indistinguishableRunSchema),
       }),
     ),
     v.minLength(1),

@@ -1,6 +1,6 @@
 import { isFreePlay } from '../../protocols/free-play.ts';
 import { MAXIMUM_BRANCH_NAME, MAXIMUM_BRANCHES } from '../../scenario/links/branch-limits.ts';
-import type { SharedTree, TwinOrigin } from '../../scenario/links/branch-tree.ts';
+import type { IndistinguishableRunOrigin, SharedTree } from '../../scenario/links/branch-tree.ts';
 import type { SecondCluster } from '../../scenario/links/second-cluster-link.ts';
 import { sameData } from '../../scenario/schema/same-data.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
@@ -41,7 +41,7 @@ export interface Branch {
   readonly movedExperiment?: string;
   /** The second cluster, which takes the same actions. */
   readonly secondCluster?: SecondCluster | undefined;
-  readonly twin?: TwinOrigin;
+  readonly twin?: IndistinguishableRunOrigin;
   /**
    * Set if the user opened this indistinguishable run from a pair of clusters: the pair to return to, and the server
    * selected in its first cluster. A link stores only `twin.pairHash`.

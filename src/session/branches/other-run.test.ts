@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { findTwin } from '../../narration/run-twins.ts';
+import { findIndistinguishableRun } from '../../narration/run-indistinguishable-runs.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { tickClock } from '../../runtime/testing/test-clock.ts';
 import { encodeTreeLink } from '../../scenario/links/encode-link.ts';
@@ -9,9 +9,9 @@ import { createSession } from '../store.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { openForPair } from '../two-clusters/testing/open-pair.ts';
 import { secondClusterOf, toSharedTree } from './branches.ts';
+import { indistinguishableRunBranchOf } from './indistinguishable-run-branch.ts';
 import { backToMyRun, canOfferOtherRun, isAsOffered, showOtherRun } from './other-run.ts';
 import { fromSharedTree } from './rebuild-tree.ts';
-import { twinBranchOf } from './twin-branch.ts';
 
 const momentOf = ({ playback }) => [playback.theRun().nowMicros, playback.theRun().fingerprint()];
 
@@ -23,7 +23,10 @@ const openOtherRun = async () => {
   session.select({ kind: 'node', id: 'n3' });
   const home = momentOf(session);
   expect(canOfferOtherRun(session.store.getState(), 'n3')).toBe(true);
-  showOtherRun(session, findTwin(run().protocol, { ...session.currentPlace(), observer: 'n3' }));
+  showOtherRun(
+    session,
+    findIndistinguishableRun(run().protocol, { ...session.currentPlace(), observer: 'n3' }),
+  );
   settle();
   return { home, run, session, settle, state: session.store.getState };
 };
@@ -36,7 +39,7 @@ it('shows the other run at the same moment, as one undo step', async () => {
   expect([isAsOffered(state(), 'n3'), isAsOffered(state(), 'n4')]).toEqual([true, false]);
   expect(canOfferOtherRun(state(), 'n3')).toBe(false);
   session.undo();
-  expect([momentOf(session), twinBranchOf(state().tree), state().aside]).toEqual([
+  expect([momentOf(session), indistinguishableRunBranchOf(state().tree), state().aside]).toEqual([
     home,
     null,
     null,
@@ -83,13 +86,16 @@ it('keeps its caption when the other run takes several frames to open', async ()
   backToMyRun(session);
   session.seekTo(8_000_000);
   settle();
-  const twin = findTwin(run().protocol, { ...session.currentPlace(), observer: 'n3' });
+  const indistinguishableRun = findIndistinguishableRun(run().protocol, {
+    ...session.currentPlace(),
+    observer: 'n3',
+  });
   // The page has listeners that write to the store, so later ones hear of the changes out of order.
   session.store.subscribe((now, before) => {
     if (now.pendingSeek !== before.pendingSeek) session.store.setState({ hover: null });
   });
   tickClock(1_000);
-  showOtherRun(session, twin);
+  showOtherRun(session, indistinguishableRun);
   expect(state().pendingSeek).not.toBeNull();
   settle();
   expect(state().aside).toContain('n3 cannot tell this run from yours');
@@ -115,7 +121,7 @@ it.each(['first', 'second'])(
     expect(canOfferOtherRun(session.store.getState(), 'n3')).toBe(true);
     await showOtherRun(
       session,
-      findTwin(protocol, { ...session.currentPlace(), observer: 'n3' }),
+      findIndistinguishableRun(protocol, { ...session.currentPlace(), observer: 'n3' }),
       first,
     );
     settle();

@@ -4,8 +4,8 @@ import {
   linkKey,
   type Members,
 } from '../../narration/cluster.ts';
-import type { TwinOrigin } from '../../scenario/links/branch-tree.ts';
-import { twinBranchOf } from '../../session/branches/twin-branch.ts';
+import type { IndistinguishableRunOrigin } from '../../scenario/links/branch-tree.ts';
+import { indistinguishableRunBranchOf } from '../../session/branches/indistinguishable-run-branch.ts';
 import type { SessionState } from '../../session/state.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { StageLayout } from '../layout/layout.ts';
@@ -16,14 +16,15 @@ import type { Splitter } from './splitter.ts';
  * keep their positions from that run, which shows how little has changed. Returns undefined once the user partitions or
  * heals the network.
  */
-export const firstRunCutsOf = ({ run, tree }: SessionState): TwinOrigin['cuts'] => {
-  const twin = run && twinBranchOf(tree)?.twin;
-  if (!twin) return undefined;
+export const firstRunCutsOf = ({ run, tree }: SessionState): IndistinguishableRunOrigin['cuts'] => {
+  const indistinguishableRun = run && indistinguishableRunBranchOf(tree)?.twin;
+  if (!indistinguishableRun) return undefined;
   const isRewired = run.scenario.script.some(
     ({ atMicros, intervention: { kind } }) =>
-      atMicros >= twin.atMicros && ['partition', 'cut', 'heal', 'mend'].includes(kind),
+      atMicros >= indistinguishableRun.atMicros &&
+      ['partition', 'cut', 'heal', 'mend'].includes(kind),
   );
-  return isRewired ? undefined : twin.cuts;
+  return isRewired ? undefined : indistinguishableRun.cuts;
 };
 
 /**

@@ -6,7 +6,7 @@ import { exportHtml } from '../../../course/export/standalone-html.ts';
 import { formatCourse } from '../../../course/format-course.ts';
 import { readCustomSite } from '../../../sandbox/native/site.ts';
 import { hasBranchData, secondClusterOf } from '../../../session/branches/branches.ts';
-import { twinBranchOf } from '../../../session/branches/twin-branch.ts';
+import { indistinguishableRunBranchOf } from '../../../session/branches/indistinguishable-run-branch.ts';
 import { linkTo } from '../../../session/routing/address.ts';
 import type { SharedView } from '../../../session/routing/shared-view.ts';
 import { pageSession } from '../../../session/store.ts';
@@ -49,7 +49,7 @@ const openingOf = async (shared: SharedView): Promise<Opening> => {
     return plain;
   const link = await linkTo({ ...shared, scenario: omitFields(shared.scenario, 'challenge') });
   if (link.kind === 'problem') throw new CourseError(link.problem.sentence);
-  const pairHash = secondCluster ? link.hash : twinBranchOf(tree)?.twin?.pairHash;
+  const pairHash = secondCluster ? link.hash : indistinguishableRunBranchOf(tree)?.twin?.pairHash;
   const { protocols = [], title } = pairHash
     ? await (await import('../../../course/items/pair.ts')).loadPairItem(pairHash, '')
     : plain;

@@ -1,4 +1,4 @@
-import { twinBranchOf } from '../../../session/branches/twin-branch.ts';
+import { indistinguishableRunBranchOf } from '../../../session/branches/indistinguishable-run-branch.ts';
 import { linkTo } from '../../../session/routing/address.ts';
 import type { SharedView } from '../../../session/routing/shared-view.ts';
 import { hasOwnActions } from '../../../session/story/own-run.ts';
@@ -17,7 +17,8 @@ export const embedLinksOf = async (
   place: SharedView,
   start: LinkStart,
 ): Promise<EmbedLinks | undefined> => {
-  const isAboutMoment = start === 'moment' && (place.view.note || twinBranchOf(place.tree));
+  const isAboutMoment =
+    start === 'moment' && (place.view.note || indistinguishableRunBranchOf(place.tree));
   if (start === 'challenge' || isAboutMoment || !hasOwnActions(place)) return undefined;
   const paused = await linkTo(place);
   if (paused.kind === 'problem') return undefined;

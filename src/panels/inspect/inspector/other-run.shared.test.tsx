@@ -3,8 +3,8 @@ import { expect } from 'vitest';
 import { loadListing } from '../../../kit/algorithm/parse.ts';
 import { loadCharts } from '../../../kit/statechart/load-charts.ts';
 import { walkWithMarks } from '../../../narration/cluster/testing/marked-walk.ts';
-import { mayHaveTwin, ownWaitOf } from '../../../narration/local.ts';
-import { findTwin } from '../../../narration/run-twins.ts';
+import { mayHaveIndistinguishableRun, ownWaitOf } from '../../../narration/local.ts';
+import { findIndistinguishableRun } from '../../../narration/run-indistinguishable-runs.ts';
 import { randomSearch } from '../../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
@@ -43,8 +43,8 @@ export const tests: SharedTests = (protocol) => {
           }
           const observer = pick(world.nodeIds);
           const twin =
-            mayHaveTwin(run, observer) &&
-            findTwin(protocol, { atMicros, eventCount: null, observer, scenario });
+            mayHaveIndistinguishableRun(run, observer) &&
+            findIndistinguishableRun(protocol, { atMicros, eventCount: null, observer, scenario });
           if (!twin) continue;
           const other = Run.start(protocol, twin.scenario, { monitors: false });
           other.advanceTo(atMicros);

@@ -1,7 +1,7 @@
 import { CornerDownRight, GitBranch } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { branchOf, inTreeOrder } from '../../../session/branches/branches.ts';
-import { twinBranchOf } from '../../../session/branches/twin-branch.ts';
+import { indistinguishableRunBranchOf } from '../../../session/branches/indistinguishable-run-branch.ts';
 import { historyCommands } from '../../../session/commands/history.ts';
 import { pageSession, useSession } from '../../../session/store.ts';
 import { Button, tipAttributes } from '../../../ui/Button.tsx';
@@ -25,7 +25,7 @@ const BranchBar = () => {
     row.scrollLeft = offsetLeft - row.offsetLeft - (row.clientWidth - offsetWidth) / 2;
   }, [tree]);
   // The strip above the stage leads back from a temporary branch.
-  if (twinBranchOf(tree)) return null;
+  if (indistinguishableRunBranchOf(tree)) return null;
   return (
     <nav
       id="branches"

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { loadNarrator } from '../../../narration/index.ts';
-import { mayHaveTwin } from '../../../narration/local.ts';
-import { findTwin } from '../../../narration/run-twins.ts';
+import { mayHaveIndistinguishableRun } from '../../../narration/local.ts';
+import { findIndistinguishableRun } from '../../../narration/run-indistinguishable-runs.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { backToMyRun, isAsOffered, showOtherRun } from '../../../session/branches/other-run.ts';
 import { tellInCaption } from '../../../session/branches/tell-in-caption.ts';
@@ -28,8 +28,8 @@ it.each(['two-phase-commit', 'two-generals', 'byzantine-generals'])(
         tellInCaption(session, 'An answer.');
         expect(readCaption()).toBe('An answer.');
         const twin =
-          mayHaveTwin(session.playback.theRun(), observer) &&
-          findTwin(protocol, { ...session.currentPlace(), observer });
+          mayHaveIndistinguishableRun(session.playback.theRun(), observer) &&
+          findIndistinguishableRun(protocol, { ...session.currentPlace(), observer });
         if (!twin) continue;
         offers++;
         showOtherRun(session, twin);

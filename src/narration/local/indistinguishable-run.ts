@@ -17,7 +17,7 @@ export interface Viewpoint {
 }
 
 /** An indistinguishable run: another run in which the observer has had the same inputs at the same times. */
-export interface Twin extends Viewpoint {
+export interface IndistinguishableRun extends Viewpoint {
   /** What is true in this run, and not in the user's: `n1 is only cut off`. */
   readonly claim: string;
   readonly forkMicros: Micros;
@@ -26,13 +26,18 @@ export interface Twin extends Viewpoint {
 }
 
 /** The API of the worker that searches for an indistinguishable run. */
-export type TwinApi = { readonly findTwin: (viewpoint: Viewpoint) => Promise<Twin | null> };
+export type IndistinguishableRunWorkerApi = {
+  readonly findTwin: (viewpoint: Viewpoint) => Promise<IndistinguishableRun | null>;
+};
 
 /**
  * Whether a search for an indistinguishable run could find anything: the node is running, the run is not too long, and
  * it has had some action other than a request.
  */
-export const mayHaveTwin = ({ eventCount, interventions, world }: Run, id: NodeId): boolean =>
+export const mayHaveIndistinguishableRun = (
+  { eventCount, interventions, world }: Run,
+  id: NodeId,
+): boolean =>
   eventCount <= MAX_EVENTS &&
   world.node(id).status === 'up' &&
   interventions.some(
@@ -40,9 +45,9 @@ export const mayHaveTwin = ({ eventCount, interventions, world }: Run, id: NodeI
   );
 
 /** Returns the caption that is shown when an indistinguishable run is opened. */
-export const describeTwin = (
+export const describeIndistinguishableRun = (
   { protocol, world }: Run,
-  { claim, observer }: Pick<Twin, 'observer'> & { readonly claim?: string },
+  { claim, observer }: Pick<IndistinguishableRun, 'observer'> & { readonly claim?: string },
 ): string => {
   // A cut-off leader need not keep leading: with CheckQuorum it steps down, in both runs. So its sentence names
   // both choices.

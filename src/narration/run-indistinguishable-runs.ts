@@ -1,3 +1,3 @@
 /** The entry point for the search for an indistinguishable run. Only the worker loads it. */
 
-export { findTwin } from './local/find-twin.ts';
+export { findIndistinguishableRun } from './local/find-indistinguishable-run.ts';

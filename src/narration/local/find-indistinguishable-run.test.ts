@@ -4,7 +4,7 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import { namedOperationsOf, operationFor } from '../cluster.ts';
-import { findTwin } from './find-twin.ts';
+import { findIndistinguishableRun } from './find-indistinguishable-run.ts';
 import { describeLastHeard, HeardLog } from './last-heard.ts';
 import { explainOwnWait, ownWaitOf, watchedPeersOf } from './own-wait.ts';
 
@@ -19,8 +19,8 @@ const request = (run: Run, to: string) => {
   const operation = operationFor(run, namedOperationsOf(run.protocol)[0], to);
   run.intervene({ kind: 'operation', client: 'c1', operation, to });
 };
-const twinOf = ({ nowMicros, protocol, scenario }: Run, observer: string) =>
-  findTwin(protocol, { atMicros: nowMicros, eventCount: null, observer, scenario });
+const indistinguishableRunOf = ({ nowMicros, protocol, scenario }: Run, observer: string) =>
+  findIndistinguishableRun(protocol, { atMicros: nowMicros, eventCount: null, observer, scenario });
 const stepUntilSent = (run: Run, from: string, to: string) => {
   for (;;) {
     const sent = run.stepForward().sent.find((each) => each.from === from && each.to === to);
@@ -56,20 +56,19 @@ it.each([3, 4, 5])(
       const blocked = run.world.nodeIds.filter((id) => id[0] === 'n' && ownWaitOf(run, id));
       expect(blocked.length).toBeGreaterThan(1);
       for (const id of blocked) {
-        const twin = twinOf(run, id);
-        expect(twin?.claim, `seed ${seed}`).toBe(
+        const indistinguishableRun = indistinguishableRunOf(run, id);
+        expect(indistinguishableRun?.claim, `seed ${seed}`).toBe(
           'n1 is only cut off, and c1 has been told “committed”',
         );
-        const other = Run.start(run.protocol, twin.scenario);
-        other.advanceTo(twin.atMicros);
+        const other = Run.start(run.protocol, indistinguishableRun.scenario);
+        other.advanceTo(indistinguishableRun.atMicros);
         expect([run, other].map(({ operations }) => operations[0].outcome === 'ok')).toEqual([
           false,
           true,
         ]);
-        expect(twin.scenario.script.map(({ intervention }) => intervention.kind)).toEqual([
-          'operation',
-          'partition',
-        ]);
+        expect(
+          indistinguishableRun.scenario.script.map(({ intervention }) => intervention.kind),
+        ).toEqual(['operation', 'partition']);
       }
     }
   },
@@ -79,14 +78,14 @@ it('offers nothing for a fault that has not changed the node’s inputs', async 
   const run = await start('two-phase-commit');
   run.intervene({ kind: 'kill', node: 'n1' });
   wait(run, 900);
-  expect(twinOf(run, 'n3')).toBeNull();
+  expect(indistinguishableRunOf(run, 'n3')).toBeNull();
 });
 
 it('explains a stale leader’s partition by crashes', async () => {
   const run = await start('raft');
   run.intervene({ kind: 'partition', groups: [['n3', 'n4']] });
   wait(run, 600);
-  expect(twinOf(run, 'n3')?.claim).toBe('n1, n2 and n5 have crashed');
+  expect(indistinguishableRunOf(run, 'n3')?.claim).toBe('n1, n2 and n5 have crashed');
 });
 
 it.each([
@@ -96,7 +95,7 @@ it.each([
   const run = await start('raft');
   run.intervene(fault);
   wait(run, 300);
-  expect(twinOf(run, 'n3')?.claim).toBe('n2 has crashed');
+  expect(indistinguishableRunOf(run, 'n3')?.claim).toBe('n2 has crashed');
 });
 
 it.each([
@@ -107,7 +106,7 @@ it.each([
   request(run, 'n1');
   run.intervene({ ...fault, message: stepUntilSent(run, 'n2', 'n1') });
   wait(run, 30);
-  expect(twinOf(run, 'n1')?.claim).toMatch(claim);
+  expect(indistinguishableRunOf(run, 'n1')?.claim).toMatch(claim);
 });
 
 it('leaves out a later action that the other run makes impossible', async () => {
@@ -116,13 +115,13 @@ it('leaves out a later action that the other run makes impossible', async () => 
   wait(run, 20);
   run.intervene({ kind: 'fireTimer', node: 'n1', timer: 'electionTimeout' });
   wait(run, 600);
-  expect(twinOf(run, 'n3')?.claim).toBe('n1, n2 and n5 have crashed');
+  expect(indistinguishableRunOf(run, 'n3')?.claim).toBe('n1, n2 and n5 have crashed');
 });
 
 it('finds a twin for the stale leader of a story', async () => {
   const protocol = await loadProtocol('raft');
   const { scenario } = protocol.scenarios.find(({ id }) => id === 'wrong-side');
-  expect(twinOf({ nowMicros: 1_284_000, protocol, scenario }, 'n5')?.claim).toMatch(
+  expect(indistinguishableRunOf({ nowMicros: 1_284_000, protocol, scenario }, 'n5')?.claim).toMatch(
     /have crashed$/,
   );
 });
@@ -132,7 +131,9 @@ it('tells a stale replica that nobody may have written', async () => {
   run.intervene({ kind: 'partition', groups: [['n3']] });
   request(run, 'n1');
   wait(run, 300);
-  expect(twinOf(run, 'n3')?.claim).toBe('nobody has written since the network failed');
+  expect(indistinguishableRunOf(run, 'n3')?.claim).toBe(
+    'nobody has written since the network failed',
+  );
 });
 
 it.each([
@@ -145,7 +146,7 @@ it.each([
     run.intervene({ kind: 'cut', from, to });
     request(run, 'n3');
     wait(run, 90);
-    expect(twinOf(run, 'c1')?.claim).toMatch(claim);
+    expect(indistinguishableRunOf(run, 'c1')?.claim).toMatch(claim);
   },
 );
 
@@ -188,9 +189,10 @@ it.each([PAUSE, ISOLATE])(
   'offers the run that commits after a $kind while the last vote travels',
   async (fault) => {
     for (let seed = 1; seed <= 5; seed++)
-      expect(twinOf(await block({ seed }, fault), 'n3')?.claim, `seed ${seed}`).toMatch(
-        /, and c1 has been told “committed”$/,
-      );
+      expect(
+        indistinguishableRunOf(await block({ seed }, fault), 'n3')?.claim,
+        `seed ${seed}`,
+      ).toMatch(/, and c1 has been told “committed”$/);
   },
 );
 
@@ -205,7 +207,7 @@ it.each([PAUSE, ISOLATE, { kind: 'kill', node: 'n1' }])(
     for (const message of decisions) run.intervene({ kind: 'drop', message: messageIdOf(message) });
     run.intervene(fault);
     wait(run, 900);
-    expect(twinOf(run, 'n3')?.claim).toMatch(/, and n1 has decided to abort$/);
+    expect(indistinguishableRunOf(run, 'n3')?.claim).toMatch(/, and n1 has decided to abort$/);
   },
 );
 
@@ -213,7 +215,9 @@ it('says that a leader which is only cut off still leads beside its successor', 
   const run = await start('raft');
   run.intervene({ kind: 'kill', node: 'n3' });
   wait(run, 900);
-  expect(twinOf(run, 'n1')?.claim).toBe('n3 is only cut off, and n3 still leads term 1');
+  expect(indistinguishableRunOf(run, 'n1')?.claim).toBe(
+    'n3 is only cut off, and n3 still leads term 1',
+  );
 });
 
 it.each([1, 2, 3, 4, 5])(
@@ -223,6 +227,8 @@ it.each([1, 2, 3, 4, 5])(
     run.intervene({ kind: 'setLink', settings: {}, betweenServers: { loss: 0.5 } });
     let step = run.stepForward();
     while (step.timer !== 'electionTimeout') step = run.stepForward();
-    expect(twinOf(run, step.node)?.claim).toBe(`${step.before.context.leaderId} has crashed`);
+    expect(indistinguishableRunOf(run, step.node)?.claim).toBe(
+      `${step.before.context.leaderId} has crashed`,
+    );
   },
 );

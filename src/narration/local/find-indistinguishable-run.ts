@@ -6,9 +6,9 @@ import { omitFields, STORY_GROUPS } from '../../sim/scenario/fields.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { consequenceOf, WEIGHTS } from './consequences.ts';
+import type { IndistinguishableRun, Viewpoint } from './indistinguishable-run.ts';
 import { type Candidate, replaceFault, substitutionOf, swapLosses } from './substitutions.ts';
 import { findDivergence, type Trace, traceRun } from './trace.ts';
-import type { Twin, Viewpoint } from './twin.ts';
 
 /**
  * The most events that one search simulates. The budget is a count and not a time, so that the result is the same on
@@ -70,7 +70,10 @@ function* listCandidates(
  * Each candidate is simulated, and the first one with equal inputs wins. A later one is preferred if it has another
  * decision or leader, because "and c1 has been told 'committed'" shows why the participant cannot abort.
  */
-export const findTwin = (protocol: Protocol, viewpoint: Viewpoint): Twin | null => {
+export const findIndistinguishableRun = (
+  protocol: Protocol,
+  viewpoint: Viewpoint,
+): IndistinguishableRun | null => {
   const real = traceRun(protocol, viewpoint);
   if (real instanceof ScenarioError) return null;
   const { run } = real;
@@ -91,7 +94,7 @@ export const findTwin = (protocol: Protocol, viewpoint: Viewpoint): Twin | null 
     const possible = script.filter((_, index) => index !== trace.entry);
     return possible.length < script.length ? simulate(possible) : null;
   };
-  let best: Twin | null = null;
+  let best: IndistinguishableRun | null = null;
   let bestWeight = -1;
   for (const { claim, holds, needsDecision, script } of listCandidates(real, past, simulate)) {
     const other = holds(real) ? null : simulate(script);

@@ -1,5 +1,5 @@
 import { useCallback } from 'react';
-import type { Twin } from '../../../narration/local.ts';
+import type { IndistinguishableRun } from '../../../narration/local.ts';
 import { canOfferOtherRun, searchOtherRun } from '../../../session/branches/other-run.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { leaderOf, pageSession, useContextSession, useSession } from '../../../session/store.ts';
@@ -7,8 +7,8 @@ import { useIsNearQuestion } from '../../../session/story/use-is-near-question.t
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { useAsync } from '../../common/use-async.ts';
 
-/** Returns the twin to offer for a node at the moment shown. The search ends with the component. */
-export const useTwin = (id: NodeId): Twin | null => {
+/** Returns the indistinguishable run to offer for a node at the moment shown. The search ends with the component. */
+export const useIndistinguishableRun = (id: NodeId): IndistinguishableRun | null => {
   const session = useContextSession();
   // The offer reveals the real fault, which a lecturer may be hiding with the stage.
   const hasOnlyColumn = usePageLayout(({ pictures }) => pictures === 'side');
