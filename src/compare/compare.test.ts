@@ -98,8 +98,8 @@ describe('a comparison', () => {
   });
 
   it('reports why a specification cannot be run', async () => {
-    const wrong = (contender: ComparisonSpec['contenders'][number], story = order.story) =>
-      validateComparison({ ...order, story, contenders: [contender] }, loadProtocol);
+    const wrong = (comparedProtocol: ComparisonSpec['contenders'][number], story = order.story) =>
+      validateComparison({ ...order, story, contenders: [comparedProtocol] }, loadProtocol);
     expect(await wrong({ protocol: 'raft' })).toBeNull();
     expect(await wrong({ protocol: 'zap' })).toMatch(/no protocol zap/);
     expect(await wrong({ protocol: 'raft' }, 'zap')).toMatch(/no story zap/);

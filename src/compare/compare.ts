@@ -5,8 +5,8 @@ import { type Plan, runPlan } from './jobs/run-plan.ts';
 import { validateComparison } from './runs/opening.ts';
 import { setUpColumn, storyOf } from './runs/setup.ts';
 import { addRuns, noRuns } from './table/column-runs.ts';
+import type { ComparedProtocol, LoadProtocol } from './table/compared-protocol.ts';
 import type { Comparison, ComparisonSpec } from './table/comparison.ts';
-import type { Contender, LoadProtocol } from './table/contender.ts';
 import { summariseColumn } from './table/summarise.ts';
 
 /** The workers and the protocol loader for a comparison or a sweep. */
@@ -32,7 +32,7 @@ const tasksOf = (order: ComparisonSpec): readonly Task[] => {
   const tasks: Task[] = [];
   const add = (
     column: number,
-    contender: Contender,
+    contender: ComparedProtocol,
     first: number,
     last: number,
     isSaturated: boolean,
@@ -43,12 +43,12 @@ const tasksOf = (order: ComparisonSpec): readonly Task[] => {
   };
   for (let first = seeds.first; first <= seeds.last; first += SEEDS_AT_A_TIME) {
     const last = Math.min(seeds.last, first + SEEDS_AT_A_TIME - 1);
-    contenders.forEach((contender, column) => {
-      add(column, contender, first, last, false);
+    contenders.forEach((comparedProtocol, column) => {
+      add(column, comparedProtocol, first, last, false);
     });
     if (first > seeds.first || isBrief) continue;
-    contenders.forEach((contender, column) => {
-      add(column, contender, first, Math.min(seeds.last, first + MOST_SATURATED - 1), true);
+    contenders.forEach((comparedProtocol, column) => {
+      add(column, comparedProtocol, first, Math.min(seeds.last, first + MOST_SATURATED - 1), true);
     });
   }
   return tasks;
@@ -63,7 +63,7 @@ const planOf = async (
   if (mistake !== null || story === null)
     throw new Error(mistake ?? `There is no story ${order.story}.`);
   const setups = await Promise.all(
-    order.contenders.map((contender) => setUpColumn(order, contender, loadProtocol)),
+    order.contenders.map((comparedProtocol) => setUpColumn(order, comparedProtocol, loadProtocol)),
   );
   const tasks = tasksOf(order);
   const total = tasks.reduce((sum, { job }) => sum + job.seeds.length, 0);

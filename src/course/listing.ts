@@ -41,7 +41,7 @@ const summariseLink = (
   { stories, challenges, labs }: LibraryIndex,
 ): ItemSummary | null => {
   const key = link.slice(2);
-  const [route = '', id = '', contenders = ''] = key.replace(/\?.*/, '').split('/');
+  const [route = '', id = '', comparedProtocols = ''] = key.replace(/\?.*/, '').split('/');
   const lab = labs.find((each) => route === 'labs' && each.id === id);
   if (lab !== undefined)
     return {
@@ -55,7 +55,9 @@ const summariseLink = (
     };
   if (route === 'exercise') return summariseItem(loadExerciseItem(link, title));
   if (route === 'compare' && title !== '') {
-    const names = contenders.split(',').map((each) => protocolTitle(each.replace(/:.*/, '')));
+    const names = comparedProtocols
+      .split(',')
+      .map((each) => protocolTitle(each.replace(/:.*/, '')));
     return summariseItem(unmarkedItem('comparison', link, title, [...new Set(names)].join(', ')));
   }
   const challenge = challenges.find((each) => route === 'challenge' && each.id === id);

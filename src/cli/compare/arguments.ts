@@ -1,7 +1,7 @@
 import { storyList } from '../../compare/runs/story.ts';
 import { defaultWorkload, type StoryWorkload } from '../../compare/runs/workload.ts';
+import type { ComparedProtocol } from '../../compare/table/compared-protocol.ts';
 import type { ComparisonSpec, Seeds } from '../../compare/table/comparison.ts';
-import type { Contender } from '../../compare/table/contender.ts';
 import { formatList } from '../../kit/presentation/words.ts';
 import { protocols } from '../../protocols/index.ts';
 import { unknownProtocolText } from '../../scenario/files/read-file.ts';
@@ -92,7 +92,7 @@ A comparison is limited to 100,000 runs; Ctrl+C cancels it.`,
     );
 
 /** Parses an item of `--protocols`, such as `primary-backup:acknowledge=none:-primary-backup/fencing`. */
-const parseContender = (text: string): Contender => {
+const parseComparedProtocol = (text: string): ComparedProtocol => {
   const [protocol = '', ...more] = text.split(':');
   if (!protocols.some(({ id }) => id === protocol)) {
     throw new UsageError(unknownProtocolText(protocol));
@@ -157,7 +157,7 @@ export const parseCompareArguments = async (args: readonly string[]): Promise<Co
   const { values } = parseArguments<Options>(createParser(), args);
   const custom = await loadCustomProtocols(values.protocol);
   const story = parseStoryId(values.story);
-  const contenders = parseList(values.protocols).map(parseContender);
+  const contenders = parseList(values.protocols).map(parseComparedProtocol);
   if (contenders.length === 0)
     throw new UsageError('--protocols is missing. List IDs such as raft,primary-backup.');
   return {

@@ -100,9 +100,9 @@ const textOf = async (comparison: Comparison, form: TableFormat): Promise<string
 
 /** Throws if a column has a setting without effect, since it would repeat another column under a false name. */
 const refuseIdleSettings = async (order: Comparison['order']): Promise<void> => {
-  for (const contender of order.contenders) {
-    for (const name of Object.keys(contender.parameters ?? {})) {
-      const { protocol, scenario } = await setUpColumn(order, contender, loadProtocol);
+  for (const comparedProtocol of order.contenders) {
+    for (const name of Object.keys(comparedProtocol.parameters ?? {})) {
+      const { protocol, scenario } = await setUpColumn(order, comparedProtocol, loadProtocol);
       const [error] = explainIdleParameter(protocol, scenario, name);
       if (error !== undefined) throw new UsageError(`In ${protocol.id}, ${error}`);
     }

@@ -3,7 +3,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Measured } from '../runs/measure.ts';
 import type { SharedConditions } from '../runs/setup.ts';
 import type { Trial } from '../sweeps/trial.ts';
-import type { Contender } from '../table/contender.ts';
+import type { ComparedProtocol } from '../table/compared-protocol.ts';
 
 /** One piece of work for a worker, as plain data. */
 export type Job =
@@ -11,7 +11,7 @@ export type Job =
   | {
       readonly kind: 'story' | 'saturation';
       readonly staging: SharedConditions;
-      readonly contender: Contender;
+      readonly contender: ComparedProtocol;
       readonly seeds: readonly number[];
     }
   /** Runs trials of one scenario of a sweep. */

@@ -3,7 +3,7 @@ import { measureLoad, measureRun } from '../runs/measure.ts';
 import { atSaturation, setUpColumn } from '../runs/setup.ts';
 import { trialScenario } from '../sweeps/sweep.ts';
 import { runTrial } from '../sweeps/trial.ts';
-import type { LoadProtocol } from '../table/contender.ts';
+import type { LoadProtocol } from '../table/compared-protocol.ts';
 import type { Job, JobResult } from './jobs.ts';
 
 /** Runs a job. Throws an InvariantError if it was not validated. */

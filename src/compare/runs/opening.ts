@@ -6,8 +6,12 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import { World } from '../../sim/world/world.ts';
 import { checkRunCount, checkSimulatedWork } from '../jobs/limits.ts';
+import {
+  type ComparedProtocol,
+  type LoadProtocol,
+  normaliseComparedProtocol,
+} from '../table/compared-protocol.ts';
 import type { ComparisonSpec, RunReference } from '../table/comparison.ts';
-import { type Contender, type LoadProtocol, normaliseContender } from '../table/contender.ts';
 import { titleOf } from '../table/heading.ts';
 import { atSaturation, setUpColumn, storyOf } from './setup.ts';
 
@@ -20,13 +24,13 @@ export interface Opening {
 /** Rebuilds the run behind a value in the table. */
 export const openingOf = async (
   order: ComparisonSpec,
-  contender: Contender,
+  comparedProtocol: ComparedProtocol,
   { atMicros, isSaturated, seed }: RunReference,
   loadProtocol: LoadProtocol,
 ): Promise<Opening & { readonly protocol: Protocol }> => {
   const { protocol, scenario } = await setUpColumn(
     isSaturated ? atSaturation(order) : order,
-    contender,
+    comparedProtocol,
     loadProtocol,
   );
   return { protocol, atMicros, scenario: { ...scenario, seed } };
@@ -40,14 +44,14 @@ export const validateComparison = async (
   const seeds = order.seeds.last - order.seeds.first + 1;
   const titles = new Map<string, string>();
   const scenarios: Scenario[] = [];
-  for (const contender of order.contenders) {
-    const protocol = await loadProtocol(contender.protocol);
+  for (const comparedProtocol of order.contenders) {
+    const protocol = await loadProtocol(comparedProtocol.protocol);
     if (protocol === null)
-      return `There is no protocol ${contender.protocol}. ${customProtocolHint(contender.protocol)}`;
+      return `There is no protocol ${comparedProtocol.protocol}. ${customProtocolHint(comparedProtocol.protocol)}`;
     if (protocol.operations.length === 0)
       return `${protocol.title} serves no client requests, so there is nothing to compare.`;
     if (storyOf(order) === null) return `There is no story ${order.story}.`;
-    const { scenario } = await setUpColumn(order, contender, loadProtocol);
+    const { scenario } = await setUpColumn(order, comparedProtocol, loadProtocol);
     try {
       new World(protocol, scenario);
     } catch (error) {
@@ -55,16 +59,19 @@ export const validateComparison = async (
       return `${protocol.title} cannot be run: ${error.message}`;
     }
     // Columns are duplicates only if they also match without the comparison's own parameters: saved links rely on it.
-    const parameters = { ...protocol.scenarios[0]?.scenario.parameters, ...contender.parameters };
+    const parameters = {
+      ...protocol.scenarios[0]?.scenario.parameters,
+      ...comparedProtocol.parameters,
+    };
     const identity = JSON.stringify([
       protocol.id,
       parametersOf(protocol, { parameters }),
       parametersOf(protocol, scenario),
-      [...new Set(contender.rulesOff)].sort(),
+      [...new Set(comparedProtocol.rulesOff)].sort(),
     ]);
     if (titles.has(identity))
       return `${titles.get(identity)} is listed twice. Remove one, or change its settings.`;
-    titles.set(identity, titleOf(protocol, contender));
+    titles.set(identity, titleOf(protocol, comparedProtocol));
     scenarios.push(scenario);
   }
   return checkRunCount(seeds * scenarios.length) ?? checkSimulatedWork(scenarios, seeds);
@@ -77,6 +84,6 @@ export const normaliseComparison = async (
 ): Promise<ComparisonSpec> => ({
   ...order,
   contenders: await Promise.all(
-    order.contenders.map((each) => normaliseContender(each, loadProtocol)),
+    order.contenders.map((each) => normaliseComparedProtocol(each, loadProtocol)),
   ),
 });

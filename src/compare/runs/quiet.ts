@@ -2,7 +2,12 @@ import { makeOperation, type Operation, type WorkloadKind } from '../../sim/clie
 import { type Micros, milliseconds, seconds } from '../../sim/data/time.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { type Contender, type LoadProtocol, limitsOf, writeKindOf } from '../table/contender.ts';
+import {
+  type ComparedProtocol,
+  type LoadProtocol,
+  limitsOf,
+  writeKindOf,
+} from '../table/compared-protocol.ts';
 import {
   type ColumnSetup,
   type SharedConditions,
@@ -42,12 +47,12 @@ const writeOf = ({ protocol, scenario }: ColumnSetup): Operation =>
 /** Sets up the run that a stage shows: the story's faults, one write by c1 and, after a fault, one read by c2. */
 export const setUpQuietRun = async (
   conditions: SharedConditions,
-  contender: Contender,
+  comparedProtocol: ComparedProtocol,
   loadProtocol: LoadProtocol,
 ): Promise<ColumnSetup> => {
   const setup = await setUpColumn(
     { ...conditions, workload: { ...defaultWorkload, clients: 2 } },
-    contender,
+    comparedProtocol,
     loadProtocol,
   );
   const { protocol, story } = setup;

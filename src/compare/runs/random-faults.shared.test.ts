@@ -11,7 +11,7 @@ import type { ClientSpecification, Scenario } from '../../sim/scenario/scenario.
 import { defaultWorkloadKinds } from '../../sim/scenario/workload-kinds.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
 import { World } from '../../sim/world/world.ts';
-import { writeKindOf } from '../table/contender.ts';
+import { writeKindOf } from '../table/compared-protocol.ts';
 
 const MAX_SERVERS = 5;
 const RANDOM_RUNS = 20;

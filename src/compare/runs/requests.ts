@@ -3,7 +3,7 @@ import type { OperationRecord } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { clientSettingsOf } from '../../sim/world/nodes.ts';
-import { isWriteKind } from '../table/contender.ts';
+import { isWriteKind } from '../table/compared-protocol.ts';
 import { type Frequencies, mergeTallies, tallyOf } from '../table/tally.ts';
 import { type ColumnSetup, countWorkloadClients } from './setup.ts';
 

@@ -9,12 +9,12 @@ import type { ClientSettings, Scenario } from '../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import {
   baseParameters,
-  type Contender,
+  type ComparedProtocol,
   type LoadProtocol,
   limitsOf,
   loadEvaluation,
   writeKindOf,
-} from '../table/contender.ts';
+} from '../table/compared-protocol.ts';
 import { type Story, storiesFor } from './story.ts';
 import { clientsOf, keysOf, type StoryWorkload, saturatingWorkload } from './workload.ts';
 
@@ -32,7 +32,7 @@ export interface SharedConditions {
 export interface ColumnSetup {
   readonly protocol: Protocol;
   readonly evaluation: Evaluation;
-  readonly contender: Contender;
+  readonly contender: ComparedProtocol;
   readonly story: Story;
   readonly scenario: Scenario;
 }
@@ -195,7 +195,7 @@ const buildScenario = (
 /** Loads a protocol and builds its scenario for a story. Throws an InvariantError if either does not exist. */
 export const setUpColumn = async (
   staging: SharedConditions,
-  contender: Contender,
+  contender: ComparedProtocol,
   loadProtocol: LoadProtocol,
 ): Promise<ColumnSetup> => {
   const protocol = await loadProtocol(contender.protocol);

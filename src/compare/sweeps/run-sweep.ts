@@ -2,7 +2,7 @@ import { lazy } from '../../kit/protocol/lazy.ts';
 import type { PublishedFigure, Sweep } from '../../sim/protocol/sweep.ts';
 import type { CompareServices } from '../compare.ts';
 import { type Plan, runPlan } from '../jobs/run-plan.ts';
-import type { LoadProtocol } from '../table/contender.ts';
+import type { LoadProtocol } from '../table/compared-protocol.ts';
 import { type Spread, spreadOf, tallyOf } from '../table/tally.ts';
 import { expandCombinations, type Point, SweepError } from './sweep.ts';
 import { measuresFor, type RunMeasure, type Trial } from './trial.ts';

@@ -17,7 +17,7 @@ import type { StoryNotice } from '../../story/story.ts';
 import { checkSimulatedWork, checkSweepSize } from '../jobs/limits.ts';
 import { setUpColumn, storyOf } from '../runs/setup.ts';
 import { defaultWorkload } from '../runs/workload.ts';
-import type { LoadProtocol } from '../table/contender.ts';
+import type { LoadProtocol } from '../table/compared-protocol.ts';
 
 /** One combination of levels, with the base scenario of its trials. */
 export interface Point {

@@ -1,6 +1,6 @@
 import { protocols } from '../../protocols/index.ts';
 import type { NamedSweep } from '../../sim/protocol/sweep.ts';
-import { loadEvaluation } from '../table/contender.ts';
+import { loadEvaluation } from '../table/compared-protocol.ts';
 import { costSweeps } from './costs.ts';
 import { throughputSweeps } from './throughput.ts';
 

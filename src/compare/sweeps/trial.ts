@@ -16,7 +16,7 @@ import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
 import { World } from '../../sim/world/world.ts';
-import { isWriteKind } from '../table/contender.ts';
+import { isWriteKind } from '../table/compared-protocol.ts';
 
 /** One run of a sweep: a value per measure, in order, or null if the run has none. */
 export type Trial =

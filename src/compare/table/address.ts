@@ -7,8 +7,8 @@ import type { ParameterValue } from '../../sim/protocol/protocol-setup.ts';
 import { findProtocolId } from '../../story/protocol-names.ts';
 import { decodeUserActions, encodeUserActions, type UserActions } from '../runs/user-actions.ts';
 import { defaultWorkload, type StoryWorkload } from '../runs/workload.ts';
+import type { ComparedProtocol } from './compared-protocol.ts';
 import type { ComparisonSpec, Seeds } from './comparison.ts';
-import type { Contender } from './contender.ts';
 import { replicationTour } from './replication.ts';
 
 /** The state of the comparison page: the table's specification and the runs shown side by side. */
@@ -52,7 +52,7 @@ export const MAX_SEEDS = 1_000;
 /** Returns a comparison with the default cluster, workload and seeds. */
 export const defaultComparison = (
   story: string,
-  contenders: readonly Contender[],
+  contenders: readonly ComparedProtocol[],
 ): ComparisonView => ({
   order: {
     story,
@@ -81,7 +81,11 @@ export const replicationComparison = (
 const escaped = (value: ParameterValue): string =>
   encodeURIComponent(encodeURIComponent(String(value)));
 
-const contenderText = ({ parameters = {}, protocol, rulesOff = [] }: Contender): string =>
+const comparedProtocolText = ({
+  parameters = {},
+  protocol,
+  rulesOff = [],
+}: ComparedProtocol): string =>
   [
     protocol,
     ...Object.entries(parameters).map(([name, value]) => `${name}=${escaped(value)}`),
@@ -135,7 +139,7 @@ export const comparisonHash = (shown: ComparisonView): string => {
     .filter(([name, value]) => usual[name] !== value)
     .map(([name, value]) => `${name}=${value}`)
     .join('&');
-  const path = `${comparisonPath}${story}/${contenders.map(contenderText).join(',')}`;
+  const path = `${comparisonPath}${story}/${contenders.map(comparedProtocolText).join(',')}`;
   return query === '' ? path : `${path}?${query}`;
 };
 
@@ -144,7 +148,7 @@ const valueIn = (text: string): ParameterValue => {
   return /^-?\d{1,15}(\.\d{1,9})?$/.test(text) ? Number(text) : text;
 };
 
-const contenderIn = (text: string): Contender => {
+const comparedProtocolIn = (text: string): ComparedProtocol => {
   const [protocol = '', ...more] = text.split(':');
   const rulesOff = more
     .filter((word) => word.startsWith('-'))
@@ -190,12 +194,12 @@ export const readComparison = (hash: string): ComparisonView | string => {
   const [path = '', after = ''] = normalizeLink(hash).slice(comparisonPath.length).split('?');
   const [story = '', ...rest] = path.split('/');
   if (story === 'replication' && rest.length === 0) return replicationComparison();
-  let contenders: readonly Contender[];
+  let contenders: readonly ComparedProtocol[];
   try {
     contenders = decodeURIComponent(rest.join('/'))
       .split(',')
       .filter((text) => text !== '')
-      .map(contenderIn);
+      .map(comparedProtocolIn);
   } catch {
     return 'This link is damaged: it contains an invalid percent sign.';
   }

@@ -1,7 +1,7 @@
 import type { Micros } from '../../sim/data/time.ts';
 import type { ClaimSource, ComparisonRow, Deployment } from '../../sim/protocol/evaluation.ts';
 import type { SharedConditions } from '../runs/setup.ts';
-import type { Contender, Limit } from './contender.ts';
+import type { ComparedProtocol, Limit } from './compared-protocol.ts';
 import type { Spread } from './tally.ts';
 
 /** An inclusive range of seeds. */
@@ -12,7 +12,7 @@ export interface Seeds {
 
 /** The specification of a comparison. It is plain data and determines the result. */
 export interface ComparisonSpec extends SharedConditions {
-  readonly contenders: readonly Contender[];
+  readonly contenders: readonly ComparedProtocol[];
   readonly seeds: Seeds;
   /** Skips the load test. */
   readonly isBrief?: true;
@@ -228,7 +228,7 @@ export interface CheckedClaim {
 
 /** One protocol's column. */
 export interface Column {
-  readonly contender: Contender;
+  readonly contender: ComparedProtocol;
   /** The protocol's name, with the user's changes. */
   readonly title: string;
   /** Null if the protocol does not describe itself. */

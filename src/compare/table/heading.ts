@@ -5,8 +5,8 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { ParameterValue } from '../../sim/protocol/protocol-setup.ts';
 import { clientSettingsOf, parametersOf } from '../../sim/world/nodes.ts';
 import type { ColumnSetup } from '../runs/setup.ts';
+import type { ComparedProtocol } from './compared-protocol.ts';
 import type { Column } from './comparison.ts';
-import type { Contender } from './contender.ts';
 
 /** Formats a parameter: `shipping delay 50 ms`, `answer a write after: none`. */
 const settingText = (
@@ -30,7 +30,7 @@ const settingText = (
 /** Returns the protocol's name, followed by the user's changes. */
 export const titleOf = (
   protocol: Protocol,
-  { parameters = {}, rulesOff = [] }: Contender,
+  { parameters = {}, rulesOff = [] }: ComparedProtocol,
 ): string =>
   [
     protocol.title,

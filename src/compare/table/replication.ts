@@ -1,8 +1,8 @@
 import { sameData } from '../../scenario/schema/same-data.ts';
+import type { ComparedProtocol } from './compared-protocol.ts';
 import type { ComparisonSpec } from './comparison.ts';
-import type { Contender } from './contender.ts';
 
-const COLUMNS: readonly { readonly title: string; readonly contender: Contender }[] = [
+const COLUMNS: readonly { readonly title: string; readonly contender: ComparedProtocol }[] = [
   {
     title: 'Asynchronous primary/backup',
     contender: { protocol: 'primary-backup', parameters: { acknowledge: 'none' } },
@@ -55,5 +55,5 @@ export const sceneOf = ({ contenders, servers, story }: ComparisonSpec) =>
     : undefined;
 
 /** Returns the textbook's name for a protocol with these settings, if it is one of the tour's. */
-export const textbookTitleOf = (contender: Contender): string | undefined =>
-  COLUMNS.find((column) => sameData(column.contender, contender))?.title;
+export const textbookTitleOf = (comparedProtocol: ComparedProtocol): string | undefined =>
+  COLUMNS.find((column) => sameData(column.contender, comparedProtocol))?.title;

@@ -3,8 +3,8 @@ import { type Measured, measureRun, type RunMeasures } from '../runs/measure.ts'
 import { type ColumnSetup, setUpColumn } from '../runs/setup.ts';
 import { defaultWorkload } from '../runs/workload.ts';
 import { addRuns, noRuns } from '../table/column-runs.ts';
+import type { ComparedProtocol } from '../table/compared-protocol.ts';
 import type { Cell, Column } from '../table/comparison.ts';
-import type { Contender } from '../table/contender.ts';
 import { summariseColumn } from '../table/summarise.ts';
 import type { Spread } from '../table/tally.ts';
 
@@ -13,7 +13,7 @@ export const measureColumn = async (
   story: string,
   protocol: string,
   seeds: number,
-  parameters: Contender['parameters'] = {},
+  parameters: ComparedProtocol['parameters'] = {},
 ): Promise<
   Column & {
     readonly setup: ColumnSetup;

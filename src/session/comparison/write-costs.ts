@@ -1,7 +1,7 @@
 import { LONG_WAIT_MICROS } from '../../check/metrics/blocked-requests.ts';
 import { InDoubtLog } from '../../compare/runs/in-doubt.ts';
 import type { NumberAt } from '../../compare/runs/requests.ts';
-import { loadEvaluation } from '../../compare/table/contender.ts';
+import { loadEvaluation } from '../../compare/table/compared-protocol.ts';
 import { formatDuration } from '../../kit/presentation/words.ts';
 import { describeCost } from '../../narration/pairs.ts';
 import { isRead, type OperationRecord } from '../../sim/clients/operation.ts';

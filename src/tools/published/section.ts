@@ -1,6 +1,6 @@
 import { pointOf, type SweepResult } from '../../compare/sweeps/run-sweep.ts';
 import { expandCombinations } from '../../compare/sweeps/sweep.ts';
-import type { LoadProtocol } from '../../compare/table/contender.ts';
+import type { LoadProtocol } from '../../compare/table/compared-protocol.ts';
 import { formatNumber } from '../../compare/table/format.ts';
 import { markdownTable } from '../../scenario/table.ts';
 import type { PublishedFigure, Sweep } from '../../sim/protocol/sweep.ts';

@@ -9,9 +9,9 @@ import {
 } from '../../../compare/table/address.ts';
 import {
   baseParameters,
-  type Contender,
+  type ComparedProtocol,
   loadEvaluation,
-} from '../../../compare/table/contender.ts';
+} from '../../../compare/table/compared-protocol.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { findPairAddress } from '../../../scenario/pairable.ts';
 import { goTo } from '../../../session/routing/opening.ts';
@@ -29,14 +29,14 @@ import styles from './Chooser.module.css';
 
 const stories = storyList();
 
-interface ContenderProps {
-  readonly contender: Contender;
+interface ComparedProtocolProps {
+  readonly contender: ComparedProtocol;
   readonly servers: number;
-  readonly onChange: (contender: Contender) => void;
+  readonly onChange: (comparedProtocol: ComparedProtocol) => void;
 }
 
 /** Edits a protocol's parameters and rules, storing only those that differ from the library's. */
-const ContenderSettings = ({ contender, onChange, servers }: ContenderProps) => {
+const ComparedProtocolSettings = ({ contender, onChange, servers }: ComparedProtocolProps) => {
   const { parameters = {}, protocol: id, rulesOff = [] } = contender;
   const { value: loaded, error } = useAsync(
     useCallback(async () => {
@@ -97,15 +97,15 @@ const listChoices = (chosen: string) =>
     .filter((each) => isComparable(each) || each.id === chosen)
     .map(({ id, title }) => ({ value: id, label: title }));
 
-interface ContendersProps {
+interface ComparedProtocolsProps {
   readonly servers: number;
-  readonly contenders: readonly Contender[];
-  readonly onChange: (contenders: readonly Contender[]) => void;
+  readonly contenders: readonly ComparedProtocol[];
+  readonly onChange: (comparedProtocols: readonly ComparedProtocol[]) => void;
 }
 
-const Contenders = ({ contenders, onChange, servers }: ContendersProps) => {
-  const replace = (place: number, contender: Contender): void =>
-    onChange(contenders.with(place, contender));
+const ComparedProtocols = ({ contenders, onChange, servers }: ComparedProtocolsProps) => {
+  const replace = (place: number, comparedProtocol: ComparedProtocol): void =>
+    onChange(contenders.with(place, comparedProtocol));
   /**
    * The protocol that "Add protocol" adds: the first that is not listed yet. If all are listed, the button repeats the
    * first.
@@ -114,13 +114,13 @@ const Contenders = ({ contenders, onChange, servers }: ContendersProps) => {
   return (
     <fieldset className={styles['contenders']}>
       <legend className={styles['heading']}>Protocols and variants</legend>
-      {contenders.map((contender, place) => (
+      {contenders.map((comparedProtocol, place) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the same protocol may appear twice
         <div key={place} className={styles['contender']}>
           <Select
             label={`Protocol ${place + 1}`}
-            choices={listChoices(contender.protocol)}
-            value={contender.protocol}
+            choices={listChoices(comparedProtocol.protocol)}
+            value={comparedProtocol.protocol}
             onChange={(protocol) => replace(place, { protocol })}
           />
           <Button
@@ -133,8 +133,8 @@ const Contenders = ({ contenders, onChange, servers }: ContendersProps) => {
           </Button>
           <details>
             <summary>Settings and rules</summary>
-            <ContenderSettings
-              contender={contender}
+            <ComparedProtocolSettings
+              contender={comparedProtocol}
               servers={servers}
               onChange={(changed) => replace(place, changed)}
             />
@@ -295,7 +295,7 @@ export const Chooser = ({ onClose, shown }: ChooserProps) => {
             onChange={(story) => change({ story })}
           />
         </Field>
-        <Contenders
+        <ComparedProtocols
           contenders={order.contenders}
           servers={order.servers}
           onChange={(contenders) => change({ contenders })}

@@ -61,10 +61,10 @@ export const openClusters = async (
   const { actedAtMicros, shownMicros, showsResults, step, ...shown } = view;
   const { atMicros, byHand, order, seed } = shown;
   const columns = await Promise.all(
-    order.contenders.map(async (contender, side) => {
+    order.contenders.map(async (comparedProtocol, side) => {
       const { protocol, scenario, story } = await (atMicros === null ? setUpQuietRun : setUpColumn)(
         order,
-        contender,
+        comparedProtocol,
         loadProtocol,
       );
       const played = withUserActions(
@@ -82,7 +82,7 @@ export const openClusters = async (
         scenario,
         seating: seatScene(protocol, { ...scenario, seed }, story.faultAtMicros),
         hasFault: story.faultAtMicros !== null,
-        title: textbookTitleOf(contender) ?? titleOf(protocol, contender),
+        title: textbookTitleOf(comparedProtocol) ?? titleOf(protocol, comparedProtocol),
       };
     }),
   );

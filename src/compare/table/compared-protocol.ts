@@ -7,7 +7,7 @@ import { defaultWorkloadKinds } from '../../sim/scenario/workload-kinds.ts';
 import { findName } from '../../story/names.ts';
 
 /** One column of a comparison: a protocol, with the user's changes to its parameters and rules. */
-export interface Contender {
+export interface ComparedProtocol {
   /** The protocol's ID. */
   readonly protocol: string;
   readonly parameters?: Readonly<Record<string, ParameterValue>>;
@@ -65,13 +65,13 @@ export const baseParameters = (
 });
 
 /** Corrects the case of typed parameter names and values. Unknown ones are kept, so that validation reports them. */
-export const normaliseContender = async (
-  contender: Contender,
+export const normaliseComparedProtocol = async (
+  comparedProtocol: ComparedProtocol,
   loadProtocol: LoadProtocol,
-): Promise<Contender> => {
-  if (contender.parameters === undefined) return contender;
-  const known = (await loadProtocol(contender.protocol))?.parameters ?? [];
-  const entries = Object.entries(contender.parameters).map(([typed, value]) => {
+): Promise<ComparedProtocol> => {
+  if (comparedProtocol.parameters === undefined) return comparedProtocol;
+  const known = (await loadProtocol(comparedProtocol.protocol))?.parameters ?? [];
+  const entries = Object.entries(comparedProtocol.parameters).map(([typed, value]) => {
     const name =
       findName(
         typed,
@@ -87,5 +87,5 @@ export const normaliseContender = async (
       choices.find((choice) => `${choice}`.toLowerCase() === `${value}`.toLowerCase()) ?? value,
     ];
   });
-  return { ...contender, parameters: Object.fromEntries(entries) };
+  return { ...comparedProtocol, parameters: Object.fromEntries(entries) };
 };
