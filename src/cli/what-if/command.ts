@@ -9,6 +9,7 @@ import {
   FAILURE_SCOPES,
   FAULT_IDS,
   type Fault,
+  FOLLOW_UP_IDS,
   failureQuestion,
   failureScopeOf,
   findRole,
@@ -19,10 +20,9 @@ import {
   placedSetupOf,
   type Question,
   questionOf,
-  SEQUEL_IDS,
-  type Sequel,
-  sequelsOf,
+  supportedFollowUpsOf,
   tableRequestOf,
+  type WhatIfFollowUp,
 } from '../../narration/what-if.ts';
 import { FREE_PLAY } from '../../protocols/free-play.ts';
 import { loadProtocol, protocols } from '../../protocols/index.ts';
@@ -53,7 +53,7 @@ type Options = ProtocolOption &
     readonly question?: string;
     readonly role?: string;
     readonly fault?: Fault;
-    readonly afterwards?: Sequel;
+    readonly afterwards?: WhatIfFollowUp;
     readonly servers?: string;
     readonly set?: readonly string[];
     readonly rulesOff?: string;
@@ -85,7 +85,7 @@ const createParser = () =>
     )
     .addOption(
       new Option('--afterwards <action>', 'what clients do next; nothing by default').choices(
-        SEQUEL_IDS,
+        FOLLOW_UP_IDS,
       ),
     )
     .option('--servers <count>', 'number of servers')
@@ -154,7 +154,7 @@ export const whatIfCommand = defineCommand(async (args, { progress, write, write
   const tables = await loadTables(protocol);
   const question = chooseQuestion(questionOf(scenario) ?? DEFAULT_QUESTION, values);
   const { id, role, sequel } = question;
-  if (!sequelsOf(protocol).includes(sequel))
+  if (!supportedFollowUpsOf(protocol).includes(sequel))
     throw new UsageError(
       `${protocol.title} has no read that could follow. Use --afterwards request.`,
     );

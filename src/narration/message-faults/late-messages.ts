@@ -20,10 +20,10 @@ const createUndoTest = (
   const related = Object.entries(stops).flatMap(([id, other]) =>
     other.subject && other.subject === phase?.subject ? (other.notes ?? id) : [],
   );
-  const isSequel = (note: RecordedNote): boolean =>
+  const isFollowUp = (note: RecordedNote): boolean =>
     note.id === last.id || (related.includes(note.id) && phase?.subject?.(note) === subject);
-  const sequels = new Set(notes.filter(isSequel).map(({ record }) => record.index));
-  return ({ after, before, index }) => sequels.has(index) || before?.value !== after?.value;
+  const followUps = new Set(notes.filter(isFollowUp).map(({ record }) => record.index));
+  return ({ after, before, index }) => followUps.has(index) || before?.value !== after?.value;
 };
 
 /**

@@ -23,7 +23,7 @@ export const FAULTS: Readonly<Record<TableFault, string>> = {
 };
 
 /** The follow-ups: what clients can do after the fault, each with its wording in the question. */
-export const SEQUELS = {
+export const WHAT_IF_FOLLOW_UPS = {
   nothing: 'the client does not retry',
   retry: 'the client retries',
   request: 'a second request follows',
@@ -31,17 +31,17 @@ export const SEQUELS = {
 } as const;
 
 export type Fault = TableFault;
-export type Sequel = keyof typeof SEQUELS;
+export type WhatIfFollowUp = keyof typeof WHAT_IF_FOLLOW_UPS;
 
 export const FAULT_IDS = Object.keys(FAULTS) as readonly Fault[];
-export const SEQUEL_IDS = Object.keys(SEQUELS) as readonly Sequel[];
+export const FOLLOW_UP_IDS = Object.keys(WHAT_IF_FOLLOW_UPS) as readonly WhatIfFollowUp[];
 
 /** The question that a What if table answers. */
 export interface Question {
   /** The role of the faulty server, with its article: `a follower`. Null means the server that acts first. */
   readonly role: string | null;
   readonly fault: Fault;
-  readonly sequel: Sequel;
+  readonly sequel: WhatIfFollowUp;
   /**
    * The ID of a question about failures, or of a question that the protocol defines. If set, `role`, `fault` and
    * `sequel` are ignored.
@@ -92,7 +92,7 @@ export const formatQuestion = (question: Question): string => {
   const scope = failureScopeOf(question);
   return scope
     ? `What if a ${scope} fails?`
-    : `What if ${role ?? 'a server'} ${FAULTS[fault]}${sequel === 'nothing' ? '' : `, and ${SEQUELS[sequel]}`}?`;
+    : `What if ${role ?? 'a server'} ${FAULTS[fault]}${sequel === 'nothing' ? '' : `, and ${WHAT_IF_FOLLOW_UPS[sequel]}`}?`;
 };
 
 /** Formats a question that the protocol itself defines. */
@@ -127,8 +127,8 @@ export const requestsOf = (
 };
 
 /** Returns the follow-ups that a protocol supports. A read can follow only if the protocol has reads. */
-export const sequelsOf = (protocol: Protocol): readonly Sequel[] =>
-  SEQUEL_IDS.filter((id) => id !== 'read' || requestsOf(protocol).read !== undefined);
+export const supportedFollowUpsOf = (protocol: Protocol): readonly WhatIfFollowUp[] =>
+  FOLLOW_UP_IDS.filter((id) => id !== 'read' || requestsOf(protocol).read !== undefined);
 
 const withoutArticle = (role: string): string =>
   role
@@ -153,7 +153,7 @@ export const decodeQuestion = (text: string): Question | null => {
   if (/^[a-z][a-z\d-]*$/.test(text)) return { ...DEFAULT_QUESTION, id: text };
   const [first, second, ...role] = text.split('.');
   const fault = FAULT_IDS.find((id) => id === first);
-  const sequel = SEQUEL_IDS.find((id) => id === second);
+  const sequel = FOLLOW_UP_IDS.find((id) => id === second);
   return fault && sequel
     ? { fault, sequel, role: role.join('.').replaceAll('_', ' ') || null }
     : null;

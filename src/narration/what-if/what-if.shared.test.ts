@@ -17,7 +17,7 @@ import {
   openingQuestion,
   questionOf,
   requestsOf,
-  sequelsOf,
+  supportedFollowUpsOf,
 } from './question.ts';
 import { tableRequestOf } from './table.ts';
 
@@ -37,7 +37,7 @@ export const tests: SharedTests = (protocol) => {
         const draft = {
           role: null,
           fault: FAULT_IDS[(4 * seed + protocol.id.length) % FAULT_IDS.length],
-          sequel: pick(sequelsOf(protocol)),
+          sequel: pick(supportedFollowUpsOf(protocol)),
         };
         const request = tableRequestOf(
           protocol,

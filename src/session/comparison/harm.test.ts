@@ -24,7 +24,7 @@ const compareExperiment = async (id, rule, experimentId) => {
 
 const open = (comparison) =>
   openComparison(comparison, undefined, {
-    offersSequel: true,
+    offersFollowUp: true,
     // A worker's plan must be plain data.
     planElsewhere: async (request) =>
       structuredClone(await planComparison(comparison.protocol, request)),
@@ -36,7 +36,7 @@ describe('a run beside the same run without a rule', () => {
     const opened = await open(
       await compareExperiment('paxos', 'keep-promise', 'propose-two-values'),
     );
-    const { sequel, steps } = opened.player;
+    const { followUp, steps } = opened.player;
     expect(steps.slice(1).map(textsOf)).toEqual([
       [expect.stringMatching(/^n5 rejects PREPARE 2/), 'n5 promises ballot 2 to n2.'],
       [
@@ -44,7 +44,7 @@ describe('a run beside the same run without a rule', () => {
         expect.stringMatching(/^Two values .* violates “Agreement”\.$/),
       ],
     ]);
-    expect(sequel).toBeUndefined();
+    expect(followUp).toBeUndefined();
     const all = withDetail(opened, 'all').player.steps;
     expect(all.length).toBeGreaterThan(steps.length);
     expect(all).toEqual(expect.arrayContaining(steps));

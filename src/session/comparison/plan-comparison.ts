@@ -6,11 +6,11 @@ import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { accountOf, stepsByAccount } from './account-steps.ts';
 import { lateRuleOf } from './describe-comparison.ts';
+import { confirmFollowUp, type FollowUpActions, findConsequence } from './follow-up.ts';
 import { finish, finishOrder } from './last-stop.ts';
 import { findParting, stepsFromParting } from './parting-steps.ts';
 import { type RecordedRun, recordRun } from './record-run.ts';
 import { findHarm, stepsToHarm } from './rule-steps.ts';
-import { confirmSequel, findConsequence, type Sequel } from './sequel.ts';
 import type { ComparisonStep } from './steps.ts';
 
 /** Two runs to step through, as plain data. */
@@ -19,7 +19,7 @@ export interface PlanRequest {
   readonly scenarios: readonly [Scenario, Scenario];
   readonly untilMicros: Micros;
   /** The follow-up actions to take after a violation, or `search` to look for some. */
-  readonly sequel: Scenario['script'] | 'search';
+  readonly followUp: Scenario['script'] | 'search';
   /** The user's own later requests, which the search for follow-up actions tries first. */
   readonly laterRequests?: Scenario['script'];
 }
@@ -32,7 +32,7 @@ export interface ComparisonPlan {
   readonly partingMicros: Micros | null;
   /** True if the last step shows the violation that a rule prevents. */
   readonly endsOnHarm: boolean;
-  readonly sequel?: Sequel | undefined;
+  readonly followUp?: FollowUpActions | undefined;
 }
 
 /** A plan, or why one of its runs cannot be played. */
@@ -65,7 +65,7 @@ const stepsToEndings = async (one: RecordedRun, other: RecordedRun, partingMicro
 
 const createPlan = async (
   protocol: Protocol,
-  { laterRequests = [], scenarios, sequel, untilMicros }: PlanRequest,
+  { laterRequests = [], scenarios, followUp, untilMicros }: PlanRequest,
   signal?: AbortSignal,
 ): Promise<ComparisonPlan> => {
   const one = await recordRun(protocol, scenarios[0], untilMicros, signal);
@@ -87,12 +87,13 @@ const createPlan = async (
     ...stepped,
     partingMicros,
     endsOnHarm: true,
-    sequel:
-      sequel === 'search'
-        ? findConsequence(runs, lastMicros, last[1]?.subject?.nodes ?? [], { laterRequests }).sequel
-        : confirmSequel(
+    followUp:
+      followUp === 'search'
+        ? findConsequence(runs, lastMicros, last[1]?.subject?.nodes ?? [], { laterRequests })
+            .followUp
+        : confirmFollowUp(
             runs,
-            sequel.filter(({ atMicros }) => atMicros > lastMicros),
+            followUp.filter(({ atMicros }) => atMicros > lastMicros),
           ),
   };
 };

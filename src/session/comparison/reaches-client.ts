@@ -3,8 +3,8 @@ import type { Safeguard } from '../../hunt/safeguards/safeguard.ts';
 import { loadNarrator } from '../../narration/index.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { findConsequence } from './follow-up.ts';
 import { recordRun } from './record-run.ts';
-import { findConsequence } from './sequel.ts';
 
 /**
  * Returns true if, without a safeguard's rule, one of the user's writes is lost or missed by a read, either at once or

@@ -12,8 +12,8 @@ import { writeNow } from '../actions/instant-requests.ts';
 import { offeredAction } from '../testing/offered-step.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { clearActions, startExperiment } from './actions.ts';
+import { followUpActivityOf } from './follow-up.ts';
 import { nextStepOf, pressNext } from './next-step.ts';
-import { sequelOf } from './sequel.ts';
 import { takeStep } from './take-step.ts';
 
 it('leads from the home page through a write, an election, diverged logs and their repair to a pair', async () => {
@@ -91,9 +91,9 @@ it('returns from an experiment to the user’s run, its branches and its undo hi
 });
 
 it('ends on a pair or on the protocol’s first challenge, wherever there is one', () => {
-  for (const { id } of protocols.filter((each) => sequelOf(each.id)?.kind !== 'pair')) {
+  for (const { id } of protocols.filter((each) => followUpActivityOf(each.id)?.kind !== 'pair')) {
     const challenge = builtInChallenges.find(({ protocol }) => protocol === id);
-    expect(sequelOf(id).address).toBe(
+    expect(followUpActivityOf(id).address).toBe(
       challenge ? `#/challenge/${challenge.id}` : `#/chapter/${chapterOf(id)}`,
     );
   }

@@ -16,7 +16,7 @@ import { takeStep } from './take-step.ts';
 export const appliesTo = (protocol) => isRegistered(protocol) && protocol.operations.length > 0;
 
 /** These need an earlier request, whichever server gets them: a transaction, a deposit or a proposal. */
-const SEQUELS = ['commit()', 'abort()', 'withdraw(value)', 'decision()'];
+const FOLLOW_UPS = ['commit()', 'abort()', 'withdraw(value)', 'decision()'];
 
 const awaitReply = (run) => {
   for (let step = 0; step < 200 && run.operations[0]?.completedAtMicros == null; step++)
@@ -38,7 +38,7 @@ export const tests: SharedTests = (protocol) => {
         session,
       );
       expect(session.store.getState().actionError?.text).toBe(isSent ? undefined : named.unserved);
-      if (!isSent || SEQUELS.includes(named.kind)) return;
+      if (!isSent || FOLLOW_UPS.includes(named.kind)) return;
       const { eventCount, records, scenario, world } = run();
       expect(named.canServe?.(world.node(scenario.script.at(-1).intervention.to).state)).not.toBe(
         false,

@@ -48,7 +48,7 @@ const checkFinding = async ({ protocol, scenario }: Run, found: Safeguard): Prom
       view: { detail: 'all' },
     },
     undefined,
-    { offersSequel: true },
+    { offersFollowUp: true },
   );
   const [kept, broken] = player.steps[player.difference].map(({ text }) => text);
   expect(kept).not.toContain(NO_STOP);
@@ -64,7 +64,7 @@ const checkFinding = async ({ protocol, scenario }: Run, found: Safeguard): Prom
   const shown = player.sides.map(({ session }) => session.playback.theRun());
   player.jumpTo(player.restIndex);
   expect(statusOf(shown[1], property)).toBe('violated');
-  if (!player.sequel) return;
+  if (!player.followUp) return;
   player.jumpTo(player.steps.length);
   const suffered = player.steps.at(-1)[1].subject.property;
   expect(shown.map((run) => statusOf(run, suffered) === 'violated')).toEqual([false, true]);

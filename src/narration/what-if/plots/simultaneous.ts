@@ -1,7 +1,7 @@
 import { finalStateOf } from '../../endings/final-state.ts';
 import { advanceToEnding, type Baseline, openCluster, sendRequest } from '../baseline.ts';
 import { racesApart } from '../choose-server.ts';
-import { requestsOf, type Sequel } from '../question.ts';
+import { requestsOf, type WhatIfFollowUp } from '../question.ts';
 import { type Attempt, type CaseSetup, lastClient, type Played, serversOf } from './attempt.ts';
 import { judgeEnding } from './judge.ts';
 import { applyTiming, slowLinks, slowServers, type Timing } from './timing.ts';
@@ -17,11 +17,11 @@ const isMulticast = ({ run }: Baseline): boolean =>
 export const planSimultaneous = (
   { adversary, collisionNote, phases, protocol, request, scenario }: CaseSetup,
   baselines: readonly Baseline[],
-  sequel: Sequel,
+  followUp: WhatIfFollowUp,
 ): readonly Attempt[] => {
   const rival = lastClient(scenario);
   const later =
-    sequel === 'request' || sequel === 'read' ? requestsOf(protocol)[sequel] : undefined;
+    followUp === 'request' || followUp === 'read' ? requestsOf(protocol)[followUp] : undefined;
   const playLike =
     ({ refusers, run: { scenario: own } }: Baseline) =>
     (timing: Timing): Played => {

@@ -12,9 +12,9 @@ import {
   offersFailures,
   PLACED_CASES,
   type Question,
-  SEQUELS,
-  sequelsOf,
+  supportedFollowUpsOf,
   tableRequestOf,
+  WHAT_IF_FOLLOW_UPS,
 } from '../../../narration/what-if.ts';
 import type { Tables } from '../../../sim/protocol/tables.ts';
 import { isPlaced } from '../../../sim/scenario/regions.ts';
@@ -128,11 +128,14 @@ const LoadedCases = ({
                 <Word
                   tip="Choose a retry or a later request"
                   groups={[
-                    sequelsOf(protocol).map((sequel) => [SEQUELS[sequel], { ...question, sequel }]),
+                    supportedFollowUpsOf(protocol).map((sequel) => [
+                      WHAT_IF_FOLLOW_UPS[sequel],
+                      { ...question, sequel },
+                    ]),
                   ]}
                   onAsk={ask}
                 >
-                  {SEQUELS[question.sequel]}
+                  {WHAT_IF_FOLLOW_UPS[question.sequel]}
                 </Word>
                 .{' '}
               </>

@@ -27,7 +27,7 @@ import { findVictim, tellVictim } from './victims.ts';
  * A follow-up to a comparison: further actions in both runs. A replay has shown that they harm a client in the run
  * without the rule, and only there.
  */
-export interface Sequel {
+export interface FollowUpActions {
   /** The label of the button that takes the actions, such as `Heal the network`. */
   readonly label: string;
   readonly entries: readonly ScriptEntry[];
@@ -195,10 +195,10 @@ const nameActions = (actions: readonly Intervention[]): string => {
  * Replays both runs with further actions, as the page will. Returns the actions as a follow-up if they harm a client
  * only in the run without the rule.
  */
-export const confirmSequel = (
+export const confirmFollowUp = (
   base: RunPair,
   entries: readonly ScriptEntry[],
-): Sequel | undefined => {
+): FollowUpActions | undefined => {
   const [first, last] = [entries[0], entries.at(-1)];
   const runs = last && unlessRefused(() => replay(base, last.atMicros, entries));
   const victim = runs && findVictim(runs);
@@ -221,7 +221,7 @@ export const confirmSequel = (
 /** Whether a client can observe a violation, and any follow-up actions that are needed for that. */
 interface Consequence {
   readonly reachesClient: boolean;
-  readonly sequel?: Sequel | undefined;
+  readonly followUp?: FollowUpActions | undefined;
 }
 
 /**
@@ -251,20 +251,20 @@ export const findConsequence = (
     runs: RunPair | undefined,
     plan: readonly Move[],
     limit: number,
-  ): Sequel | undefined => {
+  ): FollowUpActions | undefined => {
     // An action that suits one run may be impossible in the other.
     const entries = runs && unlessRefused(() => tryPlan(runs, plan, witnesses, limit));
-    return entries && confirmSequel(base, entries);
+    return entries && confirmFollowUp(base, entries);
   };
   const own =
     laterRequests.length > 0 &&
     attempt(open(), [...laterRequests, 'repair'], Number.POSITIVE_INFINITY);
-  if (own) return { reachesClient: true, sequel: own };
-  let sequel: Sequel | undefined;
+  if (own) return { reachesClient: true, followUp: own };
+  let followUp: FollowUpActions | undefined;
   for (const [index, plan] of plans.entries()) {
-    const limit = sequel?.entries.length ?? Number.POSITIVE_INFINITY;
+    const limit = followUp?.entries.length ?? Number.POSITIVE_INFINITY;
     if (limit === 1) break;
-    sequel = attempt(index === 0 ? settled : open(), plan, limit) ?? sequel;
+    followUp = attempt(index === 0 ? settled : open(), plan, limit) ?? followUp;
   }
-  return { reachesClient: sequel !== undefined, sequel };
+  return { reachesClient: followUp !== undefined, followUp };
 };

@@ -26,7 +26,7 @@ const CHALLENGES: ReadonlyMap<string, string> = new Map([
  * Returns the follow-up that ends a protocol's free play: a link to its prepared pair, or else its challenge, or else
  * its chapter.
  */
-export const sequelOf = (protocol: string): NextStep | null => {
+export const followUpActivityOf = (protocol: string): NextStep | null => {
   const pair = preparedPairsOf(protocol).find(({ protocols }) => protocols[0] === protocol);
   if (pair) return { kind: 'pair', name: pair.title, address: pairAddress(pair) };
   const challenge = CHALLENGES.get(protocol);
