@@ -11,7 +11,7 @@ import { serverIds } from '../../sim/world/nodes.ts';
  * the same index correspond in all clusters and are drawn in the same position, so each side of a partition is drawn
  * together.
  */
-export const seatScene = (
+export const orderServersForScene = (
   protocol: Protocol,
   scenario: Scenario,
   faultAtMicros: number | null,

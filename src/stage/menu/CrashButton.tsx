@@ -47,17 +47,17 @@ export const CrashButton = ({
   const centre = points.get(id);
   const annotations = useStore(markStore);
   const [isPointedAt, setIsPointedAt] = useState(false);
-  const [placed, setPlaced] = useState<{ readonly seat: string; readonly point: Point }>();
+  const [placed, setPlaced] = useState<{ readonly slot: string; readonly point: Point }>();
   if (centre === undefined) return null;
   const isBeside = (box: Box): boolean => distanceToBox(centre, box) > 0;
   // The button must stay under the pointer after a crash, so it leaves room for the “on disk” note that appears then.
   const noteRoom = textBoxesOf(layout, { [id]: CRASHED_WIDTHS }, [id]);
   const marks = [...annotations, ...[...texts, ...noteRoom].filter(isBeside)];
   const button = { width: BUTTON_PIXELS.width / scale, height: BUTTON_PIXELS.height / scale };
-  const seat = [centre.x, centre.y, metrics.radius, scale].join();
+  const slot = [centre.x, centre.y, metrics.radius, scale].join();
   // Keep the button still as labels come and go. It moves only with its server, or to uncover a badge such as “in both”
   // while the pointer is elsewhere.
-  if (placed?.seat !== seat || (!isPointedAt && coversMark(placed.point, button, marks))) {
+  if (placed?.slot !== slot || (!isPointedAt && coversMark(placed.point, button, marks))) {
     const point = placeButton(
       centre,
       metrics.radius + HALO_PIXELS + GAP_PIXELS,
@@ -66,7 +66,7 @@ export const CrashButton = ({
       obstacles.filter(isBeside),
       marks,
     );
-    if (placed?.seat !== seat || !coversMark(point, button, marks)) setPlaced({ seat, point });
+    if (placed?.slot !== slot || !coversMark(point, button, marks)) setPlaced({ slot, point });
   }
   const point = placed?.point;
   if (point === undefined || (kind !== 'kill' && kind !== 'restart')) return null;

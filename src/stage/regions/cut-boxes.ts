@@ -21,7 +21,7 @@ import { roundedCorners } from '../partitions/region-outline.ts';
 import { edgesOf } from '../quorums/outline.ts';
 import { cutBetween, zoomBox } from '../sides/areas.ts';
 import type { Heading } from '../sides/headings.ts';
-import { outlineReach } from '../sides/seats.ts';
+import { outlineReach } from '../sides/slots.ts';
 import { reserveHeadings } from './box-headings.ts';
 import { type BoxPlan, hullOf, nameBoxOf, type RegionBox } from './plan-boxes.ts';
 import { nodesOf } from './region-groups.ts';

@@ -5,18 +5,18 @@ import { DOCK_GAP, type Dock, partsAt } from '../layout/docks.ts';
 import { type Box, boundsOf, boxesOverlap, ORIGIN, type Point } from '../layout/geometry.ts';
 import { type NodeMetrics, SPACE_BETWEEN } from '../layout/node-metrics.ts';
 import { heightOf, widthOf } from '../sides/areas.ts';
-import { outlineReach, PADDING, type Seat } from '../sides/seats.ts';
+import { outlineReach, PADDING, type ServerSlot } from '../sides/slots.ts';
 import { BOX_GAP, type Tier } from './tiers.ts';
 
 /** Servers on an ellipse, with their rows of chips outside it. */
 export interface Ellipse {
-  readonly seats: ReadonlyMap<NodeId, Required<Seat>>;
+  readonly slots: ReadonlyMap<NodeId, Required<ServerSlot>>;
   readonly centreX: number;
   readonly rowWidth: number;
 }
 
 /** A server on an ellipse whose half width is 1. */
-interface UnitSeat extends Point {
+interface UnitSlot extends Point {
   readonly id: NodeId;
   readonly tier: Tier;
 }
@@ -42,7 +42,7 @@ const MAX_SETBACK = 88;
  * Returns the servers' positions on an ellipse whose half width is 1. The highest and lowest servers are where they
  * would be on a regular polygon.
  */
-const unitSeatsOf = (tiers: readonly Tier[]): readonly UnitSeat[] => {
+const unitSlotsOf = (tiers: readonly Tier[]): readonly UnitSlot[] => {
   const levels = tiers.flatMap((tier) => tier.levels.map((level) => ({ ...level, tier })));
   const ys = levels.map(({ y }) => y);
   const [top, bottom] = [Math.min(...ys), Math.max(...ys)];
@@ -71,17 +71,17 @@ const stretchOffLine = (point: Point, a: Point, b: Point, gap: number): number =
  * between its two neighbours, and clear of the outline of a quorum of the other regions. An ellipse is convex, so no
  * other link comes nearer.
  */
-const leastHalfWidth = (seats: readonly UnitSeat[], metrics: NodeMetrics): number => {
+const leastHalfWidth = (slots: readonly UnitSlot[], metrics: NodeMetrics): number => {
   const reach = outlineReach(metrics);
-  const needs = seats.flatMap((seat, index) => {
-    const others = [...seats.slice(index + 1), ...seats.slice(0, index)];
-    const remote = others.filter(({ tier }) => tier !== seat.tier);
-    const clearOf = ([next, ...rest]: readonly UnitSeat[], gap: number): number =>
-      next ? stretchOffLine(seat, next, rest.at(-1) ?? next, gap) : 0;
+  const needs = slots.flatMap((slot, index) => {
+    const others = [...slots.slice(index + 1), ...slots.slice(0, index)];
+    const remote = others.filter(({ tier }) => tier !== slot.tier);
+    const clearOf = ([next, ...rest]: readonly UnitSlot[], gap: number): number =>
+      next ? stretchOffLine(slot, next, rest.at(-1) ?? next, gap) : 0;
     // With only two regions, the gap between their boxes already keeps a server clear of the other region's quorum.
     const isOneOfTwo = remote.every(({ tier }) => tier === remote[0]?.tier);
     return [
-      seat.tier.flank === 0 ? 0 : (reach + BOX_GAP / 2 + 1) / Math.abs(seat.x),
+      slot.tier.flank === 0 ? 0 : (reach + BOX_GAP / 2 + 1) / Math.abs(slot.x),
       clearOf(
         others.slice(0, 1),
         2 * metrics.radius + (others[0] === remote[0] ? LINK.remote : LINK.local),
@@ -110,14 +110,14 @@ const setbackFor = (point: Point, other: Point, metrics: NodeMetrics): number =>
  */
 const stretchTo = (
   halfWidth: number,
-  units: readonly UnitSeat[],
+  units: readonly UnitSlot[],
   area: Box,
   metrics: NodeMetrics,
 ): Ellipse => {
   const middle = (area.left + area.right) / 2;
   const points = units.map(({ x, y }) => ({ x: x * halfWidth, y }));
   const rooms = { left: widthOf(area), right: widthOf(area) };
-  const seats = units.map(({ id, tier }, index) => {
+  const slots = units.map(({ id, tier }, index) => {
     const point = points[index] ?? ORIGIN;
     const side = point.x < 0 ? 'left' : 'right';
     const setback = Math.max(...points.map((other) => setbackFor(point, other, metrics)));
@@ -143,8 +143,8 @@ const stretchTo = (
   return {
     centreX,
     rowWidth,
-    seats: new Map(
-      seats.map(({ dock, id, point: { x, y } }) => [
+    slots: new Map(
+      slots.map(({ dock, id, point: { x, y } }) => [
         id,
         { point: { x: centreX + x, y }, dock: { ...dock, width: rowWidth } },
       ]),
@@ -152,8 +152,8 @@ const stretchTo = (
   };
 };
 
-const hasClearRows = ({ rowWidth, seats }: Ellipse, metrics: NodeMetrics): boolean => {
-  const all = [...seats.values()];
+const hasClearRows = ({ rowWidth, slots }: Ellipse, metrics: NodeMetrics): boolean => {
+  const all = [...slots.values()];
   const parts = all.map(({ dock, point }) => partsAt(metrics, point, dock));
   return (
     rowWidth >= ROW_WIDTH.least &&
@@ -173,7 +173,7 @@ export const fitEllipse = (
   area: Box,
   metrics: NodeMetrics,
 ): Ellipse | null => {
-  const units = unitSeatsOf(tiers);
+  const units = unitSlotsOf(tiers);
   const least = leastHalfWidth(units, metrics);
   if (2 * least > widthOf(area)) return null;
   const narrow = stretchTo(least, units, area, metrics);

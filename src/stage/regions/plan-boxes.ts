@@ -22,7 +22,7 @@ import type { StageLayout } from '../layout/layout.ts';
 import { nodeMetrics } from '../layout/node-metrics.ts';
 import { addCards, type Cards, type CardTarget } from '../layout/place-cards.ts';
 import { STATUS_HEIGHT } from '../sides/headings.ts';
-import { outlineReach, PADDING } from '../sides/seats.ts';
+import { outlineReach, PADDING } from '../sides/slots.ts';
 import { type Ellipse, fitEllipse, ROW_WIDTH } from './ellipse.ts';
 import { groupByRegion, type RegionGroup } from './region-groups.ts';
 import { BOX_GAP, type Contents, type Flank, NAME_HEIGHT, stackTiers, type Tier } from './tiers.ts';
@@ -122,14 +122,14 @@ const withCards = (layout: Omit<StageLayout, 'clients'>, clients: Cards): StageL
 const assemble = (
   frame: StageFrame,
   tiers: readonly Tier[],
-  { centreX, seats }: Ellipse,
+  { centreX, slots }: Ellipse,
   { metrics }: Contents,
 ): BoxPlan => {
   const area = areaOf(frame);
-  const points = new Map([...seats].map(([id, { point }]) => [id, point]));
-  const docks = new Map([...seats].map(([id, { dock }]) => [id, dock]));
+  const points = new Map([...slots].map(([id, { point }]) => [id, point]));
+  const docks = new Map([...slots].map(([id, { dock }]) => [id, dock]));
   const regions = tiers.map(({ bottom, flank, group, top }) => {
-    const own = group.servers.flatMap((id) => seats.get(id) ?? []);
+    const own = group.servers.flatMap((id) => slots.get(id) ?? []);
     const innermost = Math.min(...own.map(({ point }) => Math.abs(point.x - centreX)));
     const room = tiers.length === 2 ? innermost - outlineReach(metrics) - PADDING : 0;
     const halfGap = clamp(room, BOX_GAP / 2, WIDE_GAP / 2);

@@ -11,7 +11,7 @@ import { ROLE_LINE } from '../layout/docks.ts';
 import type { Box } from '../layout/geometry.ts';
 import { type NodeMetrics, SPACE_BETWEEN } from '../layout/node-metrics.ts';
 import { heightOf } from '../sides/areas.ts';
-import { outlineReach, PADDING } from '../sides/seats.ts';
+import { outlineReach, PADDING } from '../sides/slots.ts';
 import type { RegionGroup } from './region-groups.ts';
 
 /** The sizes of the servers and clients' cards inside the regions' boxes. */

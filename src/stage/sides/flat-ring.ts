@@ -3,7 +3,7 @@ import type { Box } from '../layout/geometry.ts';
 import { type NodeMetrics, nodeMetrics } from '../layout/node-metrics.ts';
 import { type Both, GAP, mapBoth, widthOf } from './areas.ts';
 import { headingHeight, reserveHeading } from './headings.ts';
-import { type Draft, outlineReach, type Seat, type SidePlan } from './seats.ts';
+import { type Draft, outlineReach, type ServerSlot, type SidePlan } from './slots.ts';
 
 /**
  * The room that a side leaves for clients' cards: at its outer edge, next to the gap between the sides, and at its
@@ -54,19 +54,24 @@ const MAX_PITCH = { x: 110, y: 130 };
 const MIN_DROP = 26;
 
 /** Places a side's servers in a zigzag that starts at the gap, and returns their slots clockwise. */
-const zigzag = (count: number, room: Box, isLeft: boolean, startsLow: boolean): readonly Seat[] => {
+const zigzag = (
+  count: number,
+  room: Box,
+  isLeft: boolean,
+  startsLow: boolean,
+): readonly ServerSlot[] => {
   const pitch = count > 1 ? Math.min(MAX_PITCH.x, widthOf(room) / (count - 1)) : 0;
   const drop = count > 1 ? Math.min(MAX_PITCH.y, Math.max(MIN_DROP, room.bottom - room.top)) : 0;
   // A zigzag that is too tall overflows at the bottom, so that it is rejected, rather than cover the heading.
   const top = Math.max(room.top, (room.top + room.bottom - drop) / 2);
-  const seats = Array.from({ length: count }, (_, index) => {
+  const slots = Array.from({ length: count }, (_, index) => {
     const isLow = (index % 2 === 0) === startsLow;
     const x = (room.left + room.right) / 2 + (isLeft ? -1 : 1) * pitch * (index - (count - 1) / 2);
     return { isLow, point: { x, y: isLow ? top + drop : top } };
   });
   return [
-    ...seats.filter(({ isLow }) => isLow === isLeft),
-    ...seats.filter(({ isLow }) => isLow !== isLeft).reverse(),
+    ...slots.filter(({ isLow }) => isLow === isLeft),
+    ...slots.filter(({ isLow }) => isLow !== isLeft).reverse(),
   ].map(({ point }) => ({ point }));
 };
 
@@ -85,7 +90,7 @@ const planSide = (
     bottom: area.bottom - cards.foot - box.bottom,
   };
   const heading = reserveHeading(area, false, false);
-  return { area, heading, seats: zigzag(count, room, isLeft, startsLow) };
+  return { area, heading, slots: zigzag(count, room, isLeft, startsLow) };
 };
 
 /** Lists the ways to draw the sides next to each other on a low stage, with roles above the discs and rows below them. */

@@ -20,7 +20,7 @@ import {
   openSide,
 } from '../../../session/comparison/player.ts';
 import { recordRun } from '../../../session/comparison/record-run.ts';
-import { seatScene } from '../../../session/comparison/seat-scene.ts';
+import { orderServersForScene } from '../../../session/comparison/seat-scene.ts';
 import { isStepAt } from '../../../session/comparison/steps.ts';
 import { createSession, type Session } from '../../../session/store.ts';
 import { shareChoices } from '../../../session/view/share-choices.ts';
@@ -80,7 +80,7 @@ export const openClusters = async (
       return {
         run,
         scenario,
-        seating: seatScene(protocol, { ...scenario, seed }, story.faultAtMicros),
+        seating: orderServersForScene(protocol, { ...scenario, seed }, story.faultAtMicros),
         hasFault: story.faultAtMicros !== null,
         title: textbookTitleOf(comparedProtocol) ?? titleOf(protocol, comparedProtocol),
       };

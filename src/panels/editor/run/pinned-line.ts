@@ -20,7 +20,7 @@ import {
   type StateRange,
   shownRunOf,
 } from './state.ts';
-import { drawSeats, type Seating, seatTokens } from './tokens.ts';
+import { assignTokenSlots, drawTokenSlots, type Seating } from './tokens.ts';
 
 /** The content of the pinned line. */
 interface Pinned {
@@ -62,7 +62,7 @@ const pinnedOf = (doc: Text, run: ShownRun, topOffset: number, offset: number): 
   const { from, number, text } = doc.lineAt(enclosing.from);
   const mark = run.marks.find((each) => each.kind === 'ignored' && each.from === enclosing.from);
   const ignored = mark ? { from: mark.from - from, to: mark.to - from } : null;
-  return { from, number, text, ignored, seating: seatTokens(enclosing.name, run.tokens) };
+  return { from, number, text, ignored, seating: assignTokenSlots(enclosing.name, run.tokens) };
 };
 
 /**
@@ -74,7 +74,7 @@ const summaryOf = ({ program, tokens }: ShownRun, visible: SourceRange): Seating
   const showsState = program.states.some(({ from }) => visible.from <= from && from <= visible.to);
   if (showsState || occupied.length === 0) return null;
   return occupied.map(({ name }) => {
-    const seating = seatTokens(name, tokens);
+    const seating = assignTokenSlots(name, tokens);
     return { ...seating, seats: seating.seats.filter((each) => each !== null) };
   });
 };
@@ -113,13 +113,13 @@ const drawContent = (
   view: EditorView,
   { content, gutterWidth }: Layout,
 ): readonly HTMLElement[] => {
-  if (Array.isArray(content)) return content.map((each) => drawSeats(view, each, true));
+  if (Array.isArray(content)) return content.map((each) => drawTokenSlots(view, each, true));
   const gutter = createSpan(styles['number'], String(content.number));
   gutter.append(content.ignored ? drawSign('ignored') : createSpan());
   gutter.style.width = `${gutterWidth}px`;
   const text = drawText(content);
   text.onclick = () => reveal(view, [{ from: content.from, to: content.from }]);
-  return [gutter, text, drawSeats(view, content.seating, false)];
+  return [gutter, text, drawTokenSlots(view, content.seating, false)];
 };
 
 class PinnedLine implements PluginValue {

@@ -9,7 +9,7 @@ import { runView } from './extension.ts';
 import { signsOf } from './gutter.ts';
 import { findEnclosingState } from './pinned-line.ts';
 import { showRun } from './state.ts';
-import { describeSeating, seatTokens } from './tokens.ts';
+import { assignTokenSlots, describeSeating } from './tokens.ts';
 import { isInUse } from './user-activity.ts';
 
 const SOURCE = `states: {
@@ -181,7 +181,7 @@ describe('tokens', () => {
           ...tokenOf(`n${index + 1}`, index < count ? 'a' : 'b'),
           isActing: index === count - 1,
         }));
-        const seating = seatTokens('a', cluster);
+        const seating = assignTokenSlots('a', cluster);
         expect(seating.seats.length + Math.sign(seating.unseated.length)).toBe(Math.min(size, 9));
         expect(describeSeating(seating).match(/n\d+/g) ?? []).toHaveLength(count);
         expect(seating.seats.some((each) => each?.isActing)).toBe(count > 0);

@@ -34,7 +34,7 @@ export interface Seating {
  * Assigns a slot to each server that is in a state. In a cluster of up to nine, each server has the same slot in every
  * state.
  */
-export const seatTokens = (state: string, tokens: readonly Token[]): Seating => {
+export const assignTokenSlots = (state: string, tokens: readonly Token[]): Seating => {
   const isInside = (token: Token): boolean => token.states.includes(state);
   const hasLongNames = tokens.some(({ server }) => server.length > 2);
   if (tokens.length <= MAX_SEATS) {
@@ -77,7 +77,11 @@ const drawToken = (view: EditorView, { colour, isActing, leads, server }: Token)
  * Draws a state's row of token slots. `hasLabel` puts the state's name before them, for a line that does not show which
  * state they belong to.
  */
-export const drawSeats = (view: EditorView, seating: Seating, hasLabel: boolean): HTMLElement => {
+export const drawTokenSlots = (
+  view: EditorView,
+  seating: Seating,
+  hasLabel: boolean,
+): HTMLElement => {
   const { hasLongNames, seats, state, unseated } = seating;
   const row = createSpan(styles['seats']);
   const description = describeSeating(seating);
@@ -110,7 +114,7 @@ class SeatsWidget extends WidgetType {
   }
 
   toDOM(view: EditorView): HTMLElement {
-    return drawSeats(view, this.#seating, this.#hasLabel);
+    return drawTokenSlots(view, this.#seating, this.#hasLabel);
   }
 }
 
@@ -126,7 +130,7 @@ export const stateTokens = EditorView.decorations.compute([runField], (state) =>
       .filter(({ isInnermost }) => isInnermost)
       .map((each) => {
         const hasLabel = !each.isExact || statesOnLine[lineEndOf(each)] !== 1;
-        const widget = new SeatsWidget(seatTokens(each.name, run.tokens), hasLabel);
+        const widget = new SeatsWidget(assignTokenSlots(each.name, run.tokens), hasLabel);
         return Decoration.widget({ widget, side: 1 }).range(lineEndOf(each));
       }),
     true,

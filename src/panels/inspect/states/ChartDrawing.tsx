@@ -6,14 +6,14 @@ import { activeStates, type ChartEdge, edgeText } from './chart-graph.ts';
 import {
   CHART,
   type ChartLayout,
-  hasSeats,
+  canHoldTokens,
   type PlacedEdge,
   type PlacedState,
-  seatsCorner,
+  tokenSlotsCorner,
 } from './chart-layout.ts';
 import { lastPath, latestToken, tokensIn } from './chart-view.ts';
 import styles from './States.module.css';
-import { seatAt } from './seats.ts';
+import { tokenSlotCentre } from './slots.ts';
 import { TokenMark } from './TokenMark.tsx';
 import { type Size, useInView } from './use-in-view.ts';
 
@@ -22,16 +22,16 @@ interface StateBoxProps {
   readonly layout: ChartLayout;
   readonly count: number;
   /** The slot indices of the servers that have a token on this chart. A server has the same slot in every state. */
-  readonly seatIndices: readonly number[];
+  readonly slotIndices: readonly number[];
 }
 
-const StateBox = ({ state, layout, count, seatIndices }: StateBoxProps) => {
+const StateBox = ({ state, layout, count, slotIndices }: StateBoxProps) => {
   const { x, y, width, height, type } = state;
-  const { seats } = layout;
-  const corner = seatsCorner(state, layout);
-  const isInline = layout.isInline && hasSeats(state);
+  const { slots } = layout;
+  const corner = tokenSlotsCorner(state, layout);
+  const isInline = layout.isInline && canHoldTokens(state);
   const isCentred =
-    state.children.length === 0 && (!hasSeats(state) || (seats.isNamed && !isInline));
+    state.children.length === 0 && (!canHoldTokens(state) || (slots.isNamed && !isInline));
   const nameY = y + (isInline ? height / 2 : CHART.title / 2 + 1);
   const inset = 2 * CHART.padding;
   return (
@@ -57,7 +57,7 @@ const StateBox = ({ state, layout, count, seatIndices }: StateBoxProps) => {
       >
         {state.label}
       </text>
-      {hasSeats(state) && !seats.isNamed && (
+      {canHoldTokens(state) && !slots.isNamed && (
         <text
           x={(isInline ? corner.x : x + width) - inset}
           y={nameY}
@@ -67,11 +67,11 @@ const StateBox = ({ state, layout, count, seatIndices }: StateBoxProps) => {
           {count}
         </text>
       )}
-      {hasSeats(state) &&
-        seats.isNamed &&
-        seatIndices.map((index) => {
-          const seat = seatAt(seats, corner, index);
-          return <circle key={index} cx={seat.x} cy={seat.y} r={3} />;
+      {canHoldTokens(state) &&
+        slots.isNamed &&
+        slotIndices.map((index) => {
+          const slot = tokenSlotCentre(slots, corner, index);
+          return <circle key={index} cx={slot.x} cy={slot.y} r={3} />;
         })}
     </g>
   );
@@ -148,9 +148,9 @@ export const ChartDrawing = ({
 }: ChartDrawingProps) => {
   const isScrubbing = useSession(({ mode }) => mode === 'scrubbing');
   const isAnimated = !useReducedMotion() && !isScrubbing;
-  const { edges, height, seats, states, width } = layout;
+  const { edges, height, slots, states, width } = layout;
   const last = lastPath(edges, tokens);
-  const seatIndices = tokens.map(({ node }) => servers.indexOf(node));
+  const slotIndices = tokens.map(({ node }) => servers.indexOf(node));
   const marks = tokens.flatMap((token) =>
     states
       .filter(({ id }) => activeStates(token.value).includes(id))
@@ -158,13 +158,13 @@ export const ChartDrawing = ({
         id: `${token.node} ${region}`,
         token,
         state: state.id,
-        seat: seatAt(seats, seatsCorner(state, layout), servers.indexOf(token.node)),
+        slot: tokenSlotCentre(slots, tokenSlotsCorner(state, layout), servers.indexOf(token.node)),
         colour: colourOf(token.node),
       })),
   );
   const selected = useSession(({ selection }) => selection?.kind === 'node' && selection.id);
   const followed = tokens.find(({ node }) => node === selected) ?? latestToken(tokens);
-  const svg = useInView(marks.find(({ token }) => token === followed)?.seat, scale, space);
+  const svg = useInView(marks.find(({ token }) => token === followed)?.slot, scale, space);
   return (
     <svg
       ref={svg}
@@ -182,7 +182,7 @@ export const ChartDrawing = ({
             state={state}
             layout={layout}
             count={tokensIn(tokens, state.id).length}
-            seatIndices={seatIndices}
+            slotIndices={slotIndices}
           />
         ))}
       </g>

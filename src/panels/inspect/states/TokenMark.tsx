@@ -43,7 +43,7 @@ const curveBetween = (
 interface TokenMarkProps {
   readonly token: Token;
   readonly state: string;
-  readonly seat: Point;
+  readonly slot: Point;
   readonly colour: string;
   readonly layout: ChartLayout;
   readonly isAnimated: boolean;
@@ -53,7 +53,7 @@ interface TokenMarkProps {
  * The token that shows which state a server is in. When the state changes, the token moves along the transition's
  * arrow.
  */
-export const TokenMark = ({ token, state, seat, colour, layout, isAnimated }: TokenMarkProps) => {
+export const TokenMark = ({ token, state, slot, colour, layout, isAnimated }: TokenMarkProps) => {
   const session = useContextSession();
   const { node, status } = token;
   const isPointedAt = useSession(({ hover, selection }) =>
@@ -61,18 +61,18 @@ export const TokenMark = ({ token, state, seat, colour, layout, isAnimated }: To
   );
   const mark = useRef<SVGGElement>(null);
   const eventCount = session.store.getState().run?.eventCount ?? 0;
-  const shown = useRef({ state, seat, layout, eventCount });
+  const shown = useRef({ state, slot, layout, eventCount });
   useLayoutEffect(() => {
     const before = shown.current;
-    shown.current = { state, seat, layout, eventCount };
+    shown.current = { state, slot, layout, eventCount };
     if (before.state === state || before.layout !== layout || !isAnimated) return;
     const curve = curveBetween(layout, before.state, state, eventCount < before.eventCount);
-    mark.current?.animate(keyframesAlong([before.seat, ...curve, seat]), {
+    mark.current?.animate(keyframesAlong([before.slot, ...curve, slot]), {
       duration: MOVE_MILLIS,
       easing: 'ease-in-out',
     });
   });
-  const { isNamed, pitch } = layout.seats;
+  const { isNamed, pitch } = layout.slots;
   const radius = pitch * (isNamed ? 0.46 : 0.4);
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the keyboard selects a server on the stage
@@ -80,7 +80,7 @@ export const TokenMark = ({ token, state, seat, colour, layout, isAnimated }: To
       ref={mark}
       className={styles['token']}
       style={{ color: colour }}
-      transform={`translate(${seat.x} ${seat.y})`}
+      transform={`translate(${slot.x} ${slot.y})`}
       data-token={node}
       data-in={state}
       data-status={status}

@@ -18,7 +18,7 @@ import {
   type Rectangle,
   smooth,
 } from './edge-routes.ts';
-import { arrangeSeats, type Seats } from './seats.ts';
+import { arrangeTokenSlots, type TokenSlots } from './slots.ts';
 
 /** Font sizes and spacing, in the chart's units. */
 export const CHART = {
@@ -52,7 +52,7 @@ interface Style {
   readonly direction: 'TB' | 'LR';
   /** The layout direction inside compound states, if it differs from `direction`. */
   readonly innerDirection?: 'LR';
-  readonly seats: Seats;
+  readonly slots: TokenSlots;
   /**
    * True if a state's slots (the positions for the tokens that represent servers) are beside its name instead of below
    * it.
@@ -69,29 +69,30 @@ const nameWidth = ({ label }: ChartState): number =>
   textWidth(label, CHART.nameFont) + 3 * CHART.padding;
 
 /** Returns whether a state has slots for servers' tokens. Only innermost states do. */
-export const hasSeats = ({ type }: ChartState): boolean => type === 'atomic' || type === 'final';
+export const canHoldTokens = ({ type }: ChartState): boolean =>
+  type === 'atomic' || type === 'final';
 
-const leafSize = (state: ChartState, { root }: ChartGraph, { isInline, seats }: Style): Size => {
+const leafSize = (state: ChartState, { root }: ChartGraph, { isInline, slots }: Style): Size => {
   const { count, padding, title } = CHART;
-  if (!hasSeats(state)) return { width: nameWidth(state), height: title + padding / 2 };
+  if (!canHoldTokens(state)) return { width: nameWidth(state), height: title + padding / 2 };
   const heading =
-    Math.max(...(isInline ? statesIn(root).filter(hasSeats) : [state]).map(nameWidth)) +
-    (seats.isNamed ? 0 : count);
+    Math.max(...(isInline ? statesIn(root).filter(canHoldTokens) : [state]).map(nameWidth)) +
+    (slots.isNamed ? 0 : count);
   return isInline
-    ? { width: heading + seats.width + 2 * padding, height: seats.height + 2 * padding }
+    ? { width: heading + slots.width + 2 * padding, height: slots.height + 2 * padding }
     : {
-        width: Math.max(heading, seats.width + padding) + padding,
-        height: title + seats.height + padding,
+        width: Math.max(heading, slots.width + padding) + padding,
+        height: title + slots.height + padding,
       };
 };
 
 /** Returns the upper left corner of the area in a state's box that contains its token slots. */
-export const seatsCorner = (
+export const tokenSlotsCorner = (
   { x, y, width, height }: Rectangle,
-  { isInline, seats }: Style,
+  { isInline, slots }: Style,
 ): Point => ({
-  x: x + (isInline ? width - seats.width - CHART.padding : (width - seats.width) / 2),
-  y: y + height - seats.height - CHART.padding,
+  x: x + (isInline ? width - slots.width - CHART.padding : (width - slots.width) / 2),
+  y: y + height - slots.height - CHART.padding,
 });
 
 const translate = (drawing: Drawing, by: Point): Drawing => {
@@ -287,16 +288,16 @@ const LABEL_WIDTHS = [150, 100, 64, 0];
 
 /** Returns several candidate layouts of a chart with slots for `servers` tokens, the most readable first. */
 export const layoutChart = (graph: ChartGraph, servers: number): readonly ChartLayout[] => {
-  const [strip, block] = [arrangeSeats(servers, false), arrangeSeats(servers, true)];
+  const [strip, block] = [arrangeTokenSlots(servers, false), arrangeTokenSlots(servers, true)];
   const shapes = [
-    { direction: 'TB', seats: strip, isInline: false },
-    { direction: 'TB', seats: strip, isInline: true },
-    { direction: 'LR', seats: strip, isInline: false },
-    { direction: 'TB', seats: block, isInline: false },
-    { direction: 'LR', seats: block, isInline: false },
+    { direction: 'TB', slots: strip, isInline: false },
+    { direction: 'TB', slots: strip, isInline: true },
+    { direction: 'LR', slots: strip, isInline: false },
+    { direction: 'TB', slots: block, isInline: false },
+    { direction: 'LR', slots: block, isInline: false },
   ] as const;
   const isNested = graph.root.children.some(({ children }) => children.length > 0);
-  const crossed = { direction: 'TB', innerDirection: 'LR', seats: strip, isInline: false } as const;
+  const crossed = { direction: 'TB', innerDirection: 'LR', slots: strip, isInline: false } as const;
   return [...shapes, ...(isNested ? [crossed] : [])]
     .flatMap((shape) => LABEL_WIDTHS.map((labelWidth) => ({ ...shape, labelWidth })))
     .map((style) => ({ ...style, ...drawChildren(graph.root, graph, style) }));

@@ -1,6 +1,6 @@
 import { uniqBy } from 'es-toolkit/array';
 import type { ShownRun, StepMark } from '../../../editor/run/state.ts';
-import { describeSeating, seatTokens } from '../../../editor/run/tokens.ts';
+import { assignTokenSlots, describeSeating } from '../../../editor/run/tokens.ts';
 import { lineNumberAt } from './go-to-line.ts';
 
 const MEANINGS: Readonly<Record<StepMark['kind'], string>> = {
@@ -23,7 +23,7 @@ export const describeMarks = ({ marks, program, tokens }: ShownRun): string =>
     }),
     ...uniqBy(program.states, ({ name }) => name)
       .filter(({ isInnermost }) => isInnermost)
-      .map(({ name }) => describeSeating(seatTokens(name, tokens))),
+      .map(({ name }) => describeSeating(assignTokenSlots(name, tokens))),
   ]
     .flatMap((sentence) => (sentence === '' ? [] : `${sentence}.`))
     .join(' ');

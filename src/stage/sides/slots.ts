@@ -5,7 +5,7 @@ import type { Both } from './areas.ts';
 import type { Heading } from './headings.ts';
 
 /** A slot for a server: the centre of its disc, and the room for its row of chips. */
-export interface Seat {
+export interface ServerSlot {
   readonly point: Point;
   /** The room for the server's row and role. If absent, the role is above the disc and the row below it. */
   readonly dock?: Dock;
@@ -15,7 +15,7 @@ export interface Seat {
 export interface SidePlan {
   readonly area: Box;
   readonly heading: Heading;
-  readonly seats: readonly Seat[];
+  readonly slots: readonly ServerSlot[];
 }
 
 /**
@@ -63,16 +63,16 @@ const CORNER_ALLOWANCE = 5;
 
 /** Moves each row that lies beside its disc outwards, until a quorum's slanting outline misses it. */
 export const clearOutlines = (
-  seats: readonly Seat[],
+  slots: readonly ServerSlot[],
   metrics: NodeMetrics,
   area: Box,
-): readonly Seat[] => {
-  const hull = convexHull(seats.map(({ point }) => point));
+): readonly ServerSlot[] => {
+  const hull = convexHull(slots.map(({ point }) => point));
   const reach = outlineReach(metrics) - CORNER_ALLOWANCE;
   const withoutNote = nodeMetrics('compact', metrics.radius);
-  return seats.map((seat) => {
-    const { point, dock } = seat;
-    if (dock?.side !== 'left' && dock?.side !== 'right') return seat;
+  return slots.map((slot) => {
+    const { point, dock } = slot;
+    if (dock?.side !== 'left' && dock?.side !== 'right') return slot;
     const { left, right } = dockBox(metrics, { ...dock, setback: 0 });
     const room = dock.side === 'left' ? point.x + left - area.left : area.right - point.x - right;
     const isClear = (setback: number): boolean =>

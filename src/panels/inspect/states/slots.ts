@@ -1,7 +1,7 @@
 import type { Point, Size } from '../../../figures/shapes.ts';
 
-/** The places for tokens in a state. A server has the same seat in every state. */
-export interface Seats extends Size {
+/** The places for tokens in a state. A server has the same slot in every state. */
+export interface TokenSlots extends Size {
   readonly columns: number;
   readonly pitch: number;
   /** Whether tokens carry names. Otherwise they are dots, and each state shows their number. */
@@ -15,7 +15,7 @@ const MAX_DOT_PITCH = 15;
 const DOTS_AREA = 4_900;
 
 /** Arranges seats in a wide strip, or in a block of half that width. */
-export const arrangeSeats = (count: number, isBlock: boolean): Seats => {
+export const arrangeTokenSlots = (count: number, isBlock: boolean): TokenSlots => {
   const isNamed = count <= MAX_NAMED;
   const pitch = isNamed ? NAMED_PITCH : Math.min(MAX_DOT_PITCH, Math.sqrt(DOTS_AREA / count));
   const stripColumns = isNamed ? count : 2 * Math.ceil(Math.sqrt(count));
@@ -29,8 +29,12 @@ export const arrangeSeats = (count: number, isBlock: boolean): Seats => {
   };
 };
 
-/** Returns the centre of a seat, given the upper left corner of them all. */
-export const seatAt = ({ columns, pitch }: Seats, corner: Point, index: number): Point => ({
+/** Returns the centre of a slot, given the upper left corner of them all. */
+export const tokenSlotCentre = (
+  { columns, pitch }: TokenSlots,
+  corner: Point,
+  index: number,
+): Point => ({
   x: corner.x + ((index % columns) + 0.5) * pitch,
   y: corner.y + (Math.floor(index / columns) + 0.5) * pitch,
 });
