@@ -2,11 +2,11 @@ import { TRAY_HEIGHT } from '../stage/chips/chip-geometry.ts';
 import { cardFrameOf } from '../stage/clients/card-frame.ts';
 import { centreWithin, ROLE_TYPE, textWidth } from '../stage/labels/text-fit.ts';
 import { arrangeStage, frameStage } from '../stage/layout/arrange-stage.ts';
-import { rolePoint, rowTopOf } from '../stage/layout/docks.ts';
 import type { Size } from '../stage/layout/geometry.ts';
 import { labelSpans } from '../stage/layout/label-spans.ts';
 import { layoutStage, type StageLayout } from '../stage/layout/layout.ts';
 import { fitEpoch, type NodeMetrics } from '../stage/layout/node-metrics.ts';
+import { rolePoint, rowTopOf } from '../stage/layout/row-slots.ts';
 import { lanePath, lineBetween } from '../stage/links/lanes.ts';
 import {
   baselines,

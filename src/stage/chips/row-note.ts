@@ -2,10 +2,10 @@ import type { Column } from '../../session/view/columns.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
 import { centreWithin, type LabelSpan, textWidth, wrapText } from '../labels/text-fit.ts';
-import { noteTopOf, rolePoint, rowTopOf, serverParts } from '../layout/docks.ts';
 import { type Box, boxAround, boxesOverlap, moveBox, ORIGIN } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { nodeBox } from '../layout/node-metrics.ts';
+import { noteTopOf, rolePoint, rowTopOf, serverParts } from '../layout/row-slots.ts';
 import { fitRoleLine } from '../nodes/role-line.ts';
 import type { StageView } from '../stage-view.ts';
 import { type RowChip, siblingsIn } from './cells.ts';
@@ -99,7 +99,7 @@ export const noteMiddle = (layout: StageLayout, id: NodeId, hasChips: boolean): 
 /** Returns the boxes of the roles above small discs, which can be wider than the room that a node reserves. */
 const smallRoleBoxes = (layout: StageLayout, labels: StageView['labels']): readonly Box[] =>
   [...labels].flatMap(([id, { role }]) => {
-    if (role === '' || layout.metrics.detail !== 'small' || layout.docks?.has(id)) return [];
+    if (role === '' || layout.metrics.detail !== 'small' || layout.rowSlots?.has(id)) return [];
     const { width } = fitRoleLine(layout, id, role, '');
     const { x, y } = rolePoint(layout, id, width);
     const box = boxAround({ x, y: y - HALF_LINE / 2 }, width / 2, HALF_LINE);
@@ -113,7 +113,7 @@ export const hasRoomForNote = (
   note: RowNote,
   labels: StageView['labels'] = new Map(),
 ): boolean => {
-  const { clients, docks, metrics, points, size } = layout;
+  const { clients, rowSlots, metrics, points, size } = layout;
   if (metrics.detail === 'full') return true;
   const { x = 0, y = 0 } = points.get(id) ?? {};
   const centre = { x: x + note.x, y: y + rowTopOf(layout, id) + noteMiddle(layout, id, true) };
@@ -123,7 +123,7 @@ export const hasRoomForNote = (
     .flatMap(
       ([other, point]) =>
         clients.get(other)?.box ??
-        (docks?.has(other) ? serverParts(layout, other) : nodeBox(metrics, point)),
+        (rowSlots?.has(other) ? serverParts(layout, other) : nodeBox(metrics, point)),
     );
   return (
     box.top >= 0 &&

@@ -5,7 +5,6 @@ import type { RowChip } from '../chips/cells.ts';
 import { CHIP, TRAY_HEIGHT } from '../chips/chip-geometry.ts';
 import { rowsOf } from '../chips/rows.ts';
 import { cardOf } from '../layout/client-placement.ts';
-import { rowTopOf } from '../layout/docks.ts';
 import { boxAt } from '../layout/free-space.ts';
 import {
   type Box,
@@ -17,6 +16,7 @@ import {
   ORIGIN,
 } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
+import { rowTopOf } from '../layout/row-slots.ts';
 import type { StageView } from '../stage-view.ts';
 
 /** The outline around a disc, a card or some chips that are evidence of a violation. */

@@ -6,7 +6,6 @@ import { placeTag } from '../clients/place-tag.ts';
 import { shownTags, tagBesideHarm } from '../clients/shown-tags.ts';
 import { textWidth } from '../labels/text-fit.ts';
 import { cardOf } from '../layout/client-placement.ts';
-import { ROLE_LINE, rolePoint } from '../layout/docks.ts';
 import { boxAt } from '../layout/free-space.ts';
 import {
   type Box,
@@ -17,6 +16,7 @@ import {
   type Size,
 } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
+import { ROLE_LINE, rolePoint } from '../layout/row-slots.ts';
 import { laneX, laneY, lineBetween } from '../links/lanes.ts';
 import { edgesOf } from '../quorums/outline.ts';
 import { shownQuorums } from '../quorums/shown-quorums.ts';

@@ -3,12 +3,12 @@ import type { HomeServers } from '../../session/network/home-servers.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { MAX_ON_CIRCLE } from './circle.ts';
-import { serverParts } from './docks.ts';
 import { flankTargets } from './flanks.ts';
 import { type Box, convexHull, distanceToBox, growBox, insidePolygon } from './geometry.ts';
 import { fromStageFraction, layoutStage, positionArea } from './layout.ts';
 import { SPACE_BETWEEN } from './node-metrics.ts';
 import { addCards, type Cards, type CardTarget, placeCards } from './place-cards.ts';
+import { serverParts } from './row-slots.ts';
 import type { CardRoom, StagePlan } from './stage-plan.ts';
 
 /** The nodes that a scenario opens with, and their stored positions. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { arrangeStage, frameStage } from './arrange-stage.ts';
-import { dockBox } from './docks.ts';
 import { distance, interpolate, moveBox, segmentMeetsBox } from './geometry.ts';
 import { layoutStage } from './layout.ts';
+import { rowSlotBox } from './row-slots.ts';
 
 const layOut = (count: number, width: number, height: number, dragged = {}) => {
   const servers = Array.from({ length: count }, (_, index) => `n${index + 1}`);
@@ -39,17 +39,17 @@ it.each([2, 3, 4, 5, 6, 7, 8, 9])(
   (count) => {
     const { layout, points, servers } = layOut(count, 979, 624);
     const rowOf = (id: string) =>
-      moveBox(dockBox(layout.metrics, layout.docks!.get(id)!), layout.points.get(id)!);
+      moveBox(rowSlotBox(layout.metrics, layout.rowSlots!.get(id)!), layout.points.get(id)!);
     const crossed = servers.filter((id) =>
       points.some((from) => points.some((to) => segmentMeetsBox(from, to, rowOf(id)))),
     );
-    expect(layout.docks?.size).toBe(count);
+    expect(layout.rowSlots?.size).toBe(count);
     expect(crossed).toEqual([]);
   },
 );
 
 it('keeps a dragged server’s row beside it until it would leave the stage or face inwards', () => {
   const sideAt = (x: number) =>
-    layOut(5, 979, 624, { n2: [x, 0.62] }).layout.docks?.get('n2')?.side;
+    layOut(5, 979, 624, { n2: [x, 0.62] }).layout.rowSlots?.get('n2')?.side;
   expect([0.65, 0.95, 0.4].map(sideAt)).toEqual(['right', undefined, undefined]);
 });

@@ -9,11 +9,11 @@ const EDGE = 4;
 /** Returns adjusted metrics for servers that have more or less room below them than the layout reserved. */
 export const crowdedMetrics = ({
   clients,
-  docks,
+  rowSlots,
   metrics,
   points,
   size,
-}: Pick<StageLayout, 'clients' | 'docks' | 'metrics' | 'points' | 'size'>): ReadonlyMap<
+}: Pick<StageLayout, 'clients' | 'rowSlots' | 'metrics' | 'points' | 'size'>): ReadonlyMap<
   NodeId,
   NodeMetrics
 > => {
@@ -23,7 +23,7 @@ export const crowdedMetrics = ({
   const reserved = metrics.box.right;
   const usual = isMarked ? MIN_VALUE_PIXELS / 2 : reserved;
   const widest = { ...metrics, box: { ...metrics.box, left: -usual, right: usual } };
-  const servers = [...points].filter(([id]) => !clients.has(id) && !docks?.has(id));
+  const servers = [...points].filter(([id]) => !clients.has(id) && !rowSlots?.has(id));
   for (const [id, point] of servers) {
     const [, row] = nodeParts(widest, point);
     const below = { ...row, left: row.left - SPACE_BETWEEN, right: row.right + SPACE_BETWEEN };

@@ -2,10 +2,10 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { LabelSpan } from '../labels/text-fit.ts';
 import { rowTop } from '../nodes/glyph-geometry.ts';
 import { crowdedMetrics } from './crowded-metrics.ts';
-import { dockBox, partsAt } from './docks.ts';
 import type { Box } from './geometry.ts';
 import type { StageLayout } from './layout.ts';
 import { nodeParts } from './node-metrics.ts';
+import { partsAt, rowSlotBox } from './row-slots.ts';
 
 /** How far a label may extend from its node's centre. A wider label would no longer seem to belong to its node. */
 const MAX_REACH = 150;
@@ -24,11 +24,11 @@ const MAX_NODES = 20;
  * half of the free space on either side.
  */
 export const labelSpans = (layout: StageLayout): ReadonlyMap<NodeId, LabelSpan> => {
-  const { clients, docks, metrics, points, size } = layout;
+  const { clients, rowSlots, metrics, points, size } = layout;
   const crowded = crowdedMetrics(layout);
   const boxes = [...points].map(([id, point]) => {
-    const dock = docks?.get(id);
-    if (dock) return { id, point, parts: partsAt(metrics, point, dock), own: undefined };
+    const rowSlot = rowSlots?.get(id);
+    if (rowSlot) return { id, point, parts: partsAt(metrics, point, rowSlot), own: undefined };
     const client = clients.get(id);
     const parts: readonly Box[] = client
       ? [client.box]
@@ -39,8 +39,8 @@ export const labelSpans = (layout: StageLayout): ReadonlyMap<NodeId, LabelSpan> 
   });
   return new Map(
     boxes.flatMap(({ id, point: { x }, own }): [NodeId, LabelSpan][] => {
-      const dock = docks?.get(id);
-      if (dock) return [[id, dockBox(metrics, dock)]];
+      const rowSlot = rowSlots?.get(id);
+      if (rowSlot) return [[id, rowSlotBox(metrics, rowSlot)]];
       if (own === undefined) return [];
       if (points.size > MAX_NODES) return [[id, { left: own.left - x, right: own.right - x }]];
       let left = Math.max(MARGIN, x - MAX_REACH);
@@ -58,7 +58,7 @@ export const labelSpans = (layout: StageLayout): ReadonlyMap<NodeId, LabelSpan> 
         else if (wall.left >= x) right = Math.min(right, wall.left);
       }
       const span = { left: Math.min(left, own.left) - x, right: Math.max(right, own.right) - x };
-      if (docks && !clients.has(id))
+      if (rowSlots && !clients.has(id))
         return [
           [
             id,

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arrangeStage, frameStage } from './arrange-stage.ts';
-import { serverParts } from './docks.ts';
 import { largestFittingMetrics } from './fitting-metrics.ts';
 import { type Box, boxesOverlap, insideBox } from './geometry.ts';
 import { applyCamera, layoutStage, obstaclesOf, type StageLayout } from './layout.ts';
 import { nodeBox } from './node-metrics.ts';
+import { serverParts } from './row-slots.ts';
 import { planStage } from './stage-plan.ts';
 
 const names = (letter: string, count: number): string[] =>
@@ -24,7 +24,7 @@ const boxes = (layout: StageLayout): Box[] =>
   [...layout.points].flatMap(
     ([id, point]) =>
       layout.clients.get(id)?.box ??
-      (layout.docks ? serverParts(layout, id) : nodeBox(layout.metrics, point)),
+      (layout.rowSlots ? serverParts(layout, id) : nodeBox(layout.metrics, point)),
   );
 
 const stages = [

@@ -1,6 +1,5 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { cardOf } from '../layout/client-placement.ts';
-import { serverParts } from '../layout/docks.ts';
 import {
   type Box,
   distance,
@@ -12,6 +11,7 @@ import {
   pathThrough,
 } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
+import { serverParts } from '../layout/row-slots.ts';
 
 const BOW_SHARE = 0.05;
 const GREATEST_BOW = 9;
@@ -124,12 +124,12 @@ export const straightLane = (layout: StageLayout, from: NodeId, to: NodeId): Lan
  * there is none, or if the server has no row slot.
  */
 const lineAroundRows = (layout: StageLayout, client: NodeId, server: NodeId): Lane | undefined => {
-  const { docks, points, size } = layout;
-  if (!docks?.has(server)) return undefined;
+  const { rowSlots, points, size } = layout;
+  if (!rowSlots?.has(server)) return undefined;
   const straight = straightLane(layout, client, server);
   const boxes = [
     ...barredFor(layout, client),
-    ...[...docks.keys()].flatMap((id) => serverParts(layout, id).slice(id === server ? 1 : 0)),
+    ...[...rowSlots.keys()].flatMap((id) => serverParts(layout, id).slice(id === server ? 1 : 0)),
     ...[...layout.clients].flatMap(([id, { box }]) => (id === client ? [] : box)),
   ];
   const isClearAt = (x: number, y: number): boolean =>

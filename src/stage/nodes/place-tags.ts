@@ -1,6 +1,5 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { textWidth } from '../labels/text-fit.ts';
-import { badgeDirection } from '../layout/docks.ts';
 import {
   type Box,
   boxAround,
@@ -12,6 +11,7 @@ import {
   segmentMeetsBox,
 } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
+import { badgeDirection } from '../layout/row-slots.ts';
 import { pointAt } from '../quorums/outline.ts';
 import { boxBeyond, centreOf, isFree } from '../quorums/place-label.ts';
 import type { QuorumSurroundings } from '../quorums/place-quorums.ts';

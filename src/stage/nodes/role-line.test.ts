@@ -7,7 +7,7 @@ const LAYOUT = {
   size: { width: 390, height: 400 },
   metrics: nodeMetrics('compact', 30),
   points: new Map([['n1', { x: 195, y: 120 }]]),
-  docks: new Map([['n1', { side: 'above', width: 170 }]]),
+  rowSlots: new Map([['n1', { side: 'above', width: 170 }]]),
   clients: new Map(),
 };
 const CARD = clientPlacement({ x: 330, y: 130 }, CARD_SIZES[2]);

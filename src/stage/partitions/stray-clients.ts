@@ -1,7 +1,6 @@
 import type { NetworkComponent } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { SMALLEST_CARD } from '../layout/client-placement.ts';
-import { serverParts } from '../layout/docks.ts';
 import { insideMargins } from '../layout/flanks.ts';
 import {
   type Box,
@@ -15,6 +14,7 @@ import {
 } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { type CardTarget, placeCards } from '../layout/place-cards.ts';
+import { serverParts } from '../layout/row-slots.ts';
 
 /** The room that a boundary needs between a card and another side's nodes. */
 const CLEARANCE = 18;

@@ -6,7 +6,6 @@ import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { regionsFor, WORLD_REGIONS } from '../../sim/scenario/world-regions.ts';
 import { CHIP } from '../chips/chip-geometry.ts';
 import { arrangeStage, frameStage } from '../layout/arrange-stage.ts';
-import { serverParts } from '../layout/docks.ts';
 import {
   boxesOverlap,
   distance,
@@ -16,6 +15,7 @@ import {
   insidePolygon,
   segmentMeetsBox,
 } from '../layout/geometry.ts';
+import { serverParts } from '../layout/row-slots.ts';
 import { outlinesOf } from '../quorums/place-quorums.ts';
 import { cutBoxes } from './cut-boxes.ts';
 import { nameBoxOf, planBoxes } from './plan-boxes.ts';

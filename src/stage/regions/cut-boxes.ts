@@ -1,7 +1,6 @@
 import type { Cuts, Members } from '../../narration/cluster.ts';
 import { bridgingClients } from '../../session/network/change-side.ts';
 import type { Camera } from '../../session/view/camera.ts';
-import { serverParts } from '../layout/docks.ts';
 import {
   boundsOf,
   convexHull,
@@ -16,6 +15,7 @@ import {
   type Segment,
 } from '../layout/geometry.ts';
 import { pointOnScreen, type StageLayout } from '../layout/layout.ts';
+import { serverParts } from '../layout/row-slots.ts';
 import type { Outline, Zones } from '../partitions/boundaries.ts';
 import { roundedCorners } from '../partitions/region-outline.ts';
 import { edgesOf } from '../quorums/outline.ts';

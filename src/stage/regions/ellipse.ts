@@ -1,9 +1,9 @@
 import { clamp } from '../../sim/data/arithmetic.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { CHIP, MAX_ROW_WIDTH } from '../chips/chip-geometry.ts';
-import { DOCK_GAP, type Dock, partsAt } from '../layout/docks.ts';
 import { type Box, boundsOf, boxesOverlap, ORIGIN, type Point } from '../layout/geometry.ts';
 import { type NodeMetrics, SPACE_BETWEEN } from '../layout/node-metrics.ts';
+import { partsAt, ROW_SLOT_GAP, type RowSlot } from '../layout/row-slots.ts';
 import { heightOf, widthOf } from '../sides/areas.ts';
 import { outlineReach, PADDING, type ServerSlot } from '../sides/slots.ts';
 import { BOX_GAP, type Tier } from './tiers.ts';
@@ -101,7 +101,7 @@ const setbackFor = (point: Point, other: Point, metrics: NodeMetrics): number =>
   if (outwards <= 0) return 0;
   const slope = outwards / Math.abs(other.y - point.y);
   const reach = outlineReach(metrics) * Math.hypot(1, slope) + (slope * CHIP.height) / 2;
-  return clamp(reach - metrics.radius - DOCK_GAP, 0, outwards);
+  return clamp(reach - metrics.radius - ROW_SLOT_GAP, 0, outwards);
 };
 
 /**
@@ -121,15 +121,15 @@ const stretchTo = (
     const point = points[index] ?? ORIGIN;
     const side = point.x < 0 ? 'left' : 'right';
     const setback = Math.max(...points.map((other) => setbackFor(point, other, metrics)));
-    const dock: Dock = { side, setback, width: 0 };
-    const row = boundsOf(partsAt(metrics, point, dock).slice(1));
+    const rowSlot: RowSlot = { side, setback, width: 0 };
+    const row = boundsOf(partsAt(metrics, point, rowSlot).slice(1));
     const beside = tier.cards.find(
       ([, { box }]) =>
         box.left < middle === (side === 'left') && box.top < row.bottom && row.top < box.bottom,
     );
     const taken = PADDING + (beside ? beside[1].width + SPACE_BETWEEN : 0);
     rooms[side] = Math.min(rooms[side], widthOf(area) / 2 - taken - Math.abs(row.left));
-    return { id, point, dock };
+    return { id, point, rowSlot };
   });
   const wanted = Math.min(MAX_ROW_WIDTH, (rooms.left + rooms.right) / 2);
   const limit = MAX_SHIFT * widthOf(area);
@@ -144,9 +144,9 @@ const stretchTo = (
     centreX,
     rowWidth,
     slots: new Map(
-      slots.map(({ dock, id, point: { x, y } }) => [
+      slots.map(({ rowSlot, id, point: { x, y } }) => [
         id,
-        { point: { x: centreX + x, y }, dock: { ...dock, width: rowWidth } },
+        { point: { x: centreX + x, y }, rowSlot: { ...rowSlot, width: rowWidth } },
       ]),
     ),
   };
@@ -154,10 +154,10 @@ const stretchTo = (
 
 const hasClearRows = ({ rowWidth, slots }: Ellipse, metrics: NodeMetrics): boolean => {
   const all = [...slots.values()];
-  const parts = all.map(({ dock, point }) => partsAt(metrics, point, dock));
+  const parts = all.map(({ rowSlot, point }) => partsAt(metrics, point, rowSlot));
   return (
     rowWidth >= ROW_WIDTH.least &&
-    all.every(({ dock: { setback = 0 } }) => setback <= MAX_SETBACK) &&
+    all.every(({ rowSlot: { setback = 0 } }) => setback <= MAX_SETBACK) &&
     !parts.some((own, index) =>
       parts[index + 1]?.some((other) => own.some((box) => boxesOverlap(box, other))),
     )

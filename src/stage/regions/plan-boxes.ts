@@ -6,7 +6,6 @@ import { MAX_ROW_WIDTH } from '../chips/chip-geometry.ts';
 import { textWidth } from '../labels/text-fit.ts';
 import { frameAt, type StageFrame } from '../layout/arrange-stage.ts';
 import { CARD_SIZES, SMALLEST_CARD } from '../layout/client-placement.ts';
-import { partsAt, rolePoint, serverParts } from '../layout/docks.ts';
 import {
   type Box,
   boundsOf,
@@ -21,6 +20,7 @@ import {
 import type { StageLayout } from '../layout/layout.ts';
 import { nodeMetrics } from '../layout/node-metrics.ts';
 import { addCards, type Cards, type CardTarget } from '../layout/place-cards.ts';
+import { partsAt, rolePoint, serverParts } from '../layout/row-slots.ts';
 import { STATUS_HEIGHT } from '../sides/headings.ts';
 import { outlineReach, PADDING } from '../sides/slots.ts';
 import { type Ellipse, fitEllipse, ROW_WIDTH } from './ellipse.ts';
@@ -127,14 +127,14 @@ const assemble = (
 ): BoxPlan => {
   const area = areaOf(frame);
   const points = new Map([...slots].map(([id, { point }]) => [id, point]));
-  const docks = new Map([...slots].map(([id, { dock }]) => [id, dock]));
+  const rowSlots = new Map([...slots].map(([id, { rowSlot }]) => [id, rowSlot]));
   const regions = tiers.map(({ bottom, flank, group, top }) => {
     const own = group.servers.flatMap((id) => slots.get(id) ?? []);
     const innermost = Math.min(...own.map(({ point }) => Math.abs(point.x - centreX)));
     const room = tiers.length === 2 ? innermost - outlineReach(metrics) - PADDING : 0;
     const halfGap = clamp(room, BOX_GAP / 2, WIDE_GAP / 2);
     // If the box at the top has no client, it shrinks, which brings its name near its servers.
-    const held = boundsOf(own.flatMap(({ dock, point }) => partsAt(metrics, point, dock)));
+    const held = boundsOf(own.flatMap(({ rowSlot, point }) => partsAt(metrics, point, rowSlot)));
     const reach =
       flank === 0 && group.clients.length === 0
         ? Math.max(MIN_TOP_REACH, held.right - centreX, centreX - held.left) + PADDING
@@ -144,7 +144,7 @@ const assemble = (
     return { ...group, flank, box: { left, right, top, bottom } };
   });
   const reserved = [...frame.covered, ...regions.map(nameBoxOf)];
-  const servers = { size: frame.size, metrics, points, docks, reserved, isBoxed: true };
+  const servers = { size: frame.size, metrics, points, rowSlots, reserved, isBoxed: true };
   return {
     frame,
     regions,

@@ -7,9 +7,9 @@ import {
   clientPlacement,
   reservedHeight,
 } from '../layout/client-placement.ts';
-import { ROLE_LINE } from '../layout/docks.ts';
 import type { Box } from '../layout/geometry.ts';
 import { type NodeMetrics, SPACE_BETWEEN } from '../layout/node-metrics.ts';
+import { ROLE_LINE } from '../layout/row-slots.ts';
 import { heightOf } from '../sides/areas.ts';
 import { outlineReach, PADDING } from '../sides/slots.ts';
 import type { RegionGroup } from './region-groups.ts';

@@ -18,7 +18,7 @@ export const movesNodes = (from: StageLayout, { points }: StageLayout): boolean 
 /** Returns the layout at a fraction of the way from one layout to another, in the units of the second. */
 export const layoutBetween = (from: StageLayout, to: StageLayout, share: number): StageLayout => {
   if (share >= 1) return to;
-  const { clients, docks, isBoxed, metrics, size } = to;
+  const { clients, rowSlots, isBoxed, metrics, size } = to;
   // The two layouts can have different scales, as when one has region boxes and the other a ring.
   const zoom = size.width / from.size.width;
   const points = new Map(
@@ -32,7 +32,7 @@ export const layoutBetween = (from: StageLayout, to: StageLayout, share: number)
   );
   const first = zoom * from.metrics.radius;
   const radius = first + ease(share) * (metrics.radius - first);
-  return { clients, docks, isBoxed, metrics: { ...metrics, radius }, size, points };
+  return { clients, rowSlots, isBoxed, metrics: { ...metrics, radius }, size, points };
 };
 
 const angleOf = ({ start, end }: Lane): number => Math.atan2(end.y - start.y, end.x - start.x);

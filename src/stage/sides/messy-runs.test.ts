@@ -145,6 +145,6 @@ it.each(WINDOWS.slice(0, 4))(
   'has five servers’ rows outside their circle at $name',
   async (screen) => {
     const { session } = await openFreePlay(await loadProtocol('raft'));
-    expect(compose(session.store.getState(), screen).layout.docks.size).toBe(5);
+    expect(compose(session.store.getState(), screen).layout.rowSlots.size).toBe(5);
   },
 );

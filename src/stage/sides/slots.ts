@@ -1,6 +1,6 @@
-import { type Dock, dockBox, partsAt } from '../layout/docks.ts';
 import { type Box, convexHull, isClearOf, type Point } from '../layout/geometry.ts';
 import { type NodeMetrics, nodeMetrics } from '../layout/node-metrics.ts';
+import { partsAt, type RowSlot, rowSlotBox } from '../layout/row-slots.ts';
 import type { Both } from './areas.ts';
 import type { Heading } from './headings.ts';
 
@@ -8,7 +8,7 @@ import type { Heading } from './headings.ts';
 export interface ServerSlot {
   readonly point: Point;
   /** The room for the server's row and role. If absent, the role is above the disc and the row below it. */
-  readonly dock?: Dock;
+  readonly rowSlot?: RowSlot;
 }
 
 /** The layout of one side of a partition: its rectangle, its heading and its servers' slots in clockwise order. */
@@ -71,17 +71,18 @@ export const clearOutlines = (
   const reach = outlineReach(metrics) - CORNER_ALLOWANCE;
   const withoutNote = nodeMetrics('compact', metrics.radius);
   return slots.map((slot) => {
-    const { point, dock } = slot;
-    if (dock?.side !== 'left' && dock?.side !== 'right') return slot;
-    const { left, right } = dockBox(metrics, { ...dock, setback: 0 });
-    const room = dock.side === 'left' ? point.x + left - area.left : area.right - point.x - right;
+    const { point, rowSlot } = slot;
+    if (rowSlot?.side !== 'left' && rowSlot?.side !== 'right') return slot;
+    const { left, right } = rowSlotBox(metrics, { ...rowSlot, setback: 0 });
+    const room =
+      rowSlot.side === 'left' ? point.x + left - area.left : area.right - point.x - right;
     const isClear = (setback: number): boolean =>
-      partsAt(withoutNote, point, { ...dock, setback })
+      partsAt(withoutNote, point, { ...rowSlot, setback })
         .slice(1)
         .every((box) => isClearOf(box, hull, reach));
-    let { setback = 0 } = dock;
+    let { setback = 0 } = rowSlot;
     while (setback + SETBACK.step <= Math.min(SETBACK.most, room) && !isClear(setback))
       setback += SETBACK.step;
-    return { point, dock: { ...dock, setback } };
+    return { point, rowSlot: { ...rowSlot, setback } };
   });
 };

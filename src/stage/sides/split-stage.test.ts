@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { arrangeStage } from '../layout/arrange-stage.ts';
-import { serverParts } from '../layout/docks.ts';
 import { boxesOverlap, distanceToBox, growBox, insideBox, type Size } from '../layout/geometry.ts';
 import { layoutStage, MAX_PHONE_PIXELS } from '../layout/layout.ts';
+import { serverParts } from '../layout/row-slots.ts';
 import { MIN_FOR_TWO_LINES } from '../nodes/glyph-geometry.ts';
 import { gapBetween } from './areas.ts';
 import { destinationAt } from './drop.ts';

@@ -4,9 +4,9 @@ import { copiesAt, placeName, separates } from '../../session/view/columns.ts';
 import type { Copy, Holdings } from '../../sim/protocol/copies.ts';
 import { CHIP, MAX_ROW_WIDTH, MORE_WIDTH, TRAY_HEIGHT } from '../chips/chip-geometry.ts';
 import { type Row, rowsOf } from '../chips/rows.ts';
-import { rowTopOf } from '../layout/docks.ts';
 import { boxAround, boxesOverlap, distanceToBox, insideBox } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
+import { rowTopOf } from '../layout/row-slots.ts';
 import type { StageView } from '../stage-view.ts';
 
 const idsOf = (copies: readonly Copy[]): string =>

@@ -83,7 +83,7 @@ export const closedCurve = (
 /** Lays a ring through the servers, wherever they have been dragged. Returns null for fewer than three. */
 export const ringGeometry = (
   { tokens, arc }: RingTopology,
-  layout: Pick<StageLayout, 'points' | 'docks' | 'size' | 'reserved'>,
+  layout: Pick<StageLayout, 'points' | 'rowSlots' | 'size' | 'reserved'>,
   texts: readonly Box[] = [],
 ): RingGeometry | null => {
   const servers = [...new Set(tokens)].flatMap((id) => layout.points.get(id) ?? []);
@@ -92,7 +92,7 @@ export const ringGeometry = (
   const centre = servers.reduce((mean, point, index) => interpolate(mean, point, 1 / (index + 1)));
   const curve = closedCurve(
     servers.map((point) => interpolate(centre, point, isVirtual ? INNER_RING_SCALE : 1)),
-    layout.docks ? 1 : FEW_SERVER_TENSIONS[servers.length],
+    layout.rowSlots ? 1 : FEW_SERVER_TENSIONS[servers.length],
   );
   const pointAt = (position: number): Point => curve(position / tokens.length);
   const trace = (from: number, to: number): string =>

@@ -10,9 +10,9 @@ import { Chip } from '../chips/Chip.tsx';
 import { TRAY_HEIGHT } from '../chips/chip-geometry.ts';
 import { Arrow } from '../labels/Marks.tsx';
 import { ROLE_TYPE, textWidth } from '../labels/text-fit.ts';
-import { rolePoint, rowTopOf } from '../layout/docks.ts';
 import { distance, interpolate, ORIGIN } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
+import { rolePoint, rowTopOf } from '../layout/row-slots.ts';
 import { nameSize } from '../nodes/glyph-geometry.ts';
 import glyph from '../nodes/NodeGlyph.module.css';
 import { Names } from '../nodes/NodeGlyph.tsx';
@@ -46,7 +46,7 @@ const OwnServer = ({
   const sourceY = layout.points.get(from ?? '')?.y ?? layout.size.height / 2;
   // On a narrow stage the row of chips is below the disc. Omit the row if it would hide the head of an arrow that comes
   // from below.
-  const hidesArrow = !layout.docks?.has(server) && sourceY > y + metrics.radius;
+  const hidesArrow = !layout.rowSlots?.has(server) && sourceY > y + metrics.radius;
   return (
     <g
       className={glyph['node']}

@@ -3,8 +3,8 @@ import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { chipOutline } from '../chips/Chip.tsx';
 import { TRAY_HEIGHT } from '../chips/chip-geometry.ts';
-import { rowTopOf } from '../layout/docks.ts';
 import type { StageLayout } from '../layout/layout.ts';
+import { rowTopOf } from '../layout/row-slots.ts';
 import { placedVotesOf, type TextLine } from './place-votes.ts';
 import styles from './VoteMarks.module.css';
 

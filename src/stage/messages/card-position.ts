@@ -13,7 +13,7 @@ const COSTS = { receiver: 1_000, sender: 100 } as const;
  * covers least, and as wide as the servers allow. Returns undefined if the stage is too narrow to show anything beside
  * the card.
  */
-export const dockCard = (
+export const messageCardPositionAtEdge = (
   { from, to }: Pick<MessageInFlight, 'from' | 'to'>,
   { clients, metrics, points, size }: StageLayout,
   scale: number,

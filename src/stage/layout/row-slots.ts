@@ -9,7 +9,7 @@ import { type NodeMetrics, nodeParts } from './node-metrics.ts';
  * A row slot: the room for a server's row of chips outside the circle. A server without one has its role above its disc
  * and its row below.
  */
-export interface Dock {
+export interface RowSlot {
   readonly side: 'left' | 'right' | 'above' | 'below';
   readonly width: number;
   /** The row's extra distance from the disc, so that it clears a quorum's slanting outline. */
@@ -29,7 +29,7 @@ export interface DockedLayout {
   readonly metrics: NodeMetrics;
   /** The centres of servers' discs and clients' cards. */
   readonly points: ReadonlyMap<NodeId, Point>;
-  readonly docks?: ReadonlyMap<NodeId, Dock> | undefined;
+  readonly rowSlots?: ReadonlyMap<NodeId, RowSlot> | undefined;
   /**
    * True if regions are drawn as named boxes, so that no node needs to show its own region. Zooming clears the flag,
    * since a box's name can leave the stage.
@@ -38,7 +38,7 @@ export interface DockedLayout {
 }
 
 /** The gap between a disc and its row slot, through which a quorum's outline passes. */
-export const DOCK_GAP = 15;
+export const ROW_SLOT_GAP = 15;
 
 /**
  * The height of a role's line of text, the baseline's offset within that line, and the width reserved for a role beside
@@ -50,68 +50,73 @@ const ROLE_PADDING = 4;
 /** A role starts this much nearer to its disc than the row does, so that it does not seem to label a chip. */
 const ROLE_TUCK = 9;
 
-const isBeside = ({ side }: Dock): boolean => side === 'left' || side === 'right';
+const isBeside = ({ side }: RowSlot): boolean => side === 'left' || side === 'right';
 
 /** Returns the box of a row slot, relative to the centre of its disc. */
-export const dockBox = ({ radius }: NodeMetrics, dock: Dock): Box => {
-  const { setback = 0, side, width } = dock;
-  const reach = radius + DOCK_GAP + setback;
+export const rowSlotBox = ({ radius }: NodeMetrics, rowSlot: RowSlot): Box => {
+  const { setback = 0, side, width } = rowSlot;
+  const reach = radius + ROW_SLOT_GAP + setback;
   const sign = side === 'left' || side === 'above' ? -1 : 1;
-  const centre = isBeside(dock)
+  const centre = isBeside(rowSlot)
     ? { x: sign * (reach + width / 2), y: 0 }
     : { x: 0, y: sign * (reach + TRAY_HEIGHT / 2) };
   return boxAround(centre, width / 2, TRAY_HEIGHT / 2);
 };
 
-const roleBox = (metrics: NodeMetrics, dock: Dock): Box => {
-  const row = dockBox(metrics, dock);
+const roleBox = (metrics: NodeMetrics, rowSlot: RowSlot): Box => {
+  const row = rowSlotBox(metrics, rowSlot);
   const { height, width } = ROLE_LINE;
-  if (isBeside(dock) || dock.isStacked) {
-    const top = dock.side === 'above' ? row.top - height - ROLE_PADDING : row.bottom;
+  if (isBeside(rowSlot) || rowSlot.isStacked) {
+    const top = rowSlot.side === 'above' ? row.top - height - ROLE_PADDING : row.bottom;
     return { ...row, top, bottom: top + height };
   }
-  const left = metrics.radius + DOCK_GAP + (dock.roleSetback ?? 0);
-  const top = dock.side === 'above' ? row.bottom + ROLE_PADDING : row.top - ROLE_PADDING - height;
+  const left = metrics.radius + ROW_SLOT_GAP + (rowSlot.roleSetback ?? 0);
+  const top =
+    rowSlot.side === 'above' ? row.bottom + ROLE_PADDING : row.top - ROLE_PADDING - height;
   return { left, right: left + width, top, bottom: top + height };
 };
 
 /** Returns the boxes that a server reserves: its disc, its row with the note and, if it has a row slot, its role. */
-export const partsAt = (metrics: NodeMetrics, point: Point, dock?: Dock): readonly Box[] => {
-  if (dock === undefined) return nodeParts(metrics, point);
-  const row = dockBox(metrics, dock);
-  const reach = metrics.radius + DOCK_GAP / 2;
+export const partsAt = (metrics: NodeMetrics, point: Point, rowSlot?: RowSlot): readonly Box[] => {
+  if (rowSlot === undefined) return nodeParts(metrics, point);
+  const row = rowSlotBox(metrics, rowSlot);
+  const reach = metrics.radius + ROW_SLOT_GAP / 2;
   const note = metrics.detail === 'full' ? NOTE_HEIGHT : 0;
   return [
     boxAround(ORIGIN, reach, reach),
-    dock.side === 'below' ? { ...row, bottom: row.bottom + note } : { ...row, top: row.top - note },
-    roleBox(metrics, dock),
+    rowSlot.side === 'below'
+      ? { ...row, bottom: row.bottom + note }
+      : { ...row, top: row.top - note },
+    roleBox(metrics, rowSlot),
   ].map((box) => moveBox(box, point));
 };
 
 /** Returns the boxes that a server of a layout reserves. */
-export const serverParts = ({ docks, metrics, points }: DockedLayout, id: NodeId): readonly Box[] =>
-  partsAt(metrics, points.get(id) ?? ORIGIN, docks?.get(id));
+export const serverParts = (
+  { rowSlots, metrics, points }: DockedLayout,
+  id: NodeId,
+): readonly Box[] => partsAt(metrics, points.get(id) ?? ORIGIN, rowSlots?.get(id));
 
 /** Returns the top of a server's row, relative to the centre of its disc. */
-export const rowTopOf = ({ docks, metrics }: DockedLayout, id: NodeId): number => {
-  const dock = docks?.get(id);
-  return dock ? dockBox(metrics, dock).top : rowTop(metrics);
+export const rowTopOf = ({ rowSlots, metrics }: DockedLayout, id: NodeId): number => {
+  const rowSlot = rowSlots?.get(id);
+  return rowSlot ? rowSlotBox(metrics, rowSlot).top : rowTop(metrics);
 };
 
 /**
  * Returns the top of the line for a row's note, relative to the row's top. The note is above the row, unless the row is
  * below its disc.
  */
-export const noteTopOf = ({ docks }: DockedLayout, id: NodeId, hasChips: boolean): number => {
+export const noteTopOf = ({ rowSlots }: DockedLayout, id: NodeId, hasChips: boolean): number => {
   if (!hasChips) return (TRAY_HEIGHT - NOTE_HEIGHT) / 2;
-  const { isStacked = false, side = 'below' } = docks?.get(id) ?? {};
+  const { isStacked = false, side = 'below' } = rowSlots?.get(id) ?? {};
   const role = isStacked ? ROLE_LINE.height : 0;
   return side === 'below' ? TRAY_HEIGHT + role : -NOTE_HEIGHT - role;
 };
 
 /** Returns the middle of a role's baseline, relative to the centre of its disc. A long role moves in from the stage's edge. */
 export const rolePoint = (
-  { docks, metrics, points, size }: DockedLayout,
+  { rowSlots, metrics, points, size }: DockedLayout,
   id: NodeId,
   width: number,
 ): Point => {
@@ -119,14 +124,14 @@ export const rolePoint = (
   const { radius } = metrics;
   const padded = width + 2 * ROLE_PADDING;
   const stage = { left: Math.min(-x, -radius), right: Math.max(size.width - x, radius) };
-  const dock = docks?.get(id);
-  if (dock === undefined) return { x: centreWithin(stage, padded), y: roleAbove(metrics) };
-  const { left, right, top } = roleBox(metrics, dock);
-  if (dock.isStacked) return { x: centreWithin(stage, padded), y: top + ROLE_LINE.baseline };
-  const tuck = isBeside(dock) ? ROLE_TUCK : 0;
+  const rowSlot = rowSlots?.get(id);
+  if (rowSlot === undefined) return { x: centreWithin(stage, padded), y: roleAbove(metrics) };
+  const { left, right, top } = roleBox(metrics, rowSlot);
+  if (rowSlot.isStacked) return { x: centreWithin(stage, padded), y: top + ROLE_LINE.baseline };
+  const tuck = isBeside(rowSlot) ? ROLE_TUCK : 0;
   return {
     x:
-      dock.side === 'left'
+      rowSlot.side === 'left'
         ? Math.max(right + tuck - padded / 2, stage.left + padded / 2)
         : Math.min(left - tuck + padded / 2, stage.right - padded / 2),
     y: top + ROLE_LINE.baseline,
@@ -134,9 +139,9 @@ export const rolePoint = (
 };
 
 /** Returns the width that is reserved for a server's role. */
-export const roleRoom = ({ docks, metrics }: DockedLayout, id: NodeId): number => {
-  const dock = docks?.get(id);
-  const { left, right } = dock ? roleBox(metrics, dock) : metrics.box;
+export const roleRoom = ({ rowSlots, metrics }: DockedLayout, id: NodeId): number => {
+  const rowSlot = rowSlots?.get(id);
+  const { left, right } = rowSlot ? roleBox(metrics, rowSlot) : metrics.box;
   return right - left;
 };
 
@@ -150,5 +155,5 @@ export const secondRolePoint = (layout: DockedLayout, id: NodeId, width: number)
  * Returns 1 if a paused server's badge goes on its right, or -1 if it goes on the left because the server's labels are
  * on the right.
  */
-export const badgeDirection = ({ docks }: DockedLayout, id: NodeId): number =>
-  (docks?.get(id)?.side ?? 'left') === 'left' ? 1 : -1;
+export const badgeDirection = ({ rowSlots }: DockedLayout, id: NodeId): number =>
+  (rowSlots?.get(id)?.side ?? 'left') === 'left' ? 1 : -1;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { layoutStage } from '../layout/layout.ts';
 import { planStage } from '../layout/stage-plan.ts';
-import { dockCard } from './dock-card.ts';
+import { messageCardPositionAtEdge } from './card-position.ts';
 
 it.each([3, 5, 7, 9])('never covers a message’s receiver among %i servers', (length) => {
   const servers = Array.from({ length }, (_, index) => `n${index + 1}`);
@@ -12,7 +12,7 @@ it.each([3, 5, 7, 9])('never covers a message’s receiver among %i servers', (l
     );
     for (const from of servers)
       for (const [to, { x }] of layout.points) {
-        const { left, width } = dockCard({ from, to }, layout, 1);
+        const { left, width } = messageCardPositionAtEdge({ from, to }, layout, 1);
         expect(Math.max(left - x, x - left - width)).toBeGreaterThanOrEqual(layout.metrics.radius);
       }
   }
