@@ -1,7 +1,7 @@
 import type { Micros } from '../../sim/data/time.ts';
 import type { MonitorSetup } from '../../sim/protocol/monitor.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
-import { breaches, LastBreach } from './breaches.ts';
+import { brokenAssumptions, LastBrokenAssumption } from './broken-assumptions.ts';
 import { DiskWrites } from './disk-writes.ts';
 import { Reachability } from './reachability.ts';
 import type { Timing } from './terms.ts';
@@ -44,8 +44,8 @@ export class Deadline {
   readonly #patienceMicros: Micros;
   readonly #isAsynchronous: boolean;
   readonly #isLocal: boolean;
-  readonly #breach = new LastBreach();
-  readonly #pause = new LastBreach();
+  readonly #breach = new LastBrokenAssumption();
+  readonly #pause = new LastBrokenAssumption();
   /** The factor by which the current round trip exceeds the patience, and its largest value so far. */
   #slowdown = 1;
   #worstSlowdown = 1;
@@ -70,7 +70,7 @@ export class Deadline {
     const hasNewSettings = timeliness.observe(record);
     if (!reach.observe(record) && !hasNewSettings) return false;
     const running = reach.cluster.servers.filter((node) => reach.runs(node));
-    const { breach, roundTripMicros } = this.#isLocal
+    const { brokenAssumption, roundTripMicros } = this.#isLocal
       ? timeliness.localPace(running)
       : timeliness.pace(running);
     const patienceMicros = this.#patienceMicros;
@@ -84,19 +84,19 @@ export class Deadline {
     const delays = this.#isLocal ? 'local delays' : 'round trips';
     const slowness =
       slowdown > 1 && !this.#isAsynchronous
-        ? breaches.slow(delays, roundTripMicros, patienceMicros)
+        ? brokenAssumptions.slow(delays, roundTripMicros, patienceMicros)
         : null;
     this.#breach.update(
       record.atMicros,
-      patienceMicros > 0 ? (breach ?? slowness) : breaches.noTime,
+      patienceMicros > 0 ? (brokenAssumption ?? slowness) : brokenAssumptions.noTime,
     );
     if (write !== null && write.endMicros - write.startMicros > patienceMicros) {
-      this.#breach.linger(write.endMicros, breaches.slowWrite(write));
+      this.#breach.linger(write.endMicros, brokenAssumptions.slowWrite(write));
       // One stalled write is no slow network, so it does not stretch the deadline.
       this.#worstSlowdown = slowdown;
     }
     const paused = reach.serversThatAre('paused');
-    this.#pause.update(record.atMicros, paused.length > 0 ? breaches.pause(paused) : null);
+    this.#pause.update(record.atMicros, paused.length > 0 ? brokenAssumptions.pause(paused) : null);
     return true;
   }
 
@@ -142,7 +142,7 @@ export class Deadline {
   }
 
   /** Returns the breach that fell within an obligation's time, if there is one. */
-  #excuseFor({ connectedMicros, runningMicros }: Since): LastBreach | null {
+  #excuseFor({ connectedMicros, runningMicros }: Since): LastBrokenAssumption | null {
     if (runningMicros > connectedMicros && this.#pause.untilMicros > connectedMicros)
       return this.#pause;
     return this.#breach.untilMicros > connectedMicros ? this.#breach : null;

@@ -5,7 +5,13 @@ import type { Cluster } from '../../sim/run/cluster.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 import { degradationIn, isLinkReset } from '../../sim/scenario/degradation.ts';
 import type { DiskSettings, Intervention } from '../../sim/scenario/intervention.ts';
-import { type Breach, breaches, clockErrorOf, formatBreach, MAX_CLOCK_ERROR } from './breaches.ts';
+import {
+  type BrokenAssumption,
+  brokenAssumptions,
+  clockErrorOf,
+  formatBrokenAssumption,
+  MAX_CLOCK_ERROR,
+} from './broken-assumptions.ts';
 import { DiskWrites } from './disk-writes.ts';
 import { Reachability } from './reachability.ts';
 
@@ -32,7 +38,7 @@ export class Stability {
   readonly #patienceMicros: Micros;
   readonly #ignoresNetwork: boolean;
   /** Lasting conditions under which progress is not guaranteed, such as a slow disk. */
-  readonly #obstacles = new Map<string, Breach>();
+  readonly #obstacles = new Map<string, BrokenAssumption>();
   readonly #initialLoss: number;
   #timelySinceMicros = 0;
   #sent = 0;
@@ -69,13 +75,13 @@ export class Stability {
   /** Returns why the run has not been timely since a quiet moment, as a clause, or null if it has. */
   excuseSince(fromMicros: Micros): string | null {
     const [obstacle] = this.#obstacles.values();
-    if (obstacle !== undefined) return formatBreach(obstacle, true);
+    if (obstacle !== undefined) return formatBrokenAssumption(obstacle, true);
     if (this.#timelySinceMicros <= fromMicros) return null;
     const messageFault =
       this.#lastMishap === 'lost'
-        ? breaches.lostMessages(`${this.#lost} of ${this.#sent} messages between servers`)
-        : breaches.slow('message delays', this.#longestDelayMicros, this.#patienceMicros);
-    return formatBreach(messageFault, false);
+        ? brokenAssumptions.lostMessages(`${this.#lost} of ${this.#sent} messages between servers`)
+        : brokenAssumptions.slow('message delays', this.#longestDelayMicros, this.#patienceMicros);
+    return formatBrokenAssumption(messageFault, false);
   }
 
   /** Marks the run as not quiet until the given time. */
@@ -121,12 +127,13 @@ export class Stability {
     if (action.kind === 'jumpClock')
       this.disturb(Math.max(this.quietSinceMicros, this.#timelySinceMicros) - action.byMicros);
     if (action.kind === 'hold' || action.kind === 'release')
-      this.#setObstacle('hold', action.kind === 'hold' ? breaches.hold : null);
+      this.#setObstacle('hold', action.kind === 'hold' ? brokenAssumptions.hold : null);
     if (action.kind === 'setClock') {
       const error = clockErrorOf(action.rate);
-      const breach = error > MAX_CLOCK_ERROR ? breaches.clock(action.node, action.rate) : null;
-      this.#setObstacle(`clock ${action.node}`, breach);
-      if (breach === null) this.stretch = Math.max(this.stretch, error);
+      const brokenAssumption =
+        error > MAX_CLOCK_ERROR ? brokenAssumptions.clock(action.node, action.rate) : null;
+      this.#setObstacle(`clock ${action.node}`, brokenAssumption);
+      if (brokenAssumption === null) this.stretch = Math.max(this.stretch, error);
       else this.slowdown = Math.max(this.slowdown, error);
     }
     if (action.kind === 'setLink' && (action.from ?? action.to) === undefined)
@@ -139,7 +146,7 @@ export class Stability {
   /** A network that loses everything is not timely, even if the servers have stopped sending. */
   #setLoss(name: string, loss: number | undefined): void {
     if (loss !== undefined && !this.#ignoresNetwork)
-      this.#setObstacle(name, loss === 1 ? breaches.totalLoss : null);
+      this.#setObstacle(name, loss === 1 ? brokenAssumptions.totalLoss : null);
   }
 
   #setDisk(node: NodeId, { latencyMicros }: Partial<DiskSettings>): void {
@@ -148,7 +155,10 @@ export class Stability {
   }
 
   #setDelay(name: string, what: string, micros: Micros, limitMicros: Micros): void {
-    this.#setObstacle(name, micros > limitMicros ? breaches.slow(what, micros, limitMicros) : null);
+    this.#setObstacle(
+      name,
+      micros > limitMicros ? brokenAssumptions.slow(what, micros, limitMicros) : null,
+    );
     this.#allowFor(micros);
   }
 
@@ -157,8 +167,8 @@ export class Stability {
       this.slowdown = Math.max(this.slowdown, delayMicros / this.#patienceMicros);
   }
 
-  #setObstacle(name: string, breach: Breach | null): void {
-    if (breach === null) this.#obstacles.delete(name);
-    else this.#obstacles.set(name, breach);
+  #setObstacle(name: string, brokenAssumption: BrokenAssumption | null): void {
+    if (brokenAssumption === null) this.#obstacles.delete(name);
+    else this.#obstacles.set(name, brokenAssumption);
   }
 }

@@ -9,7 +9,13 @@ import {
   defaultLinkSettings,
   latencyByRegion,
 } from '../../sim/scenario/scenario.ts';
-import { type Breach, breaches, clockErrorOf, MAX_CLOCK_ERROR, MAX_LOST } from './breaches.ts';
+import {
+  type BrokenAssumption,
+  brokenAssumptions,
+  clockErrorOf,
+  MAX_CLOCK_ERROR,
+  MAX_LOST,
+} from './broken-assumptions.ts';
 import type { Reachability } from './reachability.ts';
 
 /** An unbounded latency almost never exceeds this multiple of its mean. */
@@ -25,7 +31,7 @@ interface Pace {
   /** The longest round trip, including disk writes at both ends. */
   readonly roundTripMicros: Micros;
   /** The first condition other than slowness that voids a guarantee of progress. */
-  readonly breach: Breach | null;
+  readonly brokenAssumption: BrokenAssumption | null;
 }
 
 /** Tracks the settings of a run's links, disks and clocks. */
@@ -84,25 +90,31 @@ export class Timeliness {
     const queuing = nodes.find((node) => this.#disks.get(node)?.queue);
     return {
       roundTripMicros: Math.max(0, ...nodes.map((node) => this.#stepMicros(node))),
-      breach: this.#isHeld ? breaches.hold : queuing === undefined ? null : breaches.queue(queuing),
+      brokenAssumption: this.#isHeld
+        ? brokenAssumptions.hold
+        : queuing === undefined
+          ? null
+          : brokenAssumptions.queue(queuing),
     };
   }
 
   /** Measures these servers and the uncut links between them. */
   pace(nodes: readonly NodeId[]): Pace {
-    let { breach, roundTripMicros } = this.localPace(nodes);
+    let { brokenAssumption, roundTripMicros } = this.localPace(nodes);
     for (const from of nodes) {
       const rate = this.#clockRates.get(from) ?? 1;
-      if (clockErrorOf(rate) > MAX_CLOCK_ERROR) breach ??= breaches.clock(from, rate);
+      if (clockErrorOf(rate) > MAX_CLOCK_ERROR)
+        brokenAssumption ??= brokenAssumptions.clock(from, rate);
       for (const to of nodes) {
         const link = this.#settings(linkName(from, to));
         if (link === undefined || from === to || this.#reach.cluster.isCut(from, to)) continue;
-        if (link.loss + link.reordering > MAX_LOST) breach ??= breaches.lossyLinks(link);
+        if (link.loss + link.reordering > MAX_LOST)
+          brokenAssumption ??= brokenAssumptions.lossyLinks(link);
         const takes = 2 * slowest(link) + this.#stepMicros(from) + this.#stepMicros(to);
         roundTripMicros = Math.max(roundTripMicros, takes);
       }
     }
-    return { breach, roundTripMicros };
+    return { brokenAssumption, roundTripMicros };
   }
 
   #stepMicros(node: NodeId): Micros {

@@ -2,7 +2,11 @@ import { type Micros, milliseconds } from '../../sim/data/time.ts';
 import type { Tally } from '../../sim/protocol/evidence.ts';
 import type { MonitorSetup } from '../../sim/protocol/monitor.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
-import { breaches, formatBreach, LastBreach } from '../liveness/breaches.ts';
+import {
+  brokenAssumptions,
+  formatBrokenAssumption,
+  LastBrokenAssumption,
+} from '../liveness/broken-assumptions.ts';
 import { Reachability } from '../liveness/reachability.ts';
 import { Timeliness } from '../liveness/timeliness.ts';
 import { formatCount, formatDuration } from '../presentation/words.ts';
@@ -26,7 +30,7 @@ export class Health {
   readonly #deadlineMicros: Micros;
   readonly #reach: Reachability;
   readonly #timeliness: Timeliness;
-  readonly #breach = new LastBreach();
+  readonly #breach = new LastBrokenAssumption();
   #connectedMicros: Micros = Number.POSITIVE_INFINITY;
   #slowdown = 1;
   #lostMessages = 0;
@@ -47,7 +51,10 @@ export class Health {
     if (timelyMicros === connectedMicros) return [owed];
     const excuse = this.#breach.isInForce
       ? this.#breach.clause
-      : formatBreach(breaches.lostMessages(formatCount(this.#lostMessages, 'message')), false);
+      : formatBrokenAssumption(
+          brokenAssumptions.lostMessages(formatCount(this.#lostMessages, 'message')),
+          false,
+        );
     const boundMicros = Math.ceil(this.#deadlineMicros * this.#slowdown);
     return [owed, { sinceMicros: connectedMicros, boundMicros, excuse }];
   }
@@ -70,14 +77,16 @@ export class Health {
     if (!this.#reach.observe(record) && !isFault) return;
     const isConnected = this.#reach.connectsAll(this.#nodes);
     this.#connectedMicros = isConnected ? record.atMicros : Number.POSITIVE_INFINITY;
-    const { breach, roundTripMicros } = this.#timeliness.pace(this.#nodes);
+    const { brokenAssumption, roundTripMicros } = this.#timeliness.pace(this.#nodes);
     const paused = this.#reach.serversThatAre('paused');
     this.#slowdown = Math.max(1, roundTripMicros / MAX_ROUND_TRIP);
     const slowness =
-      this.#slowdown > 1 ? breaches.slow('round trips', roundTripMicros, MAX_ROUND_TRIP) : null;
+      this.#slowdown > 1
+        ? brokenAssumptions.slow('round trips', roundTripMicros, MAX_ROUND_TRIP)
+        : null;
     this.#breach.update(
       record.atMicros,
-      paused.length > 0 ? breaches.pause(paused) : (breach ?? slowness),
+      paused.length > 0 ? brokenAssumptions.pause(paused) : (brokenAssumption ?? slowness),
     );
   };
 }

@@ -191,7 +191,7 @@ function* computeAccount(shown: Run, phases: Phases<never>): Task<Episode> {
   const isLast = found !== undefined && found.atMicros >= actedAtMicros;
   const toldMicros = Math.min(limitMicros, isLast ? found.atMicros : limitMicros);
   yield;
-  const breach = found
+  const failure = found
     ? { event: found.event, nodes: found.subject.nodes }
     : { stalledEvent: operations.findLast(({ outcome }) => outcome !== 'ok')?.invokedByEvent };
   const clauses = [
@@ -200,7 +200,7 @@ function* computeAccount(shown: Run, phases: Phases<never>): Task<Episode> {
       log,
       phases,
       isLast ? records.slice(0, found.event + 1) : records,
-      breach,
+      failure,
       pairs,
     ),
     ...(found && !isLast ? [toClause(found)] : []),

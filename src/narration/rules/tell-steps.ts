@@ -22,14 +22,14 @@ const MIN_CLAUSES = 4;
 const MAX_CLAUSES_PER_INSTANT = 3;
 
 /** The failure in which a run without a rule ends. */
-interface Breach {
+interface RunFailure {
   readonly atMicros: Micros;
   /** The servers and clients that the verdict names. */
   readonly nodes: readonly NodeId[];
 }
 
 /** Returns the last result of each node that a verdict names: an election, a decision or a reply. */
-const listCited = (clauses: readonly Clause[], { nodes }: Breach): readonly Clause[] =>
+const listCited = (clauses: readonly Clause[], { nodes }: RunFailure): readonly Clause[] =>
   nodes.flatMap(
     (node) => clauses.findLast(({ content, isResult }) => isResult && content.node === node) ?? [],
   );
@@ -69,16 +69,16 @@ const isToldAgain = (
  */
 export const tellSteps = async (
   run: Run,
-  breach: Breach,
+  failure: RunFailure,
   captionsMicros: readonly Micros[],
   violationsMicros: readonly Micros[],
 ): Promise<readonly { atMicros: Micros; text: string; subject: Subject }[]> => {
   const { phases } = await loadNarrator(run.protocol);
-  const records = [...run.records.between(0, run.events.countUntil(breach.atMicros))];
+  const records = [...run.records.between(0, run.events.countUntil(failure.atMicros))];
   const all = listClauses(outcomeLogOf(run), phases, records, {
     event: records.length - 1,
-    nodes: breach.nodes,
-  }).filter(({ atMicros, isOmission }) => atMicros <= breach.atMicros && !isOmission);
+    nodes: failure.nodes,
+  }).filter(({ atMicros, isOmission }) => atMicros <= failure.atMicros && !isOmission);
   const unmatched = run.interventions.filter(({ selected }) => selected?.isDone === false);
   const isUntold = ({ atMicros, content, event, isResult }: Clause): boolean =>
     (atMicros === 0 || !captionsMicros.includes(atMicros)) &&
@@ -98,7 +98,7 @@ export const tellSteps = async (
   const last = ranked
     .filter((each) => rankOf(each) > 0 && each.atMicros > Math.max(...captionsMicros))
     .slice(0, MIN_CLAUSES);
-  const wanted = new Set([...listCited(all, breach).filter(isUntold), ...last, ...chosen]);
+  const wanted = new Set([...listCited(all, failure).filter(isUntold), ...last, ...chosen]);
   const told = groupBy([...wanted], ({ atMicros }) => `${atMicros}`).flatMap((instant) =>
     groupBy(instant, ({ content }) => content.text)
       .slice(0, MAX_CLAUSES_PER_INSTANT)

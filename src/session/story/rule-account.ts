@@ -51,12 +51,12 @@ export const tellRuleAccount = async (
   );
   const atMicros = failure.atMicros ?? run.scenario.untilMicros;
   const nodes = violations.flatMap((each) => (each.atMicros <= atMicros ? each.subject.nodes : []));
-  const breach = { atMicros, nodes };
+  const runFailure = { atMicros, nodes };
   const times = new Set([...written, ...captions].map(({ atMicros }) => atMicros));
   const steps = (
     await tellSteps(
       run,
-      breach,
+      runFailure,
       [...times],
       violations.map(({ atMicros }) => atMicros),
     )

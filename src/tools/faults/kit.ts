@@ -115,8 +115,8 @@ export const kitFaults: readonly Fault[] = [
   ),
   deadline(
     'liveness is guaranteed outside the timing assumptions',
-    '(breach ?? slowness)',
-    'breach',
+    '(brokenAssumption ?? slowness)',
+    'brokenAssumption',
   ),
   reach('liveness relies on a Byzantine node', 'else this.#byzantine.add(action.node);', ''),
   acknowledged(

@@ -6,7 +6,7 @@ import type { SlowWrite } from './disk-writes.ts';
 import { formatServers } from './reachability.ts';
 
 /** A condition under which progress is not guaranteed. */
-export interface Breach {
+export interface BrokenAssumption {
   /** The condition, phrased to follow `with` or `after`: `50% message loss`. */
   readonly cause: string;
   /** What the guarantee needs instead. */
@@ -25,60 +25,65 @@ export const clockErrorOf = (rate: number): number => Math.max(rate, 1 / rate);
 const percent = (fraction: number): string => `${Number((100 * fraction).toPrecision(3))}%`;
 
 /** The breaches that liveness monitors can report. */
-export const breaches = {
+export const brokenAssumptions = {
   hold: { cause: 'messages held back', need: 'progress needs timely delivery' },
   totalLoss: { cause: '100% message loss', need: 'progress needs messages to arrive' },
   noTime: { cause: 'these parameters', need: 'they leave no time for a round trip' },
-  slow: (what: string, micros: Micros, patienceMicros: Micros): Breach => ({
+  slow: (what: string, micros: Micros, patienceMicros: Micros): BrokenAssumption => ({
     cause: `${what} of up to ${formatDuration(micros)}`,
     need: `the guarantee allows ${formatDuration(patienceMicros)}`,
   }),
-  lossyLinks: ({ loss, reordering }: Pick<LinkSettings, 'loss' | 'reordering'>): Breach => ({
+  lossyLinks: ({
+    loss,
+    reordering,
+  }: Pick<LinkSettings, 'loss' | 'reordering'>): BrokenAssumption => ({
     cause: [
       ...(loss > 0 ? [`${percent(loss)} message loss`] : []),
       ...(reordering > 0 ? [`${percent(reordering)} reordering`] : []),
     ].join(' and '),
     need: `the guarantee allows ${percent(MAX_LOST)}`,
   }),
-  lostMessages: (messages: string): Breach => ({
+  lostMessages: (messages: string): BrokenAssumption => ({
     cause: `the loss of ${messages}`,
     need: 'the guarantee needs a period without loss',
   }),
-  queue: (node: NodeId): Breach => ({
+  queue: (node: NodeId): BrokenAssumption => ({
     cause: `writes queuing at ${node}’s disk`,
     need: 'progress needs disks that keep up',
   }),
-  slowWrite: ({ endMicros, node, startMicros }: SlowWrite): Breach => ({
+  slowWrite: ({ endMicros, node, startMicros }: SlowWrite): BrokenAssumption => ({
     cause: `${node}’s disk write of up to ${formatDuration(endMicros - startMicros)}, begun at ${formatDuration(startMicros)}`,
     need: 'progress needs disks that keep up',
   }),
-  clock: (node: NodeId, rate: number): Breach => ({
+  clock: (node: NodeId, rate: number): BrokenAssumption => ({
     cause: `${node}’s clock running at ${rate} times its rate`,
     need: `the guarantee allows ${1 / MAX_CLOCK_ERROR} to ${MAX_CLOCK_ERROR}`,
   }),
-  pause: (nodes: readonly NodeId[]): Breach => ({
+  pause: (nodes: readonly NodeId[]): BrokenAssumption => ({
     cause: `a pause of ${formatServers(nodes)}`,
     need: 'progress needs servers that respond',
   }),
 } as const;
 
 /** Remembers the latest breach, and when it ended. */
-export class LastBreach {
+export class LastBrokenAssumption {
   /** Infinite while the breach lasts, and 0 if there has been none. */
   untilMicros: Micros = 0;
-  #breach: Breach | null = null;
+  #breach: BrokenAssumption | null = null;
   #lingersMicros: Micros = 0;
 
   /** States the breach that is in force from now on, or null for none. */
-  update(nowMicros: Micros, breach: Breach | null): void {
-    if (breach !== null) [this.#breach, this.untilMicros] = [breach, Number.POSITIVE_INFINITY];
+  update(nowMicros: Micros, brokenAssumption: BrokenAssumption | null): void {
+    if (brokenAssumption !== null)
+      [this.#breach, this.untilMicros] = [brokenAssumption, Number.POSITIVE_INFINITY];
     else if (this.isInForce) this.untilMicros = Math.max(nowMicros, this.#lingersMicros);
   }
 
   /** States a breach that ends by itself at a known time. */
-  linger(untilMicros: Micros, breach: Breach): void {
+  linger(untilMicros: Micros, brokenAssumption: BrokenAssumption): void {
     this.#lingersMicros = Math.max(this.#lingersMicros, untilMicros);
-    if (untilMicros > this.untilMicros) [this.#breach, this.untilMicros] = [breach, untilMicros];
+    if (untilMicros > this.untilMicros)
+      [this.#breach, this.untilMicros] = [brokenAssumption, untilMicros];
   }
 
   get isInForce(): boolean {
@@ -87,10 +92,12 @@ export class LastBreach {
 
   /** The latest breach as a clause, or null if there has been none. */
   get clause(): string | null {
-    return this.#breach && formatBreach(this.#breach, this.isInForce);
+    return this.#breach && formatBrokenAssumption(this.#breach, this.isInForce);
   }
 }
 
 /** Formats a breach as the assumption of a verdict: `with 50% message loss: the guarantee allows 20%`. */
-export const formatBreach = ({ cause, need }: Breach, isInForce: boolean): string =>
-  `${isInForce ? 'with' : 'after'} ${cause}: ${need}`;
+export const formatBrokenAssumption = (
+  { cause, need }: BrokenAssumption,
+  isInForce: boolean,
+): string => `${isInForce ? 'with' : 'after'} ${cause}: ${need}`;
