@@ -8,7 +8,11 @@ export { planExperiment } from './experiments/plan.ts';
 export { isAskedAtOnce } from './experiments/turns.ts';
 export { readActions } from './replay/actions.ts';
 export { resolve } from './replay/resolve.ts';
-export { changePlacedSetup, NO_REGIONS, offersPlacement } from './setup/change-placement.ts';
+export {
+  changePlacedSetup,
+  NO_REGIONS,
+  supportsRegionPlacement,
+} from './setup/change-placement.ts';
 export {
   type Difference,
   differencesOf,

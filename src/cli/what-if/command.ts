@@ -16,11 +16,11 @@ import {
   formatOwnQuestion,
   formatQuestion,
   loadTables,
-  offersFailures,
   placedSetupOf,
   type Question,
   questionOf,
   supportedFollowUpsOf,
+  supportsFailureTable,
   tableRequestOf,
   type WhatIfFollowUp,
 } from '../../narration/what-if.ts';
@@ -169,7 +169,7 @@ export const whatIfCommand = defineCommand(async (args, { progress, write, write
     rulesOff: [...new Set([...(scenario.rulesOff ?? []), ...parseList(values.rulesOff)])],
   };
   await refuseIdleChanges(protocol, { ...scenario, rulesOff: setup.rulesOff }, values);
-  const questions = listQuestions(tables, offersFailures(protocol, setup));
+  const questions = listQuestions(tables, supportsFailureTable(protocol, setup));
   if (id !== undefined && !questions.some((each) => each.id === id))
     throw new UsageError(
       `${protocol.title} has no question "${id}". ${questions.length > 0 ? `Choose ${formatAlternatives(questions.map((each) => `"${each.id}"`))}.` : 'Use --role, --fault and --afterwards.'}`,

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { WORLD_REGIONS } from '../../sim/scenario/world-regions.ts';
 import { type Conflict, findConflicts } from './conflicts.ts';
-import { OFFERS } from './offers.ts';
+import { DESIGN_OPTIONS } from './design-options.ts';
 import { DESIGN_PROTOCOLS, DESIGN_SIZES, type Design, type Requirement } from './problem.ts';
 
 /** A learner's answer to a problem. */
@@ -33,7 +33,7 @@ export const designSchema: v.GenericSchema<unknown, Design> = v.pipe(
   v.check(
     ({ modes, protocol }) =>
       Object.entries(modes).every(([name, value]) =>
-        OFFERS[protocol].modes.some(
+        DESIGN_OPTIONS[protocol].modes.some(
           (mode) => mode.name === name && mode.values.some((each) => each.value === value),
         ),
       ),

@@ -11,7 +11,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
-import { modesOfDesign, OFFERS } from './offers.ts';
+import { DESIGN_OPTIONS, modesOfDesign } from './design-options.ts';
 import type { Design, Problem } from './problem.ts';
 
 /** A design as it runs. */
@@ -47,7 +47,7 @@ export const buildDesign = (
     ...users.map((region, index) => [`c${index + 1}`, region] as const),
   ]);
   const wanted =
-    OFFERS[design.protocol].roles === 'leader'
+    DESIGN_OPTIONS[design.protocol].roles === 'leader'
       ? (design.servers.find((region) => region === design.leader) ?? design.servers[0])
       : undefined;
   const base = { ...usual, ...setParameters(protocol, usual, modes), ...STEADY_DISK };

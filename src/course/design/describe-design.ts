@@ -1,7 +1,7 @@
 import { spellNumber } from '../../kit/presentation/why-not.ts';
 import { formatList } from '../../kit/presentation/words.ts';
 import { formatRegion } from '../../sim/scenario/regions.ts';
-import { modesOfDesign, OFFERS, rolesOf } from './offers.ts';
+import { DESIGN_OPTIONS, modesOfDesign, rolesOf } from './design-options.ts';
 import type { Design } from './problem.ts';
 
 /** Says where the servers are. Where their order decides their roles, only neighbours are counted together. */
@@ -26,7 +26,7 @@ export const describeDesign = (design: Design): string => {
   const modes = modesOfDesign(design).map(
     ({ label, value, values }) => `${label} ${values.find((each) => each.value === value)?.label}`,
   );
-  const [{ title }, roles] = [OFFERS[design.protocol], rolesOf(design)];
+  const [{ title }, roles] = [DESIGN_OPTIONS[design.protocol], rolesOf(design)];
   const leader = design.servers.find((each) => each === design.leader) ?? design.servers[0] ?? '';
   const details = roles === 'leader' ? [...modes, `Leader in ${formatRegion(leader)}`] : modes;
   return `${title} ${describePlacement(design.servers, roles === 'order' || roles === 'ring')} (${details.join('; ')})`;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { Run } from '../../sim/run/run.ts';
-import { rolesOf } from './offers.ts';
+import { rolesOf } from './design-options.ts';
 import { DESIGN_PROTOCOLS } from './problem.ts';
 import { designSeeds, drawDesign, drawUsers } from './testing/random-design.ts';
 import { runFailures, summariseRows } from './testing/run-failures.ts';

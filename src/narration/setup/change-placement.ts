@@ -28,7 +28,7 @@ export const NO_REGIONS: Regions = { names: [], latencyMicros: [] };
  * Whether the user can assign a cluster's nodes to regions. It is not possible in a story, whose times would not suit
  * other distances.
  */
-export const offersPlacement = (protocol: Protocol, scenario: Scenario): boolean =>
+export const supportsRegionPlacement = (protocol: Protocol, scenario: Scenario): boolean =>
   isFreePlay(scenario) &&
   protocol.scenarios.length > 0 &&
   protocol.regionsParameter === undefined &&
@@ -40,7 +40,7 @@ export const offersPlacement = (protocol: Protocol, scenario: Scenario): boolean
  * the nodes stay where they are.
  */
 const resizePlacement = (protocol: Protocol, before: Scenario, after: Scenario): Regions => {
-  if (!offersPlacement(protocol, after)) return NO_REGIONS;
+  if (!supportsRegionPlacement(protocol, after)) return NO_REGIONS;
   const ready = findReadyPlacement(before);
   const servers = Object.entries(ready ? layOut(protocol, ready, after) : {}).filter(([id]) =>
     isServerId(id),
@@ -96,7 +96,7 @@ export const changePlacedSetup = (
   changes: ScenarioChanges,
 ): Scenario => {
   const changed = changeSetup(protocol, before, changes);
-  if (![before, changed].some((each) => isPlaced(each) && offersPlacement(protocol, each)))
+  if (![before, changed].some((each) => isPlaced(each) && supportsRegionPlacement(protocol, each)))
     return changed;
   const after =
     changes.regions === undefined && changed.nodes !== before.nodes

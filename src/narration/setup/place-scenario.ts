@@ -4,7 +4,7 @@ import { isPlaced } from '../../sim/scenario/regions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { type Placement, regionsFor, type WorldRegion } from '../../sim/scenario/world-regions.ts';
 import { clientIds, serverIds } from '../../sim/world/nodes.ts';
-import { changePlacedSetup, followRegions, offersPlacement } from './change-placement.ts';
+import { changePlacedSetup, followRegions, supportsRegionPlacement } from './change-placement.ts';
 import { firstLeaderOf } from './first-leader.ts';
 import { countReplicas, placementOf, serverRegionsOf, withServersIn } from './placement.ts';
 import type { ScenarioChanges } from './rebase.ts';
@@ -153,7 +153,7 @@ export const changeKeepingLeader = (
   changes: ScenarioChanges,
 ): Scenario => {
   const after = changePlacedSetup(protocol, before, changes);
-  if (!isPlaced(after) || !offersPlacement(protocol, after)) return after;
+  if (!isPlaced(after) || !supportsRegionPlacement(protocol, after)) return after;
   if (changes.regions || findSetupProblem(protocol, after)) return after;
   const region = leaderRegionOf(protocol, before);
   if (region === undefined || serverRegionsOf(after).includes(region))

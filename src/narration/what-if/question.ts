@@ -6,7 +6,7 @@ import { isPlaced } from '../../sim/scenario/regions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { arrangeOperations } from '../cluster/named-operations.ts';
 import type { FailureScope } from '../failures/failure.ts';
-import { offersPlacement } from '../setup/change-placement.ts';
+import { supportsRegionPlacement } from '../setup/change-placement.ts';
 import { SERVER_FAILURES } from '../text/destruction.ts';
 
 /** The faults that a What if table can ask about, each with its wording in the question. */
@@ -78,13 +78,14 @@ export const failureScopeOf = ({ id }: Question): FailureScope | undefined =>
  * Whether the questions about failures can be asked of a cluster. It must be a key-value store whose servers have
  * regions, or can be given regions.
  */
-export const offersFailures = (protocol: Protocol, scenario: Scenario): boolean =>
+export const supportsFailureTable = (protocol: Protocol, scenario: Scenario): boolean =>
   protocol.operations.includes('put') &&
   protocol.operations.includes('get') &&
   protocol.readsReturn !== 'beliefs' &&
   // Transactions span several shards, but each failure run uses one key and so would test only one shard.
   requestsOf(protocol).request?.kind !== 'transaction' &&
-  (isPlaced(scenario) || offersPlacement(protocol, { ...scenario, freePlay: {}, captions: [] }));
+  (isPlaced(scenario) ||
+    supportsRegionPlacement(protocol, { ...scenario, freePlay: {}, captions: [] }));
 
 /** Formats a question: `What if the leader crashes, and a read follows?` */
 export const formatQuestion = (question: Question): string => {

@@ -12,7 +12,10 @@ export interface SavablePicture {
 export const shownPictures = createGlobalStore<readonly SavablePicture[]>(() => []);
 
 /** Lists a view's picture in Share's menu, while the view is mounted and has one. */
-export const useOfferPicture = (name: string, save: SavablePicture['save'] | null): void => {
+export const useRegisterSavablePicture = (
+  name: string,
+  save: SavablePicture['save'] | null,
+): void => {
   const latest = useRef(save);
   latest.current = save;
   const isShown = save !== null;

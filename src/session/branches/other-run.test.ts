@@ -10,7 +10,12 @@ import { openFreePlay } from '../testing/open-free-play.ts';
 import { openForPair } from '../two-clusters/testing/open-pair.ts';
 import { secondClusterOf, toSharedTree } from './branches.ts';
 import { indistinguishableRunBranchOf } from './indistinguishable-run-branch.ts';
-import { backToMyRun, canOfferOtherRun, isAsOffered, showOtherRun } from './other-run.ts';
+import {
+  backToMyRun,
+  canSuggestIndistinguishableRun,
+  isAsOffered,
+  showOtherRun,
+} from './other-run.ts';
 import { fromSharedTree } from './rebuild-tree.ts';
 
 const momentOf = ({ playback }) => [playback.theRun().nowMicros, playback.theRun().fingerprint()];
@@ -22,7 +27,7 @@ const openOtherRun = async () => {
   settle();
   session.select({ kind: 'node', id: 'n3' });
   const home = momentOf(session);
-  expect(canOfferOtherRun(session.store.getState(), 'n3')).toBe(true);
+  expect(canSuggestIndistinguishableRun(session.store.getState(), 'n3')).toBe(true);
   showOtherRun(
     session,
     findIndistinguishableRun(run().protocol, { ...session.currentPlace(), observer: 'n3' }),
@@ -37,7 +42,7 @@ it('shows the other run at the same moment, as one undo step', async () => {
   expect(state().selection).toEqual({ kind: 'node', id: 'n3' });
   expect(state().aside).toContain('n3 cannot tell this run from yours');
   expect([isAsOffered(state(), 'n3'), isAsOffered(state(), 'n4')]).toEqual([true, false]);
-  expect(canOfferOtherRun(state(), 'n3')).toBe(false);
+  expect(canSuggestIndistinguishableRun(state(), 'n3')).toBe(false);
   session.undo();
   expect([momentOf(session), indistinguishableRunBranchOf(state().tree), state().aside]).toEqual([
     home,
@@ -118,7 +123,7 @@ it.each(['first', 'second'])(
     session.inspect({ kind: 'node', id: 'n3' });
     const home = [first, second].map(momentOf);
     const { protocol } = session.playback.theRun();
-    expect(canOfferOtherRun(session.store.getState(), 'n3')).toBe(true);
+    expect(canSuggestIndistinguishableRun(session.store.getState(), 'n3')).toBe(true);
     await showOtherRun(
       session,
       findIndistinguishableRun(protocol, { ...session.currentPlace(), observer: 'n3' }),

@@ -1,6 +1,6 @@
 /* The changes that a learner can make to a design. Servers are named by their index. */
 
-import { modesOfDesign, OFFERS } from '../../course/design/offers.ts';
+import { DESIGN_OPTIONS, modesOfDesign } from '../../course/design/design-options.ts';
 import { DESIGN_SIZES, type Design, type DesignProtocol } from '../../course/design/problem.ts';
 import type { WorldRegion } from '../../sim/scenario/world-regions.ts';
 
@@ -35,7 +35,7 @@ export const addServer = (design: Design, region: WorldRegion): Design => {
 export const removeServer = (design: Design, index: number, leaderIndex = -1): Design => {
   const { servers } = design;
   if (servers.length <= DESIGN_SIZES.minimum) return design;
-  if (OFFERS[design.protocol].roles === 'order')
+  if (DESIGN_OPTIONS[design.protocol].roles === 'order')
     return { ...design, servers: servers.toSpliced(index, 1) };
   // Keep the winner of the first election at its index and in its region. Otherwise building the design would rename
   // every server.
@@ -56,7 +56,7 @@ export const moveServer = (
 ): Design => ({
   ...design,
   servers: design.servers.with(index, region),
-  ...(isLeader && OFFERS[design.protocol].roles === 'leader' && { leader: region }),
+  ...(isLeader && DESIGN_OPTIONS[design.protocol].roles === 'leader' && { leader: region }),
 });
 
 /** Moves a server to another index in the design's list. */

@@ -106,7 +106,7 @@ it('offers only chapters that exist', () => {
 });
 
 /** Presses the main button for as long as it acts on the cluster, and returns its labels. */
-const offersAfter = async ({ follow, run, session, settle }) => {
+const suggestionsAfter = async ({ follow, run, session, settle }) => {
   const labels = [];
   for (follow(); labels.length < 10; follow()) {
     const { kind, name = kind } = nextStepOf(run());
@@ -128,13 +128,13 @@ it('skips the side on which the user has written, even through a new client', as
     ],
   });
   writeNow({ client: null, server: 'n2' }, play.session);
-  expect(await offersAfter(play)).toEqual(['Send to n4', 'Heal the network']);
+  expect(await suggestionsAfter(play)).toEqual(['Send to n4', 'Heal the network']);
 });
 
 it('carries out the advice of an ending', async () => {
   const play = await openFreePlay(primaryBackup, undefined, { parameters: { failover: 'manual' } });
   play.session.intervene({ kind: 'kill', node: 'n1' });
-  expect(await offersAfter(play)).toEqual(['Promote n2', 'Send a request', 'Restart n1']);
+  expect(await suggestionsAfter(play)).toEqual(['Promote n2', 'Send a request', 'Restart n1']);
 });
 
 it('names a timeout that is too short for the network, and scales it', async () => {

@@ -1,10 +1,10 @@
 import { episodeAt, type Task } from '../../narration/index.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { runInSlices, type SlicedTask } from '../moments/slices.ts';
-import type { MainOffer } from './rank-offers.ts';
+import type { MainButtonSuggestion } from './rank-suggestions.ts';
 import { findRemedy } from './remedy.ts';
 
-const SEARCHING: MainOffer = { kind: 'wait', isForRemedy: true };
+const SEARCHING: MainButtonSuggestion = { kind: 'wait', isForRemedy: true };
 
 /**
  * Searches, between frames, for the remedy of one ending at a time. A remedy is a change of setup that removes what
@@ -15,33 +15,33 @@ interface RemedySearch {
    * Returns the main button's suggestion for a run's ending: the remedy, `wait` while the search is running, or null if
    * there is no remedy.
    */
-  readonly offerAt: (run: Run) => MainOffer | null;
+  readonly offerAt: (run: Run) => MainButtonSuggestion | null;
   readonly cancel: () => void;
 }
 
 /** Creates a search, which calls `onDone` when it has an answer. */
 export const createRemedySearch = (onDone: () => void): RemedySearch => {
   let searched: ReturnType<typeof episodeAt> = null;
-  let offer: MainOffer | null = null;
+  let suggestion: MainButtonSuggestion | null = null;
   let task: SlicedTask | undefined;
 
   function* search(steps: ReturnType<typeof findRemedy>): Task<void> {
     const step = yield* steps;
-    offer = step && { kind: 'step', step };
+    suggestion = step && { kind: 'step', step };
     onDone();
   }
 
   return {
     offerAt(run) {
-      if (episodeAt(run) === searched) return offer;
+      if (episodeAt(run) === searched) return suggestion;
       task?.cancel();
-      [searched, offer] = [episodeAt(run), SEARCHING];
+      [searched, suggestion] = [episodeAt(run), SEARCHING];
       task = runInSlices(search(findRemedy(run)));
-      return offer;
+      return suggestion;
     },
     cancel() {
       task?.cancel();
-      if (offer === SEARCHING) searched = null;
+      if (suggestion === SEARCHING) searched = null;
     },
   };
 };

@@ -33,7 +33,7 @@ export const hasTraffic = ({ clients }: Scenario, atMicros: Micros): boolean =>
   clients.some(({ workload }) => workload && isWorkloadActive(workload, atMicros + 1));
 
 /** Returns true if the user can turn background traffic on in this run. */
-export const offersTraffic = ({ protocol, scenario }: Run): boolean =>
+export const supportsBackgroundTraffic = ({ protocol, scenario }: Run): boolean =>
   isFreePlay(scenario) && scenario.clients.length > 0 && trafficOf(protocol) !== null;
 
 /** Returns when a client is next due to issue a request by itself, or infinity. */

@@ -4,7 +4,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { usePageLayout } from '../page/layout.ts';
 import { readStored, writeStored } from '../storage/local.ts';
 import type { Session } from '../store.ts';
-import { offersRolePlay } from './offer.ts';
+import { hasRolePlayLink } from './offer.ts';
 
 const STORAGE_KEY = 'quorate.invited';
 
@@ -24,7 +24,7 @@ const hasElectionEnded = (run: Run): boolean => {
 export const isInvitationDue = (run: Run, invitedIn: Scenario | null): boolean =>
   run.protocol.id === 'raft' &&
   (invitedIn ? invitedIn === run.scenario : readStored(STORAGE_KEY) === null) &&
-  offersRolePlay(run.protocol.id) &&
+  hasRolePlayLink(run.protocol.id) &&
   !usePageLayout.getState().isPresenting &&
   hasElectionEnded(run);
 

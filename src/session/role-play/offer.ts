@@ -5,9 +5,9 @@ import { hasRolePlayCode } from '../../standalone/page.ts';
  * Returns true if this page links to a protocol's role play. An exported HTML file includes only the role play of its
  * own protocol.
  */
-export const offersRolePlay = (protocol: string): boolean =>
+export const hasRolePlayLink = (protocol: string): boolean =>
   hasRolePlay(protocol) && hasRolePlayCode(protocol);
 
 /** Lists the role plays that this page links to, in their order. */
 export const listRolePlays = (): readonly (typeof ROLE_PLAYS)[number][] =>
-  ROLE_PLAYS.filter(({ protocol }) => offersRolePlay(protocol));
+  ROLE_PLAYS.filter(({ protocol }) => hasRolePlayLink(protocol));

@@ -85,7 +85,7 @@ const PRIVATE: Readonly<Record<string, readonly Field[]>> = {
   ],
   derived: [
     'harm',
-    'mainOffer',
+    'mainSuggestion',
     'isSeekingRule',
     'movable',
     'immovableReason',

@@ -1,4 +1,4 @@
-import { moveNode, offersPlacement, placementOf } from '../../narration/setup.ts';
+import { moveNode, placementOf, supportsRegionPlacement } from '../../narration/setup.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { WorldRegion } from '../../sim/scenario/world-regions.ts';
 import type { Session } from '../store.ts';
@@ -10,7 +10,7 @@ export const moveToRegion = (session: Session, id: NodeId, region: WorldRegion):
   const { run } = session.store.getState();
   if (run === null) return;
   const { protocol, scenario } = run;
-  if (!offersPlacement(protocol, scenario))
+  if (!supportsRegionPlacement(protocol, scenario))
     session.announce('Nodes can change regions only in free play.');
   else if (!(id in placementOf(scenario)))
     session.announce(`${id} was added during the run, so it stays in its region.`);

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { offersPlacement, setFormula, setRule, settingsOf } from '../../narration/setup.ts';
+import { setFormula, setRule, settingsOf, supportsRegionPlacement } from '../../narration/setup.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
@@ -20,7 +20,7 @@ export const tests: SharedTests = (protocol) => {
       ...shownSetupOf(protocol, scenario).settings.map((each) =>
         optionsOf(protocol, scenario, each).map(({ changes }) => changes),
       ),
-      offersPlacement(protocol, scenario) ? regionChoicesOf(protocol, scenario) : [],
+      supportsRegionPlacement(protocol, scenario) ? regionChoicesOf(protocol, scenario) : [],
       protocol.rules.map(({ id }) => setRule(scenario, id, false)),
       blanksOf(protocol).map((blank) => setFormula(scenario, blank, `(${blank.original})`)),
       [{ seed: 7 }, { network: { loss: 0.05 } }, { jitterMicros: [0, 500] }, { clients: [{}] }],

@@ -1,7 +1,7 @@
 import { draw, pick, split, streamKey } from '../../../sim/data/random.ts';
 import { WORLD_REGIONS, type WorldRegion } from '../../../sim/scenario/world-regions.ts';
 import { isSoak } from '../../../sim/testing/soak.ts';
-import { modesOfDesign, OFFERS } from '../offers.ts';
+import { DESIGN_OPTIONS, modesOfDesign } from '../design-options.ts';
 import type { Design, DesignProtocol } from '../problem.ts';
 
 /** Most servers stand near the users, where designs differ most. */
@@ -24,7 +24,7 @@ export const drawDesign = (protocol: DesignProtocol, seed: number): Design => {
     pick(random(10 + index), REGIONS),
   );
   const modes = Object.fromEntries(
-    OFFERS[protocol].modes.map(({ name, values }, index) => [
+    DESIGN_OPTIONS[protocol].modes.map(({ name, values }, index) => [
       name,
       pick(random(20 + index), values.slice(0, Math.max(4, servers.length))).value,
     ]),

@@ -3,7 +3,7 @@ import { type RefObject, useState } from 'react';
 import type { Run } from '../../../sim/run/run.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
-import { useOfferPicture } from '../../common/shown-pictures.ts';
+import { useRegisterSavablePicture } from '../../common/shown-pictures.ts';
 import styles from './DiagramTools.module.css';
 import type { DiagramView } from './diagram-view.ts';
 import type { saveDiagramPicture } from './export/save-picture.ts';
@@ -23,7 +23,7 @@ interface ExportButtonProps {
 /** Opens the menu of data files, and lists the diagram among Share's pictures. */
 export const ExportButton = ({ run, view }: ExportButtonProps) => {
   const [isOpen, setIsOpen] = useState(false);
-  useOfferPicture('Space-time diagram', (format, signal) =>
+  useRegisterSavablePicture('Space-time diagram', (format, signal) =>
     download(run, view.current, format, signal),
   );
   return (

@@ -7,7 +7,7 @@ import type { ClusterSummary } from '../../../session/view/cluster-summary.ts';
 import type { Figure } from '../../../sim/protocol/figure.ts';
 import type { FigureInput } from '../../../sim/protocol/parts/presentation.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import { useOfferPicture } from '../../common/shown-pictures.ts';
+import { useRegisterSavablePicture } from '../../common/shown-pictures.ts';
 import { paletteOf } from '../../run/caption/mention-colours.ts';
 import { markReplicas, replicaMarksOf } from './mark-replicas.ts';
 import { matchCopies } from './match-copies.ts';
@@ -53,6 +53,6 @@ export const useShownFigure = (
     isAsking && complete !== null && complete.diagrams.length > 0
       ? { ...complete, notes: [] }
       : complete;
-  useOfferPicture('Figure', figure && ((format) => download(figure, run, format)));
+  useRegisterSavablePicture('Figure', figure && ((format) => download(figure, run, format)));
   return { difference, figure };
 };

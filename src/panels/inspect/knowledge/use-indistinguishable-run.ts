@@ -1,6 +1,9 @@
 import { useCallback } from 'react';
 import type { IndistinguishableRun } from '../../../narration/local.ts';
-import { canOfferOtherRun, searchOtherRun } from '../../../session/branches/other-run.ts';
+import {
+  canSuggestIndistinguishableRun,
+  searchOtherRun,
+} from '../../../session/branches/other-run.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { leaderOf, pageSession, useContextSession, useSession } from '../../../session/store.ts';
 import { useIsNearQuestion } from '../../../session/story/use-is-near-question.ts';
@@ -18,7 +21,7 @@ export const useIndistinguishableRun = (id: NodeId): IndistinguishableRun | null
   const isAllowed = !useIsNearQuestion() && !(isInColumn && hasOnlyColumn) && isOnPage;
   const scenario = useSession(({ run }) => run?.scenario);
   const moment = useSession((state) =>
-    isAllowed && canOfferOtherRun(state, id)
+    isAllowed && canSuggestIndistinguishableRun(state, id)
       ? `${state.run?.nowMicros} ${state.run?.eventCount}`
       : null,
   );

@@ -1,7 +1,7 @@
 import { Users } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
+import { DESIGN_OPTIONS } from '../../../course/design/design-options.ts';
 import type { DesignReport } from '../../../course/design/judge-design.ts';
-import { OFFERS } from '../../../course/design/offers.ts';
 import { DESIGN_SIZES, type Design } from '../../../course/design/problem.ts';
 import { type FailureCell, formatLatency } from '../../../narration/failures.ts';
 import {
@@ -74,7 +74,7 @@ export const DesignMap = ({ design, onChange, report, servers, users }: DesignMa
     ...layOutRoute(route),
   }));
   const healthy = report?.rows[0]?.cells;
-  const { roles } = OFFERS[design.protocol];
+  const { roles } = DESIGN_OPTIONS[design.protocol];
   const isFull = servers.length >= DESIGN_SIZES.maximum;
   const change = (next: Design, region: WorldRegion): void => {
     onChange(next);

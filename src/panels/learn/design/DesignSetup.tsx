@@ -1,6 +1,6 @@
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { modesOfDesign, OFFERS, rolesOf } from '../../../course/design/offers.ts';
+import { DESIGN_OPTIONS, modesOfDesign, rolesOf } from '../../../course/design/design-options.ts';
 import { DESIGN_PROTOCOLS, DESIGN_SIZES, type Design } from '../../../course/design/problem.ts';
 import {
   changeProtocol,
@@ -112,7 +112,7 @@ const ServerOrder = ({ design, onChange, servers }: DesignSetupProps) => (
  */
 export const DesignSetup = (props: DesignSetupProps) => {
   const { design, onChange, servers } = props;
-  const [{ title }, roles] = [OFFERS[design.protocol], rolesOf(design)];
+  const [{ title }, roles] = [DESIGN_OPTIONS[design.protocol], rolesOf(design)];
   const option = (label: string, isChosen: boolean, next: Design) => ({
     label,
     detail: isChosen ? '✓' : undefined,
@@ -143,7 +143,7 @@ export const DesignSetup = (props: DesignSetupProps) => {
                   onChange(changeProtocol(design, id));
                 }}
               >
-                <b>{OFFERS[id].title}</b> <span>{OFFERS[id].summary}</span>
+                <b>{DESIGN_OPTIONS[id].title}</b> <span>{DESIGN_OPTIONS[id].summary}</span>
               </button>
             ))}
           </div>

@@ -1,6 +1,6 @@
 import { describeDesign } from '../../../course/design/describe-design.ts';
+import { DESIGN_OPTIONS } from '../../../course/design/design-options.ts';
 import type { DesignReport } from '../../../course/design/judge-design.ts';
-import { OFFERS } from '../../../course/design/offers.ts';
 import { describeRequirement, type Solution } from '../../../course/design/problem.ts';
 import {
   findOtherSolution,
@@ -52,7 +52,7 @@ export const Solved = ({ draft, onShow, report, score }: SolvedProps) => {
       </ul>
       {other && (
         <>
-          <h3>Another solution: {OFFERS[other.design.protocol].title}</h3>
+          <h3>Another solution: {DESIGN_OPTIONS[other.design.protocol].title}</h3>
           <p>
             {otherDrop && `It drops “${describeRequirement(otherDrop)}”. `}
             {other.text}{' '}

@@ -16,7 +16,7 @@ import { isCheckComplete } from '../../../session/course/check-results.ts';
 import { measureListedProgress } from '../../../session/course/listed-progress.ts';
 import { loadResult } from '../../../session/course/results.ts';
 import { casesAddress, experimentAddress } from '../../../session/free-play/preset-address.ts';
-import { offersRolePlay } from '../../../session/role-play/offer.ts';
+import { hasRolePlayLink } from '../../../session/role-play/offer.ts';
 import { INTRODUCTION, storyAddress } from '../../../session/routing/page-links.ts';
 import { slugOf } from '../../../text/slug.ts';
 import { listPracticeOn } from '../course/practice/list-practice.ts';
@@ -41,7 +41,7 @@ const listExperiments = ({
   lacksCases,
 }: CatalogueProtocol): readonly StudyLink[] => [
   { title: FREE_PLAY_TITLE, href: storyAddress(id, FREE_PLAY) },
-  ...(offersRolePlay(id)
+  ...(hasRolePlayLink(id)
     ? [{ title: 'Be a server', href: rolePlayAddress(id), note: 'Role play' }]
     : []),
   ...experiments.map((each) => ({ title: each.title, href: experimentAddress(id, each.id) })),

@@ -18,7 +18,7 @@ it.each(['two-phase-commit', 'two-generals', 'byzantine-generals'])(
       while (session.store.getState().pendingSeek) session.frame(100);
       return bandContentOf(session.store.getState()).text;
     };
-    let offers = 0;
+    let suggestions = 0;
     for (const { scenario } of protocol.scenarios)
       for (const observer of ['n1', 'n2']) {
         session.open(protocol, scenario, scenario.captions?.at(-2)?.atMicros ?? 0, {
@@ -31,13 +31,13 @@ it.each(['two-phase-commit', 'two-generals', 'byzantine-generals'])(
           mayHaveIndistinguishableRun(session.playback.theRun(), observer) &&
           findIndistinguishableRun(protocol, { ...session.currentPlace(), observer });
         if (!twin) continue;
-        offers++;
+        suggestions++;
         showOtherRun(session, twin);
         expect(readCaption()).toContain(twin.claim);
         expect(isAsOffered(session.store.getState(), observer)).toBe(true);
         backToMyRun(session);
         expect(readCaption()).toBe(caption);
       }
-    expect(offers).toBeGreaterThan(0);
+    expect(suggestions).toBeGreaterThan(0);
   },
 );

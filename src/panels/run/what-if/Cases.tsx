@@ -9,10 +9,10 @@ import {
   failureScopeOf,
   findQuestion,
   loadTables,
-  offersFailures,
   PLACED_CASES,
   type Question,
   supportedFollowUpsOf,
+  supportsFailureTable,
   tableRequestOf,
   WHAT_IF_FOLLOW_UPS,
 } from '../../../narration/what-if.ts';
@@ -61,7 +61,7 @@ const LoadedCases = ({
   const { onReveal, protocol, revealed, scenario } = props;
   const hidesAnswers = revealed !== undefined;
   const own = findQuestion(tables, asked);
-  const hasFailures = offersFailures(protocol, scenario);
+  const hasFailures = supportsFailureTable(protocol, scenario);
   const scope = hasFailures ? failureScopeOf(asked) : undefined;
   const isUnknown = asked.id !== undefined && !own && !scope;
   const question = isUnknown ? DEFAULT_QUESTION : asked;

@@ -7,9 +7,9 @@ import {
   findQuestion,
   linkToTrial,
   loadTables,
-  offersFailures,
   openingQuestion,
   questionOf,
+  supportsFailureTable,
   tableRequestOf,
 } from '../../../narration/what-if.ts';
 import { goTo } from '../../../session/routing/opening.ts';
@@ -40,7 +40,7 @@ export const CasesStill = ({ children, protocol, scenario }: CasesStillProps) =>
   const isKnown =
     question.id === undefined ||
     (tables && findQuestion(tables, question)) ||
-    (offersFailures(protocol, scenario) && failureScopeOf(question));
+    (supportsFailureTable(protocol, scenario) && failureScopeOf(question));
   const { error = loaded.error, result: table } = useKeptJob(
     job,
     tables && tableRequestOf(protocol, scenario, isKnown ? question : DEFAULT_QUESTION, tables),

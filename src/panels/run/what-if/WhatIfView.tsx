@@ -3,10 +3,10 @@ import {
   decodeQuestion,
   encodeQuestion,
   failureQuestion,
-  offersFailures,
   openingQuestion,
   type Question,
   questionOf,
+  supportsFailureTable,
 } from '../../../narration/what-if.ts';
 import { registerGlobal } from '../../../runtime/stores.ts';
 import { playCase } from '../../../session/free-play/play-case.ts';
@@ -32,7 +32,8 @@ export const WhatIfView = memo(({ protocol, scenario }: Pick<Run, 'protocol' | '
   const session = useContextSession();
   const asked = useSession((state) => state.whatIf);
   const chosen = (asked === null ? null : decodeQuestion(asked)) ?? questionOf(scenario);
-  const opensFailures = chosen === null && isPlaced(scenario) && offersFailures(protocol, scenario);
+  const opensFailures =
+    chosen === null && isPlaced(scenario) && supportsFailureTable(protocol, scenario);
   const question = opensFailures ? REGION_FAILS : (chosen ?? openingQuestion(protocol));
   // Store the question in the session so that a shared link names it. A link without a question would open the
   // protocol's default one.

@@ -1,4 +1,4 @@
-import { MAX_REGIONS, offersPlacement } from '../../../narration/setup.ts';
+import { MAX_REGIONS, supportsRegionPlacement } from '../../../narration/setup.ts';
 import { Field } from '../../../ui/Field.tsx';
 import { Select } from '../../../ui/Select.tsx';
 import { LeaderChooser, RegionChooser } from '../../run/setup/RegionChooser.tsx';
@@ -44,7 +44,7 @@ const CustomRegions = ({ form: { farMicros, regions }, change }: SetupEditor) =>
 /** The map and the first leader's region, above regions with a latency of the user's own. */
 export const RegionsSection = (editor: SetupEditor) => {
   const { protocol, scenario, settings } = editor;
-  if (!offersPlacement(protocol, scenario)) return <CustomRegions {...editor} />;
+  if (!supportsRegionPlacement(protocol, scenario)) return <CustomRegions {...editor} />;
   const leader = settings.find(({ kind }) => kind === 'leader');
   return (
     <>

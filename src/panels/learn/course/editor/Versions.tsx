@@ -29,7 +29,7 @@ const describeVersion = (version: Course, missing: number, extra: number): strin
  * Shown if this browser has stored a version of the course that differs from the one in the editor. The user can open
  * it, merge the two, or keep the current one.
  */
-export const VersionOffer = ({ editor }: { readonly editor: CourseEditor }) => {
+export const OtherVersionNotice = ({ editor }: { readonly editor: CourseEditor }) => {
   const { course, offer } = useStore(editor.store);
   if (offer === undefined) return null;
   const missing = countMissing(course, offer.course);

@@ -8,7 +8,7 @@ import { isInvitationDue } from '../role-play/invitation.ts';
 import type { SessionState } from '../state.ts';
 
 /** A suggestion that is shown below the caption. */
-export type Offer = 'repeat' | 'by-hand' | 'deliver' | 'add-client' | 'role-play';
+export type Suggestion = 'repeat' | 'by-hand' | 'deliver' | 'add-client' | 'role-play';
 
 /**
  * Returns true if the last action is a request that is queued behind another, and that a new client could send instead.
@@ -27,17 +27,17 @@ const isQueued = ({ protocol, scenario, world }: Run): boolean => {
 };
 
 /** Lists the suggestions to show below the caption at the current moment. */
-export const offersOf = (state: SessionState): readonly Offer[] => {
+export const suggestionsOf = (state: SessionState): readonly Suggestion[] => {
   const { held, invitedIn, isCaptionBehind, mode, route, run, tree } = state;
   if (run && isDrivenByHand(run)) return isQueued(run) ? ['by-hand', 'add-client'] : ['by-hand'];
   if (run === null || held !== null || route.kind !== 'run') return [];
-  const offers: Offer[] = uncorrectedOf(tree) ? ['repeat'] : [];
+  const suggestions: Suggestion[] = uncorrectedOf(tree) ? ['repeat'] : [];
   if (!isFreePlay(run.scenario) || (run.scenario.script.at(-1)?.atMicros ?? 0) > run.nowMicros)
-    return offers;
-  if (run.world.isHolding) offers.push('deliver');
+    return suggestions;
+  if (run.world.isHolding) suggestions.push('deliver');
   // Do not suggest adding a client during Play, when a queue usually empties before the suggestion can be read.
-  if ((mode !== 'playing' || run.world.isHolding) && isQueued(run)) offers.push('add-client');
-  if (offers.length === 0 && !isCaptionBehind && isInvitationDue(run, invitedIn))
+  if ((mode !== 'playing' || run.world.isHolding) && isQueued(run)) suggestions.push('add-client');
+  if (suggestions.length === 0 && !isCaptionBehind && isInvitationDue(run, invitedIn))
     return ['role-play'];
-  return offers;
+  return suggestions;
 };

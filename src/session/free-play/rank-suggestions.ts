@@ -9,7 +9,7 @@ import type { NextStep } from './step.ts';
  * - `crash`: to move the last crash to a worse moment;
  * - `wait`: nothing yet, because a search may still find one of those two, or a remedy.
  */
-export type MainOffer =
+export type MainButtonSuggestion =
   | { readonly kind: 'step'; readonly step: NextStep }
   | { readonly kind: 'finding'; readonly finding: Safeguard }
   | { readonly kind: 'crash'; readonly crash: OfferedCrash }
@@ -19,7 +19,7 @@ export type MainOffer =
  * The facts from which an ending's suggestions are ranked. `finding` and `crash` exclude those that the user has
  * already tried.
  */
-export interface OfferFacts {
+export interface SuggestionInputs {
   /** The step that the run itself suggests. */
   readonly step: NextStep;
   readonly finding: Safeguard | null;
@@ -40,11 +40,11 @@ const CONTINUING: readonly NextStep['kind'][] = ['fault', 'advice', 'repair', 'r
 export const leavesRun = (step: NextStep): boolean => 'experiment' in step || 'address' in step;
 
 /** Lists the main button's suggestions at an ending (the last stop after an action), the best first. */
-export const rankOffers = (facts: OfferFacts): readonly MainOffer[] => {
+export const rankSuggestions = (facts: SuggestionInputs): readonly MainButtonSuggestion[] => {
   const { answersExperiment, awaitsSearch, crash, finding, hasFault, step } = facts;
   const isUnfinished = CONTINUING.includes(step.kind) || (step.kind === 'request' && hasFault);
   const isUrgent = 'isUrgent' in step;
-  const offers: readonly (MainOffer | false | null)[] = [
+  const suggestions: readonly (MainButtonSuggestion | false | null)[] = [
     answersExperiment && finding && { kind: 'finding', finding },
     isUrgent && { kind: 'step', step },
     // Moving the crash ranks above the repair. In two-phase commit, for example, once the coordinator has restarted, no
@@ -57,5 +57,5 @@ export const rankOffers = (facts: OfferFacts): readonly MainOffer[] => {
     leavesRun(step) && awaitsSearch && { kind: 'wait' },
     !isUnfinished && { kind: 'step', step },
   ];
-  return offers.flatMap((offer) => offer || []);
+  return suggestions.flatMap((suggestion) => suggestion || []);
 };

@@ -12,7 +12,7 @@ export interface DesignMode {
 }
 
 /** A protocol as a design problem offers it. */
-export interface Offer {
+export interface DesignOption {
   readonly title: string;
   /** A one-line description of the protocol. */
   readonly summary: string;
@@ -46,7 +46,7 @@ const count = (name: string, usual: number): DesignMode => ({
 });
 
 /** The protocols of a design, and the modes that matter to one. */
-export const OFFERS: Readonly<Record<DesignProtocol, Offer>> = {
+export const DESIGN_OPTIONS: Readonly<Record<DesignProtocol, DesignOption>> = {
   'primary-backup': {
     title: 'Primary/backup',
     summary:
@@ -170,7 +170,7 @@ const fitMode = (mode: ChosenMode, all: readonly ChosenMode[], size: number): Ch
 
 /** Lists the modes that matter to a design, each with its present value and only the values that fit. */
 export const modesOfDesign = ({ modes, protocol, servers }: Design): readonly ChosenMode[] => {
-  const chosen = OFFERS[protocol].modes.map((mode) => ({
+  const chosen = DESIGN_OPTIONS[protocol].modes.map((mode) => ({
     ...mode,
     value:
       mode.values.find(({ value }) => value === modes[mode.name])?.value ??
@@ -182,9 +182,9 @@ export const modesOfDesign = ({ modes, protocol, servers }: Design): readonly Ch
 };
 
 /** Returns what distinguishes a design's servers. Their order does not if all are masters, or all store every key. */
-export const rolesOf = (design: Design): Offer['roles'] => {
+export const rolesOf = (design: Design): DesignOption['roles'] => {
   const modes = modesOfDesign(design);
   return findValue(modes, 'masters') === 'all' || findValue(modes, 'N') === design.servers.length
     ? 'none'
-    : OFFERS[design.protocol].roles;
+    : DESIGN_OPTIONS[design.protocol].roles;
 };

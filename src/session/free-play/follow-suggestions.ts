@@ -10,7 +10,12 @@ import { shownSlide } from '../lecture/slides.ts';
 import { hasAudience, usePageLayout } from '../page/layout.ts';
 import type { Session, SessionState } from '../store.ts';
 import { nextStepOf, shownStepOf } from './next-step.ts';
-import { leavesRun, type MainOffer, type OfferFacts, rankOffers } from './rank-offers.ts';
+import {
+  leavesRun,
+  type MainButtonSuggestion,
+  rankSuggestions,
+  type SuggestionInputs,
+} from './rank-suggestions.ts';
 import { neededRemedyOf } from './remedy.ts';
 import { createRemedySearch } from './remedy-search.ts';
 import { repeatsCrash } from './repeats-crash.ts';
@@ -29,7 +34,7 @@ const MAX_WAIT_MILLIS = 30_000;
  * has ranked the suggestions. With null instead, the button would show the run's own suggestion for a moment, and then
  * change its label.
  */
-const UNDER_WAY: MainOffer = { kind: 'step', step: { kind: 'phase' } };
+const UNDER_WAY: MainButtonSuggestion = { kind: 'step', step: { kind: 'phase' } };
 
 /**
  * The kinds of step that are never ranked against other suggestions. They do not come at an ending, or they belong to a
@@ -79,7 +84,12 @@ const freshStepOf = (run: Run, tried: Tried): NextStep =>
     (each) => tried.experiments.includes(experimentId(each)) || repeatsCrash(run, each, tried),
   );
 
-const factsOf = (state: SessionState, run: Run, tried: Tried, mayWait: boolean): OfferFacts => {
+const factsOf = (
+  state: SessionState,
+  run: Run,
+  tried: Tried,
+  mayWait: boolean,
+): SuggestionInputs => {
   const { held, isSeekingRule, movable, safeguards, tree } = state;
   const repair = repairStep(run);
   // In an indistinguishable run (“For all n3 knows…”), the repair is suggested first, because it shows n3 what really
@@ -99,10 +109,10 @@ const factsOf = (state: SessionState, run: Run, tried: Tried, mayWait: boolean):
 };
 
 /**
- * Keeps a session's `mainOffer` (the main button's suggestion) up to date, choosing it once for each ending. Start it
+ * Keeps a session's `mainSuggestion` (the main button's suggestion) up to date, choosing it once for each ending. Start it
  * after the code that follows the background searches. Returns a function that stops it.
  */
-export const followOffers = ({ store }: Session): (() => void) => {
+export const keepMainSuggestionUpdated = ({ store }: Session): (() => void) => {
   let tried = NOTHING_TRIED;
   /** The inputs for which the current suggestion was chosen. */
   let ending: readonly unknown[] = [];
@@ -112,15 +122,15 @@ export const followOffers = ({ store }: Session): (() => void) => {
 
   const remedies = createRemedySearch(() => update());
 
-  const publish = (mainOffer: MainOffer | null): void => {
+  const publish = (mainSuggestion: MainButtonSuggestion | null): void => {
     clearTimeout(timer);
-    if (mainOffer?.kind === 'wait' && !mainOffer.isForRemedy)
+    if (mainSuggestion?.kind === 'wait' && !mainSuggestion.isForRemedy)
       timer = setTimeout(() => update(false), MAX_WAIT_MILLIS);
-    if (mainOffer !== store.getState().mainOffer) store.setState({ mainOffer });
+    if (mainSuggestion !== store.getState().mainSuggestion) store.setState({ mainSuggestion });
   };
   const update = (mayWait = true): void => {
     const state = store.getState();
-    const { held, isCaptionBehind, mainOffer, movable, run, safeguards } = state;
+    const { held, isCaptionBehind, mainSuggestion, movable, run, safeguards } = state;
     tried = recordTried(tried, state);
     // While a moved action's handle is animating, the button that started the move keeps its label.
     if (held?.isGliding) return;
@@ -141,11 +151,15 @@ export const followOffers = ({ store }: Session): (() => void) => {
     // pointer. The exception is a suggestion that leaves the run, such as “New run”. No next ending would follow, so
     // the result replaces it.
     const isLate =
-      mainOffer?.kind === 'step' && leavesRun(mainOffer.step) && !shallow(foundNow, found);
-    if (isSame && !isLate && mainOffer?.kind !== 'wait') return;
+      mainSuggestion?.kind === 'step' &&
+      leavesRun(mainSuggestion.step) &&
+      !shallow(foundNow, found);
+    if (isSame && !isLate && mainSuggestion?.kind !== 'wait') return;
     [ending, found] = [now, foundNow];
-    const [best = null] = rankOffers(factsOf(state, run, tried, mayWait && !(isSame && isLate)));
-    if (!(isSame && best?.kind === mainOffer?.kind)) publish(best);
+    const [best = null] = rankSuggestions(
+      factsOf(state, run, tried, mayWait && !(isSame && isLate)),
+    );
+    if (!(isSame && best?.kind === mainSuggestion?.kind)) publish(best);
   };
 
   const subscriptions = [store, usePageLayout, useCourseContext].map((each) =>

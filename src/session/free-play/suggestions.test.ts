@@ -7,7 +7,7 @@ import { labelMessages, listMessagesAt } from '../branches/script-messages.ts';
 import { listMessageChoices } from '../messages/message-choices.ts';
 import { playAfterRequest, sendMainRequest } from '../testing/main-request.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { offersOf } from './offers.ts';
+import { suggestionsOf } from './suggestions.ts';
 
 const paxos = await loadProtocol('paxos');
 
@@ -17,16 +17,16 @@ it('offers a new client for a third proposal, on its server’s side of a partit
   session.intervene({ kind: 'partition', groups: [['n1', 'n2', 'n3', 'n4', 'c1', 'c2'], ['n5']] });
   session.intervene({ kind: 'hold' });
   for (let count = 0; count < 3; count++) {
-    expect(offersOf(session.store.getState())).toEqual(['deliver']);
+    expect(suggestionsOf(session.store.getState())).toEqual(['deliver']);
     sendMainRequest(play);
     play.settle();
   }
-  expect(offersOf(session.store.getState())).toContain('add-client');
+  expect(suggestionsOf(session.store.getState())).toContain('add-client');
   sendFromNewClient(session);
   play.settle();
   expect(run().operations.map(({ client }) => client)).toEqual(['c1', 'c2', 'c3']);
   expect(run().world.isCut('c3', 'n5')).toBe(true);
-  expect(offersOf(session.store.getState())).toEqual(['deliver']);
+  expect(suggestionsOf(session.store.getState())).toEqual(['deliver']);
   session.undo();
   expect(run().scenario.clients).toHaveLength(2);
 });

@@ -7,7 +7,7 @@ import {
   dismissLaterActions,
   repeatLaterActions,
 } from '../../../session/corrections/repeat-later.ts';
-import type { Offer } from '../../../session/free-play/offers.ts';
+import type { Suggestion } from '../../../session/free-play/suggestions.ts';
 import { listMessageChoices } from '../../../session/messages/message-choices.ts';
 import { recordInvitation } from '../../../session/role-play/invitation.ts';
 import { type Session, useContextSession } from '../../../session/store.ts';
@@ -15,7 +15,7 @@ import { Button } from '../../../ui/Button.tsx';
 import type { MenuGroups } from '../../../ui/Menu.tsx';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
 import { screenPart } from '../../../ui/screen.tsx';
-import styles from './OfferLine.module.css';
+import styles from './SuggestionLine.module.css';
 
 const ByHandLine = screenPart(async () => (await import('./ByHandLine.tsx')).ByHandLine);
 
@@ -42,7 +42,7 @@ const deliveryMenu = (session: Session): MenuGroups => {
   ];
 };
 
-const RolePlayOffer = () => {
+const RolePlaySuggestion = () => {
   const session = useContextSession();
   useEffect(() => recordInvitation(session), [session]);
   return (
@@ -54,12 +54,16 @@ const RolePlayOffer = () => {
 };
 
 /** The line below the caption that offers a way on: after a correction or an election, by hand, with held messages, or with a queued request. */
-export const OfferLine = ({ offers }: { readonly offers: readonly Offer[] }) => {
+export const SuggestionLine = ({
+  suggestions,
+}: {
+  readonly suggestions: readonly Suggestion[];
+}) => {
   const session = useContextSession();
   return (
     <div className={styles['line']}>
-      {offers.includes('by-hand') && <ByHandLine />}
-      {offers.includes('repeat') && (
+      {suggestions.includes('by-hand') && <ByHandLine />}
+      {suggestions.includes('repeat') && (
         <>
           <Button
             onClick={() =>
@@ -75,11 +79,11 @@ export const OfferLine = ({ offers }: { readonly offers: readonly Offer[] }) => 
           </Button>
         </>
       )}
-      {offers.includes('add-client') && (
+      {suggestions.includes('add-client') && (
         <Button onClick={() => sendFromNewClient(session)}>Add a client to send it now</Button>
       )}
-      {offers.includes('role-play') && <RolePlayOffer />}
-      {offers.includes('deliver') && (
+      {suggestions.includes('role-play') && <RolePlaySuggestion />}
+      {suggestions.includes('deliver') && (
         <>
           <MenuButton data-unspoken groups={() => deliveryMenu(session)}>
             Deliver…
