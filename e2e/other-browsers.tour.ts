@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect } from '@playwright/test';
-import { openingOfRun } from '../src/course/export/openings.ts';
 import { exportHtml } from '../src/course/export/standalone-html.ts';
+import { startOfRun } from '../src/course/export/starts.ts';
 import { loadProtocol } from '../src/protocols/index.ts';
 import { followMessages } from './follow-messages.ts';
 import { buildFolder, test } from './host.ts';
@@ -17,10 +17,7 @@ const exportLecture = async (path: string): Promise<string> => {
   const protocol = (await loadProtocol('primary-backup'))!;
   const { scenario } = protocol.scenarios.find(({ id }) => id === 'stale-read')!;
   const read = (file: string) => readFile(join(buildFolder, file));
-  writeFileSync(
-    path,
-    await exportHtml({ read, custom: null }, openingOfRun({ protocol, scenario })),
-  );
+  writeFileSync(path, await exportHtml({ read, custom: null }, startOfRun({ protocol, scenario })));
   return pathToFileURL(path).href;
 };
 

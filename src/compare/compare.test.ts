@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { loadProtocol } from '../protocols/index.ts';
 import { Run } from '../sim/run/run.ts';
 import { compare } from './compare.ts';
-import { openingOf, validateComparison } from './runs/opening.ts';
+import { startOf, validateComparison } from './runs/run-start.ts';
 import { defaultWorkload } from './runs/workload.ts';
 import type { Comparison, ComparisonSpec } from './table/comparison.ts';
 import { formatRedundancy } from './table/format.ts';
@@ -85,7 +85,7 @@ describe('a comparison', () => {
     const { withoutWrites } = cellsOf(0);
     const raft = await loadProtocol('raft');
     if (column === undefined || raft === null || withoutWrites.kind !== 'number') throw new Error();
-    const opening = await openingOf(order, column.contender, withoutWrites.worst, loadProtocol);
+    const opening = await startOf(order, column.contender, withoutWrites.worst, loadProtocol);
     const run = Run.start(raft, opening.scenario);
     run.advanceTo(opening.scenario.untilMicros);
     const { atMicros } = opening;

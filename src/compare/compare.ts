@@ -2,7 +2,7 @@ import { lazy } from '../kit/protocol/lazy.ts';
 import type { Pool } from '../workers/pool.ts';
 import type { CompareApi, Job } from './jobs/jobs.ts';
 import { type Plan, runPlan } from './jobs/run-plan.ts';
-import { validateComparison } from './runs/opening.ts';
+import { validateComparison } from './runs/run-start.ts';
 import { setUpColumn, storyOf } from './runs/setup.ts';
 import { addRuns, noRuns } from './table/column-runs.ts';
 import type { ComparedProtocol, LoadProtocol } from './table/compared-protocol.ts';

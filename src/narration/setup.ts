@@ -66,10 +66,10 @@ export {
 export { isSetupEntry } from './setup/setup-entry.ts';
 export { explainThreeRegions, sizeOnThreeRegions } from './setup/three-regions.ts';
 export {
+  freePlayStartMicrosOf,
   hasManualTimeouts,
   manualValuesOf,
   needsScaling,
-  openingMicrosOf,
   scaleTimeouts,
   setManualTimeouts,
   timeoutScaleOf,

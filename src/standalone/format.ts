@@ -1,4 +1,4 @@
-import type { Opening } from './page.ts';
+import type { StandaloneStart } from './page.ts';
 
 /** The file in the built site that lists the parts of an exported page. */
 export const MANIFEST_PATH = 'standalone.json';
@@ -50,7 +50,7 @@ export interface Program {
 }
 
 /** Everything that an exported page runs and shows. */
-export interface Payload extends Opening {
+export interface Payload extends StandaloneStart {
   /** The scripts of the page and of its worker, by file name. Many serve both. */
   readonly modules: Program['modules'];
   readonly pageEntry: string;

@@ -15,7 +15,7 @@ export interface Slide {
 }
 
 /** What an exported file opens with: a run or a lecture. */
-export interface Opening {
+export interface StandaloneStart {
   readonly title: string;
   /** The IDs of the protocols that the file holds. */
   readonly protocols: readonly string[];
@@ -35,7 +35,7 @@ export interface Opening {
 }
 
 /** The services that the loader of an exported file gives to the page. */
-export interface Standalone extends Opening {
+export interface Standalone extends StandaloneStart {
   /** The licences of the bundled packages. */
   readonly notices: string;
   /** The files of the protocols that run in the sandbox. */

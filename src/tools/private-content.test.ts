@@ -14,9 +14,9 @@ import { challengeAddress } from '../course/challenges/address.ts';
 import { parseCourse } from '../course/course-text.ts';
 import { designAddress } from '../course/design/address.ts';
 import { PROBLEMS } from '../course/design/problems.ts';
-import { openingOfLecture, openingOfRun } from '../course/export/openings.ts';
 import { createScormPackage } from '../course/export/scorm-package.ts';
 import { exportHtml } from '../course/export/standalone-html.ts';
+import { startOfLecture, startOfRun } from '../course/export/starts.ts';
 import { loadCourse } from '../course/load-course.ts';
 import { OWN_CHALLENGE, OWN_STORY, storyLink, submissionText } from '../course/testing/homework.ts';
 import { labAddress } from '../labs/link.ts';
@@ -141,8 +141,8 @@ it.each(Object.keys(COURSES))('leaves private content out of every export (%s)',
     handout: courseAddress(course, 'read'),
     marking: courseAddress(course, 'mark'),
     scorm: createScormPackage(course, new Map([['index.html', '<html>']])),
-    html: await exportHtml(site, openingOfLecture(course)),
-    run: await exportHtml(site, openingOfRun(challenge)),
+    html: await exportHtml(site, startOfLecture(course)),
+    run: await exportHtml(site, startOfRun(challenge)),
     ...(await exported('--worksheet out/sheet.html --gift out/bank.txt')),
   };
   for (const [name, output] of Object.entries(outputs)) expect(markersIn(output), name).toEqual([]);

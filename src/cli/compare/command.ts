@@ -1,6 +1,6 @@
 import { compare } from '../../compare/compare.ts';
 import type { CompareApi } from '../../compare/jobs/jobs.ts';
-import { openingOf, validateComparison } from '../../compare/runs/opening.ts';
+import { startOf, validateComparison } from '../../compare/runs/run-start.ts';
 import { setUpColumn } from '../../compare/runs/setup.ts';
 import type { Cell, Comparison, RunReference } from '../../compare/table/comparison.ts';
 import { differencesOf, legend, tableOf } from '../../compare/table/format.ts';
@@ -36,7 +36,7 @@ const linksOf = async ({
     columns.map(async (column) => {
       const links: Record<string, string> = {};
       for (const shown of Object.values(column.cells).flatMap(shownIn)) {
-        const { protocol, ...opening } = await openingOf(
+        const { protocol, ...opening } = await startOf(
           order,
           column.contender,
           shown,

@@ -1,6 +1,6 @@
 import { currentLeader, descriptionOf } from '../../narration/cluster.ts';
 import {
-  openingMicrosOf,
+  freePlayStartMicrosOf,
   placementOf,
   placeScenario,
   setParameters,
@@ -53,7 +53,7 @@ export const buildDesign = (
   const base = { ...usual, ...setParameters(protocol, usual, modes), ...STEADY_DISK };
   const scenario = placeScenario(protocol, base, placement, wanted);
   const run = Run.start(protocol, scenario, { monitors: false });
-  run.advanceTo(openingMicrosOf(protocol, scenario));
+  run.advanceTo(freePlayStartMicrosOf(protocol, scenario));
   const placed = placementOf(scenario);
   const servers = serverIds(scenario).flatMap((id) => placed[id] ?? []);
   return {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { openingMicrosOf, timeoutScaleOf } from '../../narration/setup.ts';
+import { freePlayStartMicrosOf, timeoutScaleOf } from '../../narration/setup.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { returnsElement } from '../../sim/clients/returned-elements.ts';
 import { draw, streamKey } from '../../sim/data/random.ts';
@@ -27,7 +27,7 @@ const breakAtRandom = (protocol, { design, scenario }, failure, seed) => {
   const below = (limit) => draw(streamKey(seed, failure), count++) % limit;
   const unit = 100_000 * timeoutScaleOf(protocol, scenario);
   const run = Run.start(protocol, scenario, { monitors: false });
-  run.advanceTo(openingMicrosOf(protocol, scenario) + below(3 * unit));
+  run.advanceTo(freePlayStartMicrosOf(protocol, scenario) + below(3 * unit));
   const servers = design.servers.map((_, index) => `n${index + 1}`);
   const regionOf = (id) => (id[0] === 'c' ? USERS : design.servers)[Number(id[1]) - 1];
   const victim = servers[below(servers.length)];

@@ -15,7 +15,7 @@ import {
   SLIDE_BLOCKS,
 } from '../../standalone/format.ts';
 import { withoutPreloads } from '../../standalone/link-modules.ts';
-import type { Opening } from '../../standalone/page.ts';
+import type { StandaloneStart } from '../../standalone/page.ts';
 import { escapeHtml } from './escape-html.ts';
 
 /** The built site that an export copies from. */
@@ -71,7 +71,10 @@ const customElement = async (
 };
 
 /** Returns one HTML file that plays a run or a lecture without a server, and has its protocols' stories and free play. */
-export const exportHtml = async (source: ExportSource, opening: Opening): Promise<string> => {
+export const exportHtml = async (
+  source: ExportSource,
+  opening: StandaloneStart,
+): Promise<string> => {
   const { loader, notices, noticesWithEditor, page, worker }: Manifest = JSON.parse(
     strFromU8(await source.read(MANIFEST_PATH)),
   );

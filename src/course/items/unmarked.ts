@@ -31,7 +31,7 @@ export const loadComparisonItem = async (link: string, title: string): Promise<I
   ] = await Promise.all([
     import('../../compare/table/replication.ts'),
     import('../../compare/table/address.ts'),
-    import('../../compare/runs/opening.ts'),
+    import('../../compare/runs/run-start.ts'),
     import('../../compare/runs/story.ts'),
   ]);
   const read = readComparison(link);

@@ -5,7 +5,7 @@ import { courseAddress, readCourse, readCourseAddress } from '../address.ts';
 import { EMPTY_UNIT, slideBlocksOf } from '../course.ts';
 import { parseCourse } from '../course-text.ts';
 import { addItem, moveBlock } from '../edits.ts';
-import { openingOfLecture } from '../export/openings.ts';
+import { startOfLecture } from '../export/starts.ts';
 import { formatCourse } from '../format-course.ts';
 import { loadCourse } from '../load-course.ts';
 // The file and its link stand for those that users already have. Never regenerate them.
@@ -22,7 +22,7 @@ test.each([
   ['file', FILE],
   ['link', LINK],
 ])('a stored %s exports its slides in order, with its figures’ protocols', async (_, text) => {
-  const { protocols, slides } = openingOfLecture(await loadCourse(readCourse(text)));
+  const { protocols, slides } = startOfLecture(await loadCourse(readCourse(text)));
   expect(protocols).toEqual(['abd', 'raft']);
   expect(slides.map(({ paragraphs, title }) => title || paragraphs[0])).toEqual([
     'Roles',

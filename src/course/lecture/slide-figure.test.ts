@@ -6,7 +6,7 @@ import { experimentId } from '../../scenario/experiment-id.ts';
 import { systemSetupOf } from '../../scenario/real-systems.ts';
 import { readCourse } from '../address.ts';
 import { slideBlocksOf } from '../course.ts';
-import { openingOfLecture } from '../export/openings.ts';
+import { startOfLecture } from '../export/starts.ts';
 import { loadCourse } from '../load-course.ts';
 // The file and its link stand for those that users already have. Never regenerate them.
 import FILE from '../testing/slide-figures-version-1.txt?raw';
@@ -31,7 +31,7 @@ test.each([
   ['link', LINK],
 ])('a stored %s has the same figures and rows, and exports their protocols', async (_, text) => {
   const course = await loadCourse(readCourse(text));
-  expect(openingOfLecture(course).protocols).toEqual(['dynamo', 'raft']);
+  expect(startOfLecture(course).protocols).toEqual(['dynamo', 'raft']);
   const slides = slideBlocksOf(course).map((block) => parseSlide(block.text));
   const pictures = await Promise.all(
     slides.flatMap(({ figures }) => figures).map(({ value }) => loadSlidePicture(value)),

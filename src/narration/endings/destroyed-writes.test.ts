@@ -10,7 +10,7 @@ import { currentLeader } from '../cluster/leader.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
 import { judge } from '../model/result.ts';
 import { changePlacedSetup } from '../setup/change-placement.ts';
-import { openingMicrosOf } from '../setup/timeouts.ts';
+import { freePlayStartMicrosOf } from '../setup/timeouts.ts';
 import { listRunStops } from '../stops/stops.ts';
 import { headlineOf } from './headline.ts';
 import { resultsOf } from './result-history.ts';
@@ -28,7 +28,7 @@ const open = async (id: string) => {
   });
   const setup = changePlacedSetup(protocol, freePlayOf(protocol).scenario, { nodes: 5, regions });
   const run = Run.start(protocol, setup);
-  run.advanceTo(openingMicrosOf(protocol, setup) + seconds(1));
+  run.advanceTo(freePlayStartMicrosOf(protocol, setup) + seconds(1));
   return { phases, run };
 };
 

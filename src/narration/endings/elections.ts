@@ -19,11 +19,11 @@ import { createClassifier } from '../phases/occurrences.ts';
  * wins an election afterwards.
  */
 export const describeFailedElection = (
-  opening: Stop | undefined,
+  firstStop: Stop | undefined,
   phases: Phases<never>,
   { fromEvent, log, notes }: Lookahead,
 ): Claim | null => {
-  const action = opening?.action?.intervention;
+  const action = firstStop?.action?.intervention;
   if (action?.kind !== 'fireTimer') return null;
   const later = notes.filter(({ record }) => record.index >= fromEvent);
   if (later.some(({ effect }) => effect.outcome === 'elected')) return null;
@@ -46,7 +46,7 @@ export const describeFailedElection = (
 };
 
 interface Episode {
-  readonly opening: Stop | undefined;
+  readonly firstStop: Stop | undefined;
   readonly lookahead: Lookahead;
   /** The requests' fates (what had become of each) just before the action. */
   readonly earlier: readonly Claim[];
@@ -58,7 +58,7 @@ interface Episode {
  */
 export const describeTakeover = (
   fates: readonly Claim[],
-  { earlier, lookahead: { fromEvent, log, notes, world }, opening }: Episode,
+  { earlier, lookahead: { fromEvent, log, notes, world }, firstStop }: Episode,
 ): readonly Claim[] => {
   if (fates.length === 0 || !log.protocol.needsLeader) return [];
   const win = notesBetween(notes, fromEvent, world.eventCount).findLast(
@@ -72,7 +72,7 @@ export const describeTakeover = (
   const emptied = before.filter(
     (id) => world.node(id).status === 'up' && result?.holders?.running.includes(id) === false,
   );
-  if (!leads || (emptied.length === 0 && opening?.action?.intervention.kind !== 'fireTimer'))
+  if (!leads || (emptied.length === 0 && firstStop?.action?.intervention.kind !== 'fireTimer'))
     return [];
   const effect =
     emptied.length > 0 ? `, and has overwritten that write on ${formatServers(emptied)}` : '';

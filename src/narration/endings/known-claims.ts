@@ -23,9 +23,9 @@ const hasFault = ({ running, servers, world }: ClusterView<never>): boolean =>
 export const earlierConditionOf = (
   phases: Phases<never>,
   before: ClusterView<never>,
-  [opening, step]: readonly Stop[],
+  [firstStop, step]: readonly Stop[],
 ): Claim | null => {
-  if (!hasFault(before) || (step && opening?.kind !== 'request')) return null;
+  if (!hasFault(before) || (step && firstStop?.kind !== 'request')) return null;
   // Some conditions, such as Casper's, are reported only once there has been progress since the last action. So try
   // again, counting from the first action.
   return (

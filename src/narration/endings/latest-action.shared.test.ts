@@ -125,12 +125,12 @@ export const tests: SharedTests = async (protocol) => {
         ]);
         // Heal leaves a loss that the setup has.
         const loss = play.run().scenario.network?.loss;
-        const opening = loss
+        const firstStop = loss
           ? `Any cut links heal, but not the lossy network (${100 * loss}% lost).`
           : 'The network heals.';
         const text = play.look();
-        expect(text.slice(0, opening.length)).toBe(opening);
-        expect(text.slice(opening.length)).toMatch(
+        expect(text.slice(0, firstStop.length)).toBe(firstStop);
+        expect(text.slice(firstStop.length)).toMatch(
           /^( All servers are running and connected\.)?( \d+ messages? (was|were) lost in a brief cut\.)?$/,
         );
       }

@@ -7,7 +7,7 @@ import type { Stop } from '../model/stop.ts';
 /** The facts about an action that its ending (the last stop after it) needs. */
 export interface ActionContext {
   /** The first stop after the action, whose caption describes the action itself. */
-  readonly opening: Stop | undefined;
+  readonly firstStop: Stop | undefined;
   /** True if no step follows the action's own stop. */
   readonly isQuiet: boolean;
   readonly earlierCondition: Claim | null;
@@ -20,7 +20,7 @@ export interface ActionContext {
  * that writes have stopped.
  */
 export const describeLostAbility = (
-  { earlierCondition: earlier, isQuiet, opening: fault }: ActionContext,
+  { earlierCondition: earlier, isQuiet, firstStop: fault }: ActionContext,
   { log: { protocol, scenario }, world }: Lookahead,
   others: readonly Claim[],
 ): readonly Claim[] => {

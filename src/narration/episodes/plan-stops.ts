@@ -233,16 +233,16 @@ const withStop = (
 
 /**
  * Words the planned stops before `untilMicros`, advancing the world to each stop's moment. Returns them appended to the
- * `opening` stops.
+ * `firstStop` stops.
  */
 export function* wordStops(
   { lookahead, phases }: LookaheadContext,
-  opening: readonly Stop[],
+  firstStop: readonly Stop[],
   planned: readonly (Scheduled | Stop)[],
   recurring: Steps['recurring'],
   untilMicros: Micros,
 ): Task<readonly Stop[]> {
-  let stops = opening;
+  let stops = firstStop;
   for (const each of planned) {
     yield;
     const lastMicros = stops.at(-1)?.atMicros ?? lookahead.fromMicros;

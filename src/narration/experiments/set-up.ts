@@ -13,7 +13,7 @@ import { regionsFor } from '../../sim/scenario/world-regions.ts';
 import { parseStory } from '../../story/parse-story.ts';
 import { vocabularyOf } from '../../story/vocabulary.ts';
 import { changePlacedSetup } from '../setup/change-placement.ts';
-import { openingMicrosOf } from '../setup/timeouts.ts';
+import { freePlayStartMicrosOf } from '../setup/timeouts.ts';
 
 /** An experiment's setup fails if a message or note that it waits for takes longer than this to appear. */
 const LONGEST_WAIT_MICROS = seconds(10);
@@ -63,7 +63,7 @@ export const ownSetupOf = (protocol: Protocol, experiment: FreePlayExperiment): 
 export const openSetup = (protocol: Protocol, setup: Scenario): Run => {
   const run = Run.start(protocol, setup, runOptions);
   // Advance at least 1 ms, because an action at time 0 would count as part of the setup.
-  run.advanceTo(Math.max(openingMicrosOf(protocol, setup), milliseconds(1)));
+  run.advanceTo(Math.max(freePlayStartMicrosOf(protocol, setup), milliseconds(1)));
   return run;
 };
 

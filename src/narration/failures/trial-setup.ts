@@ -14,8 +14,8 @@ import { clientIds, clientSettingsOf, parametersOf, serverIds } from '../../sim/
 import { currentLeader } from '../cluster/leader.ts';
 import { setupOf } from '../setup/setup.ts';
 import {
+  freePlayStartMicrosOf,
   manualValuesOf,
-  openingMicrosOf,
   scaledValuesOf,
   withAutomaticTimeouts,
 } from '../setup/timeouts.ts';
@@ -134,7 +134,7 @@ export const prepareFailureTrials = (
   const patienceMicros =
     (5 + servers.length) * stepMicros + 2 * clientSettingsOf(protocol, setup).timeoutMicros;
   const run = Run.start(protocol, setup, { monitors: false });
-  run.advanceTo(Math.max(openingMicrosOf(protocol, setup), milliseconds(1)));
+  run.advanceTo(Math.max(freePlayStartMicrosOf(protocol, setup), milliseconds(1)));
   if (protocol.needsLeader && currentLeader(run) === null) {
     stepUntil(run, patienceMicros, () => currentLeader(run) !== null);
     wait(run, stepMicros);

@@ -4,7 +4,7 @@ import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { currentLeader, type LeadingNode } from '../cluster/leader.ts';
 import { setupOf } from './setup.ts';
-import { openingMicrosOf } from './timeouts.ts';
+import { freePlayStartMicrosOf } from './timeouts.ts';
 
 /**
  * The most events to simulate. Reaching the start of free play takes a few hundred, but very short intervals could make
@@ -17,7 +17,7 @@ export const firstLeaderOf = (protocol: Protocol, scenario: Scenario): LeadingNo
   try {
     const run = Run.start(protocol, setupOf(scenario), { monitors: false });
     run.advanceSome(
-      Math.min(openingMicrosOf(protocol, scenario), scenario.untilMicros),
+      Math.min(freePlayStartMicrosOf(protocol, scenario), scenario.untilMicros),
       MAX_EVENTS,
     );
     return currentLeader(run);

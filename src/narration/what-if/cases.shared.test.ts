@@ -5,7 +5,7 @@ import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { judge } from '../model/result.ts';
 import { planTable } from './plan-table.ts';
-import { DEFAULT_QUESTION, loadTables, openingQuestion, requestsOf } from './question.ts';
+import { DEFAULT_QUESTION, initialWhatIfQuestion, loadTables, requestsOf } from './question.ts';
 import { formatSummary, tableRequestOf } from './table.ts';
 
 export const appliesTo = (protocol) =>
@@ -19,7 +19,7 @@ export const tests: SharedTests = (protocol) => {
       'Only the first run of each cell. The table tries more timings, and leads with the worst.',
       '',
     ];
-    for (const question of new Set([openingQuestion(protocol), DEFAULT_QUESTION])) {
+    for (const question of new Set([initialWhatIfQuestion(protocol), DEFAULT_QUESTION])) {
       const { rows, title } = await planTable(
         protocol,
         tableRequestOf(protocol, scenario, question, tables),

@@ -108,7 +108,7 @@ export const findQuestion = ({ questions }: Tables, { id }: Question): TableQues
   questions.find((each) => each.id === id);
 
 /** Returns the question that a protocol's What if tab shows first. */
-export const openingQuestion = ({ freePlay }: Pick<Protocol, 'freePlay'>): Question =>
+export const initialWhatIfQuestion = ({ freePlay }: Pick<Protocol, 'freePlay'>): Question =>
   decodeQuestion(freePlay?.question ?? '') ?? DEFAULT_QUESTION;
 
 /** Returns the question of the table from which a run was opened, or null if the run is not from a table. */

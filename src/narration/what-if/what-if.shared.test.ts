@@ -13,8 +13,8 @@ import { planTable } from './plan-table.ts';
 import {
   decodeQuestion,
   FAULT_IDS,
+  initialWhatIfQuestion,
   loadTables,
-  openingQuestion,
   questionOf,
   requestsOf,
   supportedFollowUpsOf,
@@ -81,7 +81,7 @@ export const tests: SharedTests = (protocol) => {
   it('has the question that it opens with, and keeps a table when one of its cells is opened', async () => {
     const tables = await loadTables(protocol);
     const ids = tables.questions.map(({ id }) => id);
-    expect([undefined, ...ids]).toContain(openingQuestion(protocol).id);
+    expect([undefined, ...ids]).toContain(initialWhatIfQuestion(protocol).id);
     for (const question of ids.map(decodeQuestion)) {
       const request = tableRequestOf(protocol, freePlayOf(protocol).scenario, question, tables);
       const table = await planTable(protocol, request, 1);

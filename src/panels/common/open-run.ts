@@ -1,4 +1,4 @@
-import type { Opening } from '../../compare/runs/opening.ts';
+import type { RunStart } from '../../compare/runs/run-start.ts';
 import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { goTo } from '../../session/routing/opening.ts';
 import { pageSession } from '../../session/store.ts';
@@ -8,7 +8,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
  * Opens a run by navigating to its link, so that the browser's Back button returns to the current page. If no link can
  * be made, opens the run directly.
  */
-export const openRun = (protocol: Protocol, { atMicros, scenario }: Opening): void => {
+export const openRun = (protocol: Protocol, { atMicros, scenario }: RunStart): void => {
   const link = encodeLink(
     { scenario, atMicros, eventCount: null, revision: protocol.revision },
     protocol.scenarios,

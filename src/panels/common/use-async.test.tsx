@@ -3,7 +3,7 @@ import { act, fireEvent } from '@testing-library/react';
 import fc from 'fast-check';
 import { useCallback } from 'react';
 import { expect, it } from 'vitest';
-import { beginOpening } from '../../session/routing/opening.ts';
+import { beginPageNavigation } from '../../session/routing/opening.ts';
 import { InputError } from '../../text/input-error.ts';
 import { mount } from '../testing/mount.tsx';
 import { useAction, useAsync } from './use-async.ts';
@@ -75,7 +75,7 @@ it('applies a command exactly if nothing has replaced it or its owner', () =>
             page.rerender(<Buttons load={load} apply={apply} key={id} />);
           } else if (kind === 'link') {
             if (wanted?.kind === 'open') wanted = null;
-            act(() => void beginOpening());
+            act(() => void beginPageNavigation());
           } else {
             wanted = { id, kind };
             fireEvent.click(page.getByTitle(kind));

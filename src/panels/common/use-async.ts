@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { beginOpening } from '../../session/routing/opening.ts';
+import { beginPageNavigation } from '../../session/routing/opening.ts';
 import { InputError } from '../../text/input-error.ts';
 import { usePending, type WorkKind } from '../../ui/pending.ts';
 import { createOwner, loadAndApply } from '../../workers/owner.ts';
@@ -109,7 +109,7 @@ export const useAction = (): Action => {
     };
     const open: Command = (load, apply) =>
       run((signal) => {
-        beginOpening().addEventListener('abort', () => signal.aborted || cancel());
+        beginPageNavigation().addEventListener('abort', () => signal.aborted || cancel());
         return load(signal);
       }, apply);
     return { abort: owner.abort, run, open, cancel };

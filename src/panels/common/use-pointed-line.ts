@@ -11,8 +11,8 @@ export const usePointedLine = (): void => {
   useEffect(() => {
     const linked = takeLinkedLine();
     if (linked !== null) showLine(linked);
-    return pageSession.store.subscribe(({ opening }, before) => {
-      if (opening !== before.opening) chooseLine(null);
+    return pageSession.store.subscribe(({ loadCount }, before) => {
+      if (loadCount !== before.loadCount) chooseLine(null);
     });
   }, []);
   useEffect(() => {

@@ -31,7 +31,7 @@ const disable = (page: HTMLElement): (() => void) => {
 };
 
 /** Makes a page inert while a link opens, as whatever the user did there would be lost. Returns a function that stops. */
-export const disableWhileOpening = (page: HTMLDivElement): (() => void) => {
+export const disablePageWhileLinkOpens = (page: HTMLDivElement): (() => void) => {
   let enable: (() => void) | undefined;
   // A render would come too late: the next page takes the focus as it mounts.
   const unsubscribe = pageSession.store.subscribe(({ isOpeningLink, route }, before) => {

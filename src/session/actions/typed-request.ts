@@ -8,8 +8,8 @@ import { parseRequest } from './parse-request.ts';
 
 /** Stores the text typed in an operation's field, until a button, a key or a server's menu sends it. */
 export const typeRequest = (session: Session, named: NamedOperation, text: string): void =>
-  session.store.setState(({ opening }) => ({
-    typedRequest: { opening, named, text, error: null },
+  session.store.setState(({ loadCount }) => ({
+    typedRequest: { loadCount, named, text, error: null },
   }));
 
 /** Clears the typed text, so that the field shows its default value again. */
@@ -20,8 +20,8 @@ export const clearTypedRequest = (session: Session): void => {
 
 /** Clears text that was typed for another run, or in another field than the one now shown. */
 export const clearStaleRequest = (session: Session, field: NamedOperation | undefined): void => {
-  const { opening, typedRequest } = session.store.getState();
-  if (typedRequest?.opening !== opening || typedRequest.named.label !== field?.label)
+  const { loadCount, typedRequest } = session.store.getState();
+  if (typedRequest?.loadCount !== loadCount || typedRequest.named.label !== field?.label)
     clearTypedRequest(session);
 };
 

@@ -145,22 +145,22 @@ export const followOwnWords = (session: Session): (() => void) => {
     publish();
   };
 
-  let { opening } = store.getState();
+  let { loadCount } = store.getState();
   let seen: { readonly scenario?: Scenario | undefined; readonly visit?: SessionState['visit'] } =
     {};
   const look = (): void => {
     const state = store.getState();
     const { run, visit } = state;
-    if (run?.scenario === seen.scenario && visit === seen.visit && state.opening === opening)
+    if (run?.scenario === seen.scenario && visit === seen.visit && state.loadCount === loadCount)
       return;
     const before = visit === seen.visit ? null : storyBeforeEdit(state);
-    if (run && state.opening !== opening) {
+    if (run && state.loadCount !== loadCount) {
       isNarrated = false;
       reteller.markCurrent(run.scenario);
     } else if (run && before && mayRetell(run))
       reteller.noteEdit(before, run.scenario, isCorrection(state));
     seen = { scenario: run?.scenario, visit };
-    opening = state.opening;
+    loadCount = state.loadCount;
     restart();
   };
 

@@ -38,7 +38,7 @@ export const loadLastPicture = async (
         return loadLastPair(address, signal);
       return (isComparisonLink(address) ? loadLastBranches : loadLastRun)(address, signal);
     case 'comparison': {
-      const { normaliseComparison } = await import('../../compare/runs/opening.ts');
+      const { normaliseComparison } = await import('../../compare/runs/run-start.ts');
       const { order } = orThrow(readLastSlide(address));
       return { kind, spec: await normaliseComparison(order, loadProtocol) };
     }

@@ -15,7 +15,7 @@ const CHOICES = [
   'draft',
   'camera',
   'mode',
-  'opening',
+  'loadCount',
 ] as const;
 
 /**

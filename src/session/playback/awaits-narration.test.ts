@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { awaitsCaptions, isForecasting, loadCaptions } from '../../narration/index.ts';
-import { openingMicrosOf } from '../../narration/setup.ts';
+import { freePlayStartMicrosOf } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { tickClock } from '../../runtime/testing/test-clock.ts';
@@ -17,7 +17,7 @@ const crashBeforeCaptions = async () => {
   const { scenario } = freePlayOf(protocol);
   const session = createSession();
   session.animate();
-  session.open(protocol, scenario, openingMicrosOf(protocol, scenario), { play: true });
+  session.open(protocol, scenario, freePlayStartMicrosOf(protocol, scenario), { play: true });
   const run = session.playback.theRun;
   /** Returns the virtual time that passes in some frames. */
   const play = (frames: number): number => {

@@ -100,9 +100,9 @@ export const createAddressWriter = (bar: AddressBar) => {
   };
 
   const warnOfSize = (): void => {
-    const { notices, opening, route } = pageSession.store.getState();
-    if (encode === undefined || route.kind !== 'run' || opening === warnedOpening) return;
-    warnedOpening = opening;
+    const { notices, loadCount, route } = pageSession.store.getState();
+    if (encode === undefined || route.kind !== 'run' || loadCount === warnedOpening) return;
+    warnedOpening = loadCount;
     pageSession.store.setState({ notices: [...notices, TOO_LARGE] });
   };
 

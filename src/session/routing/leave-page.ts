@@ -1,7 +1,7 @@
 import { type CourseContext, useCourseContext } from '../course/context.ts';
 import { pageSession } from '../store.ts';
 import { saveFinalAddress, takeFinalAddress } from './final-address.ts';
-import { beginOpening } from './opening.ts';
+import { beginPageNavigation } from './opening.ts';
 import { keepUndoSteps, type Router, stopArriving } from './router.ts';
 
 /** A page that the user has left for a link. */
@@ -36,7 +36,7 @@ export const leavePage = (router: Router, context: CourseContext): LeftPage => {
   };
 
   const restore = (): void => {
-    beginOpening();
+    beginPageNavigation();
     // Stop the address from following the session until the page has been restored.
     router.navigation.isArriving = true;
     bar.accept();

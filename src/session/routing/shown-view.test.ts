@@ -18,7 +18,7 @@ const VIEWS: readonly Partial<SessionState>[] = [
   { whatIf: 'crash.nothing', hiddenCases: { revealed: [0, 3], setup: scenario } },
   { selection: { kind: 'node', id: 'n2' } },
   { selection: { kind: 'node', id: 'n2' }, isInspecting: true },
-  { chosenObject: { opening: 1, object: 'cart' } },
+  { chosenObject: { loadCount: 1, object: 'cart' } },
 ];
 
 /** Fields that a link's path, payload and other parameters restore. */
@@ -90,7 +90,7 @@ const PRIVATE: Readonly<Record<string, readonly Field[]>> = {
     'movable',
     'immovableReason',
     'revision',
-    'opening',
+    'loadCount',
     'subject',
     'eventOfMessage',
     'isOpeningLink',

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { currentLeader, operationFor } from '../../narration/cluster.ts';
-import { openingMicrosOf } from '../../narration/setup.ts';
+import { freePlayStartMicrosOf } from '../../narration/setup.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
@@ -14,7 +14,7 @@ import { drawPlacement } from '../testing/draw-placement.ts';
 const troubleIn = (protocol, setup) => {
   const run = Run.start(protocol, setup);
   const trouble = new Set();
-  run.advanceTo(openingMicrosOf(protocol, setup) + 1);
+  run.advanceTo(freePlayStartMicrosOf(protocol, setup) + 1);
   const leader = currentLeader(run)?.id;
   for (const { named } of cardOperations(run))
     for (const client of clientIds(setup)) {

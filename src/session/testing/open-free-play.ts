@@ -1,6 +1,6 @@
 import { currentOutcome, loadNarrator } from '../../narration/index.ts';
 import type { Stop } from '../../narration/model/stop.ts';
-import { openingMicrosOf } from '../../narration/setup.ts';
+import { freePlayStartMicrosOf } from '../../narration/setup.ts';
 import { nextStopMicros } from '../../narration/stops/stops.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -66,7 +66,7 @@ export const openFreePlay = async (
   session.open(
     protocol,
     scenario,
-    atMicros ?? Math.max(openingMicrosOf(protocol, scenario), 1_000),
+    atMicros ?? Math.max(freePlayStartMicrosOf(protocol, scenario), 1_000),
     { isPausePressed: true },
   );
   settle();

@@ -7,8 +7,8 @@ import { isWaitTab } from '../view/wait-tab.ts';
  * Returns the key of a run and moment. A pair's conclusion is shown only while this key is unchanged, so any action or
  * motion hides it.
  */
-const keyOf = ({ opening, run }: SessionState, atMicros = run?.nowMicros): string =>
-  `${opening} ${run?.scenario.script.length} ${atMicros}`;
+const keyOf = ({ loadCount, run }: SessionState, atMicros = run?.nowMicros): string =>
+  `${loadCount} ${run?.scenario.script.length} ${atMicros}`;
 
 /** Shows a pair's conclusion, which is its whole table of results, by default at the moment shown. */
 export const showConclusion = ({ store }: Session, atMicros?: Micros): void =>

@@ -32,14 +32,14 @@ export const shareChoices = (
     for (const name of ['typedRequest', 'slicing'] as const)
       if (now[name] !== before[name] && now[name] !== store.getState()[name])
         store.setState({ [name]: now[name] });
-    const { chosenObject, opening } = store.getState();
+    const { chosenObject, loadCount } = store.getState();
     if (
       now.chosenObject &&
       now.chosenObject !== before.chosenObject &&
       now.chosenObject.object !== chosenObject?.object &&
       now.run?.protocol === store.getState().run?.protocol
     )
-      store.setState({ chosenObject: { ...now.chosenObject, opening } });
+      store.setState({ chosenObject: { ...now.chosenObject, loadCount } });
     if (now.selection !== before.selection || now.isInspecting !== before.isInspecting)
       shareSelection(source, target, counterpartOf);
   });

@@ -57,7 +57,7 @@ const NO_VACANCY_COST = 300;
 /**
  * Places the cards of the scenario's initial clients, if possible so that one more can be added without moving them.
  */
-export const openingCards = (
+export const placeInitialClientCards = (
   { obstacles, targetsOf }: ReturnType<typeof surroundingsOf>,
   ids: readonly NodeId[],
 ): ReturnType<typeof placeCards> => {
@@ -106,7 +106,7 @@ export const chooseCardRoom = (
     // rows.
     const isRemote = foot > 0 && plan.servers.size > MAX_ON_CIRCLE;
     if (cost >= least || plan.size.width < minWidth || isRemote) continue;
-    const placed = openingCards(
+    const placed = placeInitialClientCards(
       surroundingsOf({ ...plan, cardRoom }, nodes, covered),
       nodes.planned.clients,
     );

@@ -19,10 +19,10 @@ export const useStageFrame = (
   const isPresenting = usePageLayout((state) => state.isPresenting);
   const isCompared = isInCompare();
   const session = useContextSession();
-  const opening = useSession((state) => state.opening);
+  const loadCount = useSession((state) => state.loadCount);
   const columns = useGridColumns();
   return useMemo(() => {
-    void opening;
+    void loadCount;
     const given = session.store.getState().run?.scenario.positions ?? NO_POSITIONS;
     const positions = withGridPositions(given, planned.servers, columns);
     return frameStage(
@@ -38,7 +38,7 @@ export const useStageFrame = (
     isPresenting,
     isCompared,
     isPlaced,
-    opening,
+    loadCount,
     session,
     columns,
   ]);

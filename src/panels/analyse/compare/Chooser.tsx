@@ -1,5 +1,5 @@
 import { useCallback, useState } from 'react';
-import { validateComparison } from '../../../compare/runs/opening.ts';
+import { validateComparison } from '../../../compare/runs/run-start.ts';
 import { storyList } from '../../../compare/runs/story.ts';
 import type { StoryWorkload } from '../../../compare/runs/workload.ts';
 import {

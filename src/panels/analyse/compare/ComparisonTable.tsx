@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { openingOf } from '../../../compare/runs/opening.ts';
+import { startOf } from '../../../compare/runs/run-start.ts';
 import { shownClaim } from '../../../compare/table/claims.ts';
 import type {
   CheckedClaim,
@@ -79,7 +79,7 @@ const Cell = ({ column, comparison, row, title }: CellProps) => {
   const action = useAction();
   const open = (shown: RunReference): void =>
     action.open(
-      () => openingOf(comparison.order, column.contender, shown, loadProtocol),
+      () => startOf(comparison.order, column.contender, shown, loadProtocol),
       ({ protocol, ...opening }) => openRun(protocol, opening),
     );
   return (

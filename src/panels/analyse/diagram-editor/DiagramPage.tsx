@@ -12,7 +12,7 @@ import { Frame, Problem } from '../../learn/course/Frame.tsx';
 import { LibraryNavigation } from '../../shell/top-bar/LibraryNavigation.tsx';
 import { Downloads } from '../typed-problem/PictureView.tsx';
 import { ProblemFrame } from '../typed-problem/ProblemFrame.tsx';
-import { useReopening } from '../typed-problem/use-problem.ts';
+import { useLinksToCurrentPage } from '../typed-problem/use-problem.ts';
 import { Answers } from './Answers.tsx';
 import { Canvas } from './Canvas.tsx';
 import styles from './DiagramEditor.module.css';
@@ -28,7 +28,7 @@ const CLOCKS = { hasLamport: 'Lamport timestamps', hasVectors: 'Vector timestamp
 /** The editor of message diagrams. The address always holds the text and the last valid diagram. */
 export const DiagramPage = ({ hash }: { readonly hash: string }) => {
   const [view, setView] = useState(() => openAddress(hash));
-  useReopening('diagram', (address) => setView(openAddress(address)));
+  useLinksToCurrentPage('diagram', (address) => setView(openAddress(address)));
   const { hidesAnswer, state } = view;
   const [clocks, setShown] = useState({ hasLamport: true, hasVectors: true });
   const shown = hidesAnswer ? NO_CLOCKS : clocks;

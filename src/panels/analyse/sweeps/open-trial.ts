@@ -1,4 +1,4 @@
-import type { Opening } from '../../../compare/runs/opening.ts';
+import type { RunStart } from '../../../compare/runs/run-start.ts';
 import type { SweepResult } from '../../../compare/sweeps/run-sweep.ts';
 import { trialScenario } from '../../../compare/sweeps/sweep.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
@@ -20,7 +20,7 @@ export const beginningOf = ({ script }: Pick<Scenario, 'script'>): Micros => {
 export const loadTrial = async (
   { sweep, points }: SweepResult,
   { point, seed }: Pick<Dot, 'point' | 'seed'>,
-): Promise<(Opening & { readonly protocol: Protocol }) | null> => {
+): Promise<(RunStart & { readonly protocol: Protocol }) | null> => {
   const at = points[point];
   const protocol = at === undefined ? null : await loadProtocol(at.scenario.protocol);
   if (at === undefined || protocol === null) return null;

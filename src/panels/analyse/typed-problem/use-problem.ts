@@ -24,7 +24,7 @@ export const showInAddress = (page: ProblemPage, problem: TypedProblem): void =>
  * Calls `onOpen` when the user follows a link to the page that is already open. The router would ignore the link that
  * it opened last, even though edits have changed the problem since.
  */
-export const useReopening = (page: ProblemPage, onOpen: (hash: string) => void): void =>
+export const useLinksToCurrentPage = (page: ProblemPage, onOpen: (hash: string) => void): void =>
   useEffect(() => {
     const open = (): void => {
       if (isOn(page)) onOpen(normalizeLink(location.hash));
@@ -60,7 +60,7 @@ export const useLinkedProblem = (
   const open = (address: string): ReturnType<typeof readProblemAddress> =>
     address === problemAddress(page, draft) ? {} : readProblemAddress(address);
   const [linked, setLinked] = useState(() => open(hash));
-  useReopening(page, (address) => setLinked(open(address)));
+  useLinksToCurrentPage(page, (address) => setLinked(open(address)));
   const problem = linked.problem ?? draft;
   const [first] = useState(problem);
   useLayoutEffect(() => {

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { formatScenario } from '../../../scenario/files/file.ts';
-import { beginOpening } from '../../../session/routing/opening.ts';
+import { beginPageNavigation } from '../../../session/routing/opening.ts';
 import { pageSession } from '../../../session/store.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { importFile, importFiles } from './import-file.ts';
@@ -20,7 +20,7 @@ const good = formatScenario(scenario);
 const fileOf = (content: BlobPart, name = 'mine.json'): File => new File([content], name);
 /** Returns the reason that a file is rejected. */
 const refusal = async (content: BlobPart): Promise<string> => {
-  expect(await importFile(fileOf(content), beginOpening())).toBe(false);
+  expect(await importFile(fileOf(content), beginPageNavigation())).toBe(false);
   return pageSession.store.getState().fileError?.sentence ?? 'no reason';
 };
 /** Returns the number of the line that contains a text. */
@@ -33,7 +33,7 @@ beforeEach(() => {
 
 describe('a file that is opened', () => {
   it('shows its scenario from the start', async () => {
-    expect(await importFile(fileOf(good), beginOpening())).toBe(true);
+    expect(await importFile(fileOf(good), beginPageNavigation())).toBe(true);
     expect(pageSession.store.getState().run?.scenario).toEqual(scenario);
     expect(pageSession.store.getState().fileError).toBeNull();
   });
@@ -44,7 +44,7 @@ describe('a story that is opened', () => {
     '# Two die (ends 2 s)\non raft\nwith seed 7, nodes 3\n500 ms kill n1\n900 ms kill n2\n';
 
   it('shows its scenario from the start', async () => {
-    expect(await importFile(fileOf(text, 'mine.txt'), beginOpening())).toBe(true);
+    expect(await importFile(fileOf(text, 'mine.txt'), beginPageNavigation())).toBe(true);
     expect(pageSession.store.getState().run?.scenario).toEqual({ ...scenario, title: 'Two die' });
   });
 
@@ -93,14 +93,14 @@ describe('a file that cannot be opened', () => {
   it('can be one that the browser will not read, such as a folder', async () => {
     const folder = fileOf('');
     folder.arrayBuffer = () => Promise.reject(new DOMException('', 'NotFoundError'));
-    expect(await importFile(folder, beginOpening())).toBe(false);
+    expect(await importFile(folder, beginPageNavigation())).toBe(false);
     expect(pageSession.store.getState().fileError?.sentence).toMatch(/cannot be read/);
   });
 
   it('can be one of several dropped together: none of them is opened', async () => {
-    const before = pageSession.store.getState().opening;
-    expect(await importFiles([fileOf(good), fileOf(good)], beginOpening())).toBe(false);
+    const before = pageSession.store.getState().loadCount;
+    expect(await importFiles([fileOf(good), fileOf(good)], beginPageNavigation())).toBe(false);
     expect(pageSession.store.getState().fileError?.name).toBe('2 files at once');
-    expect(pageSession.store.getState().opening).toBe(before);
+    expect(pageSession.store.getState().loadCount).toBe(before);
   });
 });

@@ -1,4 +1,4 @@
-import { beginOpening } from '../../../session/routing/opening.ts';
+import { beginPageNavigation } from '../../../session/routing/opening.ts';
 import { pageSession } from '../../../session/store.ts';
 import { messageOf } from '../../common/use-async.ts';
 
@@ -6,7 +6,7 @@ import { messageOf } from '../../common/use-async.ts';
 export const requestImport = async (
   files: readonly File[] | Promise<readonly File[]>,
 ): Promise<void> => {
-  const signal = beginOpening();
+  const signal = beginPageNavigation();
   try {
     const [{ importFiles }, listed] = await Promise.all([import('./import-file.ts'), files]);
     await importFiles(listed, signal);

@@ -1,8 +1,8 @@
 import { type Course, CourseError } from '../../../course/course.ts';
 import { parseCourse } from '../../../course/course-text.ts';
-import { openingOfLecture, openingOfRun } from '../../../course/export/openings.ts';
 import { formatSize } from '../../../course/export/size.ts';
 import { exportHtml } from '../../../course/export/standalone-html.ts';
+import { startOfLecture, startOfRun } from '../../../course/export/starts.ts';
 import { formatCourse } from '../../../course/format-course.ts';
 import { readCustomSite } from '../../../sandbox/native/site.ts';
 import { hasBranchData, secondClusterOf } from '../../../session/branches/branches.ts';
@@ -11,7 +11,7 @@ import { linkTo } from '../../../session/routing/address.ts';
 import type { SharedView } from '../../../session/routing/shared-view.ts';
 import { pageSession } from '../../../session/store.ts';
 import { omitFields } from '../../../sim/scenario/fields.ts';
-import type { Opening } from '../../../standalone/page.ts';
+import type { StandaloneStart } from '../../../standalone/page.ts';
 import { fileNameOf, saveFile } from '../../../ui/save-file.ts';
 
 const read = async (path: string): Promise<Uint8Array> => {
@@ -28,7 +28,7 @@ const read = async (path: string): Promise<Uint8Array> => {
 };
 
 /** Downloads a self-contained HTML file that is built from this site's own files. Returns a confirmation message. */
-export const download = async (opening: Opening): Promise<string> => {
+export const download = async (opening: StandaloneStart): Promise<string> => {
   const html = await exportHtml({ read, custom: readCustomSite() }, opening);
   const name = `${fileNameOf(opening.title)}.html`;
   saveFile(name, new Blob([html], { type: 'text/html' }));
@@ -40,9 +40,9 @@ export const download = async (opening: Opening): Promise<string> => {
  * branches, a setup change, a note or an open panel) is stored directly instead, because it may be too large for a
  * link.
  */
-const openingOf = async (shared: SharedView): Promise<Opening> => {
+const openingOf = async (shared: SharedView): Promise<StandaloneStart> => {
   const { tree, view } = shared;
-  const plain = openingOfRun(shared);
+  const plain = startOfRun(shared);
   const secondCluster = secondClusterOf(tree);
   const hasChange = pageSession.store.getState().setupChange?.after === shared.scenario;
   if (!(secondCluster || hasBranchData(tree) || hasChange || view.note || view.inspected))
@@ -63,5 +63,5 @@ export const downloadRun = async (place: SharedView): Promise<string> =>
 /** Downloads a lecture, as its link would open it. */
 export const downloadLecture = async (course: Course): Promise<string> => {
   const { loadCourse } = await import('../../../course/load-course.ts');
-  return download(openingOfLecture(await loadCourse(parseCourse(formatCourse(course)))));
+  return download(startOfLecture(await loadCourse(parseCourse(formatCourse(course)))));
 };

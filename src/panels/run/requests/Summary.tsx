@@ -48,11 +48,11 @@ export const Summary = ({ hasButton }: { readonly hasButton: boolean }) => {
   const anchor = usePageLayout((state) => (state.isSummaryOpen ? marker : null));
   useEffect(() => {
     if (anchor === null) return;
-    const { opening } = session.store.getState();
+    const { loadCount } = session.store.getState();
     // Close the popover when this component unmounts, unless another run has been loaded since, whose link may have
     // asked for the popover to be open.
     return () => {
-      if (session.store.getState().opening === opening) close();
+      if (session.store.getState().loadCount === loadCount) close();
     };
   }, [anchor, session]);
   const isPlaying = useSession(({ playCaption }) => playCaption !== null);

@@ -41,7 +41,11 @@ const checkPresses = async (
     if (label === 'Next') expect(++nexts).toBeLessThan(MAX_NEXTS);
     else labels.push(label);
     const walk = `${labels.join('; ')}: ${label}`;
-    const [before, { opening }, hadActions] = [observe(), state(), hasFreeActions(run().scenario)];
+    const [before, { loadCount }, hadActions] = [
+      observe(),
+      state(),
+      hasFreeActions(run().scenario),
+    ];
     expect(visit.button().look, walk).toBe('accent');
     await visit.click();
     expect(
@@ -49,7 +53,8 @@ const checkPresses = async (
       walk,
     ).toBe(true);
     expect(state().actionError, walk).toBeNull();
-    if (hadActions) expect(state().opening !== opening, walk).toBe(label.startsWith('New run: '));
+    if (hadActions)
+      expect(state().loadCount !== loadCount, walk).toBe(label.startsWith('New run: '));
     if (state().held) {
       await visit.rest();
       expect(state().held.error, walk).toBeNull();

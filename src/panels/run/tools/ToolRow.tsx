@@ -42,7 +42,7 @@ const setupScript = (state: SessionState): Run['scenario']['script'] => {
 
 const Tools = ({ run }: { readonly run: Run }) => {
   const session = useContextSession();
-  const opening = useSession((state) => state.opening);
+  const loadCount = useSession((state) => state.loadCount);
   const script = useSession(setupScript);
   const object = useSession(chosenObjectOf);
   const isWide = useArrangement() === 'wide';
@@ -67,7 +67,7 @@ const Tools = ({ run }: { readonly run: Run }) => {
       {protocol.storyWords?.hasProcessEvents && <ProcessTools run={run} />}
       {tools.buttons.map((named) => (
         <OperationTool
-          key={`${opening} ${object} ${named.label}`}
+          key={`${loadCount} ${object} ${named.label}`}
           run={run}
           named={named}
           sides={sides}

@@ -5,9 +5,9 @@ import {
   explainNoCases,
   failureScopeOf,
   findQuestion,
+  initialWhatIfQuestion,
   linkToTrial,
   loadTables,
-  openingQuestion,
   questionOf,
   supportsFailureTable,
   tableRequestOf,
@@ -36,7 +36,7 @@ export const CasesStill = ({ children, protocol, scenario }: CasesStillProps) =>
   const question =
     (asked === null ? null : decodeQuestion(asked)) ??
     questionOf(scenario) ??
-    openingQuestion(protocol);
+    initialWhatIfQuestion(protocol);
   const isKnown =
     question.id === undefined ||
     (tables && findQuestion(tables, question)) ||

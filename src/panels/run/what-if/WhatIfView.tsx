@@ -3,7 +3,7 @@ import {
   decodeQuestion,
   encodeQuestion,
   failureQuestion,
-  openingQuestion,
+  initialWhatIfQuestion,
   type Question,
   questionOf,
   supportsFailureTable,
@@ -34,7 +34,7 @@ export const WhatIfView = memo(({ protocol, scenario }: Pick<Run, 'protocol' | '
   const chosen = (asked === null ? null : decodeQuestion(asked)) ?? questionOf(scenario);
   const opensFailures =
     chosen === null && isPlaced(scenario) && supportsFailureTable(protocol, scenario);
-  const question = opensFailures ? REGION_FAILS : (chosen ?? openingQuestion(protocol));
+  const question = opensFailures ? REGION_FAILS : (chosen ?? initialWhatIfQuestion(protocol));
   // Store the question in the session so that a shared link names it. A link without a question would open the
   // protocol's default one.
   useEffect(() => {

@@ -34,11 +34,13 @@ const present = async ({ title }) => {
 };
 
 const show = async (index) => {
-  const { opening } = state();
+  const { loadCount } = state();
   openSlide(index);
   await eventually(() => isSlideRequested() || state().isOpeningLink).toBe(false);
   expect(state().route.kind).toBe('run');
-  await eventually(() => state().opening !== opening && state().pendingSeek === null).toBe(true);
+  await eventually(() => state().loadCount !== loadCount && state().pendingSeek === null).toBe(
+    true,
+  );
 };
 
 /** Returns the first stop with a question whose outcome the item also plays. */

@@ -4,7 +4,7 @@ import { afterEach, expect, it } from 'vitest';
 import { courseAddress } from '../../../course/address.ts';
 import { itemBlocksOf } from '../../../course/course.ts';
 import { parseCourse } from '../../../course/course-text.ts';
-import { openingOfLecture } from '../../../course/export/openings.ts';
+import { startOfLecture } from '../../../course/export/starts.ts';
 import { describeOmitted } from '../../../course/lecture/omitted.ts';
 import { loadCourse } from '../../../course/load-course.ts';
 import { loadRolePlay } from '../../../protocols/load-role-play.ts';
@@ -185,7 +185,7 @@ it('opens a link whose note is cut short, and says so', async () => {
 it('puts a role play in a lecture’s file', async () => {
   const course = await loadCourse(lectureOf([`${VOTE}&last=2`]));
   expect(describeOmitted(course)).toBeNull();
-  expect(openingOfLecture(course)).toMatchObject({
+  expect(startOfLecture(course)).toMatchObject({
     protocols: ['two-phase-commit'],
     rolePlays: ['two-phase-commit'],
     slides: [{ title: 'Be a server: Two-phase commit, decision 2' }],

@@ -16,18 +16,18 @@ import { titleOf } from '../table/heading.ts';
 import { atSaturation, setUpColumn, storyOf } from './setup.ts';
 
 /** A run to open, and the time to open it at. */
-export interface Opening {
+export interface RunStart {
   readonly scenario: Scenario;
   readonly atMicros: Micros;
 }
 
 /** Rebuilds the run behind a value in the table. */
-export const openingOf = async (
+export const startOf = async (
   order: ComparisonSpec,
   comparedProtocol: ComparedProtocol,
   { atMicros, isSaturated, seed }: RunReference,
   loadProtocol: LoadProtocol,
-): Promise<Opening & { readonly protocol: Protocol }> => {
+): Promise<RunStart & { readonly protocol: Protocol }> => {
   const { protocol, scenario } = await setUpColumn(
     isSaturated ? atSaturation(order) : order,
     comparedProtocol,

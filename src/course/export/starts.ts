@@ -4,7 +4,7 @@ import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { omitFields } from '../../sim/scenario/fields.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { Opening } from '../../standalone/page.ts';
+import type { StandaloneStart } from '../../standalone/page.ts';
 import { mergeSlides } from '../../standalone/slides.ts';
 import { CourseError } from '../course.ts';
 import { slideOf } from '../items/item.ts';
@@ -19,13 +19,13 @@ interface SavedRun extends Partial<LinkPosition> {
 }
 
 /** Describes the file of a run, by default from its start. It leaves out a challenge, which needs a page of its own. */
-export const openingOfRun = ({
+export const startOfRun = ({
   atMicros,
   eventCount = null,
   protocol,
   scenario,
   view = {},
-}: SavedRun): Opening => {
+}: SavedRun): StandaloneStart => {
   const title = scenario.title ?? protocol.title;
   const opensAtMicros = atMicros ?? stopsOf(scenario.captions)[0]?.atMicros ?? 0;
   return {
@@ -41,7 +41,7 @@ export const openingOfRun = ({
 };
 
 /** Describes the file of a lecture. Throws a `CourseError` if it would be empty. */
-export const openingOfLecture = (course: LoadedCourse): Opening => {
+export const startOfLecture = (course: LoadedCourse): StandaloneStart => {
   const { figureProtocols, items, title } = course;
   const included = items.filter(fitsInFile);
   if (!hasFileContent(course))

@@ -68,7 +68,7 @@ export const actionStops = (
  * Returns the first stops of an episode: the stop for its actions and, for an experiment, the stop that describes its
  * starting situation.
  */
-export const openingOf = (
+export const firstStopOfEpisode = (
   run: Run,
   lookahead: Lookahead,
   { firstAction, progress }: EpisodeContext,

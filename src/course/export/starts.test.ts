@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { parseCourse } from '../course-text.ts';
 import { describeOmitted } from '../lecture/omitted.ts';
 import { loadCourse } from '../load-course.ts';
-import { openingOfLecture } from './openings.ts';
+import { startOfLecture } from './starts.ts';
 
 const load = (kind, links) =>
   loadCourse(parseCourse(`# ${kind}: Week 7\n${links.map((link) => `- ${link}`).join('\n')}`));
@@ -15,9 +15,9 @@ it('keeps several views of one run, and names the items that a file leaves out',
     '#/raft/figure-8?t=0.43&tab=states',
   ];
   const course = await load('Course', [...views, '#/lesson/quorums']);
-  expect(openingOfLecture(course).slides.map(({ address }) => address)).toEqual(views);
+  expect(startOfLecture(course).slides.map(({ address }) => address)).toEqual(views);
   expect(describeOmitted(course)).toContain(`slide 5 (“${course.items[4].title}”)`);
-  expect(() => openingOfLecture({ ...course, items: course.items.slice(4) })).toThrow('has no run');
+  expect(() => startOfLecture({ ...course, items: course.items.slice(4) })).toThrow('has no run');
 });
 
 it.each([
@@ -32,7 +32,7 @@ it('shows one story at two moments, and counts its questions once', async () => 
     'raft/figure-8?t=0.2&tab=states | Before',
     'raft/figure-8?t=0.43&tab=states | After',
   ]);
-  expect(openingOfLecture(course).slides.map(({ address, title }) => [address, title])).toEqual([
+  expect(startOfLecture(course).slides.map(({ address, title }) => [address, title])).toEqual([
     ['#/raft/figure-8?t=0.2&tab=states', 'Before'],
     ['#/raft/figure-8?t=0.43&tab=states', 'After'],
   ]);
@@ -45,14 +45,14 @@ it('makes slides of headings and text, and names everything else', async () => {
       '# Course: Commit\nWelcome.\n## Blocking\nobjective: Explain it.\n- chapter/raft | Read\nWhich cells block?\nwidget: two-phase-commit-cases\n- abd/first-visit | Last',
     ),
   );
-  expect(
-    openingOfLecture(course).slides.map(({ paragraphs, title }) => [title, paragraphs]),
-  ).toEqual([
-    ['Commit', ['Welcome.']],
-    ['Blocking', []],
-    ['', ['Which cells block?']],
-    ['Last', undefined],
-  ]);
+  expect(startOfLecture(course).slides.map(({ paragraphs, title }) => [title, paragraphs])).toEqual(
+    [
+      ['Commit', ['Welcome.']],
+      ['Blocking', []],
+      ['', ['Which cells block?']],
+      ['Last', undefined],
+    ],
+  );
   expect(describeOmitted(course)).toContain(
     'slide 3 (“Read”), the widget “two-phase-commit-cases” and the objectives.',
   );
