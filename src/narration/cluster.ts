@@ -49,8 +49,12 @@ export {
 } from './cluster/partitions.ts';
 export { copiesAt, logOf, placeName } from './cluster/places.ts';
 export { quietCutsOf } from './cluster/quiet-cuts.ts';
+export {
+  compareForTags,
+  MAX_TAGGED_SERVERS,
+  withoutMergeable,
+} from './cluster/replica-statuses.ts';
 export { roleIdOf } from './cluster/role-id.ts';
-export { compareForTags, MAX_TAGGED_SERVERS, withoutMergeable } from './cluster/standings.ts';
 export { stateOnDisk } from './cluster/state-on-disk.ts';
 export { lastEntries, logsOf, valuesOf } from './cluster/stored-data.ts';
 export { cachedLinks, existingLinks, type ServerLink } from './cluster/topology.ts';

@@ -18,7 +18,7 @@ import {
 export type ComparedServer = Pick<NodeView, 'id' | 'status' | 'state' | 'behaviour'>;
 
 /** A replica is `current` if it is neither behind another nor in conflict with one. */
-export type ReplicaStanding = 'current' | 'behind' | 'conflict';
+export type ReplicaStatus = 'current' | 'behind' | 'conflict';
 
 /** Replicas that are all equal. */
 export interface Agreement {
@@ -36,7 +36,7 @@ export type ReplicaClaim = Agreement | Lag | (Conflict & { readonly behind: read
 
 /** How the running replicas relate to each other. */
 export interface ReplicaComparison {
-  readonly standings: ReadonlyMap<NodeId, ReplicaStanding>;
+  readonly statuses: ReadonlyMap<NodeId, ReplicaStatus>;
   readonly claim: ReplicaClaim;
   /** Every conflict, one for each log, key or decision. */
   readonly conflicts: readonly Conflict[];
@@ -113,19 +113,19 @@ export const compareReplicas = (
   ];
   const conflicting = new Set(differences.flatMap((each) => each.conflicting));
   const lagging = new Set(differences.flatMap((each) => each.behind));
-  const standings = new Map(
-    nodes.map((id): [NodeId, ReplicaStanding] => [
+  const statuses = new Map(
+    nodes.map((id): [NodeId, ReplicaStatus] => [
       id,
       conflicting.has(id) ? 'conflict' : lagging.has(id) ? 'behind' : 'current',
     ]),
   );
   const conflicts = differences.flatMap(({ conflict }) => conflict ?? []);
-  const behind = nodes.filter((id) => standings.get(id) === 'behind');
+  const behind = nodes.filter((id) => statuses.get(id) === 'behind');
   const claim = conflicts[0]
     ? { ...conflicts[0], behind }
     : (differences.find(({ lag }) => lag)?.lag ?? agreementOf(all, key));
   const uninformed = behind.filter((id) =>
     differences.every((each) => !each.behind.includes(id) || each.uninformed?.includes(id)),
   );
-  return { standings, claim, conflicts, uninformed };
+  return { statuses, claim, conflicts, uninformed };
 };

@@ -71,9 +71,9 @@ test('followers with the whole log are behind until they learn of the commit', a
   const { run } = performExperiment(await loadProtocol('raft'), 'write');
   const commit = outcomesOf(run).findLast(({ kind }) => kind === 'committed');
   run.seekTo(commit.atMicros + 15_000);
-  const { claim, standings } = compareReplicas(run.protocol, serversOf(run));
+  const { claim, statuses } = compareReplicas(run.protocol, serversOf(run));
   expect(claim).toMatchObject({ kind: 'behind', lacks: 'commit' });
-  expect(standings.get(commit.node)).toBe('current');
+  expect(statuses.get(commit.node)).toBe('current');
 });
 
 test('the independent check rejects a claim that is not true', async () => {

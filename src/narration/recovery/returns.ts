@@ -2,7 +2,7 @@ import {
   compareReplicas,
   type ReplicaClaim,
   type ReplicaComparison,
-  type ReplicaStanding,
+  type ReplicaStatus,
 } from '../../check/replicas/comparison.ts';
 import { formatList, formatServers } from '../../kit/presentation/words.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
@@ -17,7 +17,7 @@ import type { Claim } from '../model/claim.ts';
 import { formatPosition } from '../outcomes/replica-sentences.ts';
 import { replicatedItemsOf, writesHeldBy } from './holdings.ts';
 
-type Standings = ReadonlyMap<NodeId, ReplicaStanding>;
+type ReplicaStatuses = ReadonlyMap<NodeId, ReplicaStatus>;
 
 /**
  * The cluster just after an action. `nodes` lists the servers that are recovering then, after a restart, resume or
@@ -35,7 +35,7 @@ export interface Recovery {
    */
   readonly isSharded: boolean;
   readonly running: readonly NodeView[];
-  readonly standings: Standings;
+  readonly statuses: ReplicaStatuses;
 }
 
 const serversOf = (world: WorldView): readonly NodeView[] =>
@@ -74,7 +74,7 @@ export const recoveryOf = (
   const sinceMicros = done.findLast(({ atMicros }) => atMicros < world.nowMicros)?.atMicros ?? 0;
   const recent = done.filter(({ atMicros }) => atMicros >= sinceMicros);
   const running = serversOf(world).filter(({ behaviour, status }) => status === 'up' && !behaviour);
-  const standings: Standings = comparisonOf(protocol, world)?.standings ?? new Map();
+  const statuses: ReplicaStatuses = comparisonOf(protocol, world)?.statuses ?? new Map();
   const epochOf = ({ state }: NodeView): number => descriptionOf(protocol, state).epoch ?? 0;
   const latestEpoch = Math.max(...running.map(epochOf));
   const lacking =
@@ -82,7 +82,7 @@ export const recoveryOf = (
   const outdated = running
     .filter(
       (server) =>
-        (standings.get(server.id) ?? 'current') !== 'current' ||
+        (statuses.get(server.id) ?? 'current') !== 'current' ||
         lacking.includes(server) ||
         epochOf(server) < latestEpoch,
     )
@@ -104,7 +104,7 @@ export const recoveryOf = (
   const isSharded = running.some(({ state }) =>
     protocol.replicaData?.(state).some((data) => data.kind === 'decisions' && data.isPartial),
   );
-  return { nodes, restarted, isSharded, isRepair, running, standings };
+  return { nodes, restarted, isSharded, isRepair, running, statuses };
 };
 
 const SENTENCES = {
@@ -124,13 +124,13 @@ const SENTENCES = {
 const kindOf = (
   id: NodeId,
   recovery: Recovery,
-  now: ReplicaStanding,
+  now: ReplicaStatus,
   uninformed: readonly NodeId[],
 ): keyof typeof SENTENCES | null => {
   if (now !== 'current' && !recovery.isRepair) return null;
   if (uninformed.includes(id)) return 'uninformed';
   if (now !== 'current') return now === 'behind' ? 'still-behind' : 'in-conflict';
-  const before = recovery.standings.get(id) ?? 'behind';
+  const before = recovery.statuses.get(id) ?? 'behind';
   if (before !== 'current') return before === 'behind' ? 'caught-up' : 'reconciled';
   return recovery.isRepair && !recovery.isSharded && recovery.restarted.includes(id)
     ? 'up-to-date'
@@ -175,10 +175,10 @@ export const hasRolledBack = (
  */
 const describeIsolation = (
   nodes: readonly NodeId[],
-  standings: Standings,
+  statuses: ReplicaStatuses,
   { reachableFrom, running }: ClusterView,
 ): string => {
-  const ahead = running.map(({ id }) => id).filter((id) => standings.get(id) === 'current');
+  const ahead = running.map(({ id }) => id).filter((id) => statuses.get(id) === 'current');
   const isCutOff = nodes.every((id) => !reachableFrom(id).some((each) => ahead.includes(each)));
   return isCutOff && ahead.length > 0
     ? `, because ${nodes.length > 1 ? 'they' : 'it'} cannot reach ${formatServers(ahead)}`
@@ -209,11 +209,11 @@ const hasMissedData = (protocol: Protocol, cluster: ClusterView, id: NodeId): bo
 export const describeReturns = (
   protocol: Protocol,
   recovery: Recovery,
-  { claim, standings, uninformed }: ReplicaComparison,
+  { claim, statuses, uninformed }: ReplicaComparison,
   cluster: ClusterView,
 ): readonly Claim[] =>
   Object.entries(SENTENCES).flatMap(([kind, format]) => {
-    const nodes = [...standings]
+    const nodes = [...statuses]
       .filter(
         ([id, now]) =>
           recovery.nodes.includes(id) && kindOf(id, recovery, now, uninformed) === kind,
@@ -230,7 +230,7 @@ export const describeReturns = (
           harm: kind === 'in-conflict' ? 'divergence' : null,
           text: format(
             nodes,
-            describeLack(claim, nodes) + describeIsolation(nodes, standings, cluster),
+            describeLack(claim, nodes) + describeIsolation(nodes, statuses, cluster),
           ),
         };
   });

@@ -7,7 +7,7 @@ import type { Run } from '../../sim/run/run.ts';
 import { violationsOf } from '../outcomes/run-outcomes.ts';
 import { listClientHarms } from './client-harms.ts';
 import { isInstantOf, isStoryAbout, type MarkedHarm } from './marked-harm.ts';
-import { hasEvidenceChanged, standingEvidence } from './standing-evidence.ts';
+import { evidenceIfUnchanged, hasEvidenceChanged } from './unchanged-evidence.ts';
 
 const BUDGET_STEPS = 100_000;
 
@@ -19,7 +19,7 @@ const listMonitorHarms = (run: Run): readonly MarkedHarm[] => {
   return run.broken.flatMap((finding, index) => {
     const { atEvent, atMicros, monitor, violation } = finding;
     if (atEvent >= run.eventCount || isDeadline(monitor)) return [];
-    const evidence = standingEvidence(run, finding);
+    const evidence = evidenceIfUnchanged(run, finding);
     return {
       id: monitor.id,
       title: monitor.title,

@@ -9,7 +9,7 @@ import { Run } from '../../sim/run/run.ts';
 import { holdingsAt } from '../cluster/copies.ts';
 import { copiesAt } from '../cluster/places.ts';
 import { harmAt } from './choose-harm.ts';
-import { lastRequestOf, standingEvidence } from './standing-evidence.ts';
+import { evidenceIfUnchanged, lastRequestOf } from './unchanged-evidence.ts';
 
 const LATER_MILLIS = [0, 5, 15, 40, 300];
 
@@ -17,7 +17,7 @@ const isSafety = ({ boundMicros, isAboutTime, isTimedSafety }) =>
   isTimedSafety || !(isAboutTime || boundMicros);
 
 const listFaults = (run, finding) => {
-  const evidence = standingEvidence(run, finding) ?? [];
+  const evidence = evidenceIfUnchanged(run, finding) ?? [];
   const isWaiting = ({ node }) =>
     !isServerId(node) && (lastRequestOf(run, node)?.completedByEvent ?? Infinity) >= run.eventCount;
   const chips = evidence.map(({ node, place }) => {

@@ -8,7 +8,7 @@ import type { Run } from '../../sim/run/run.ts';
 import { isStale } from '../clients/reply-tags.ts';
 import { descriptionOf, storedValue } from '../cluster/descriptions.ts';
 import { membersOf } from '../cluster/partitions.ts';
-import { lastRequestOf } from './standing-evidence.ts';
+import { lastRequestOf } from './unchanged-evidence.ts';
 
 /** A read on a client's card that shows a violation, and the server that answered it. */
 export interface ReadEvidence {

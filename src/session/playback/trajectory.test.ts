@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Helm, STANDING } from './trajectory.ts';
+import { Helm, STATIONARY_TRAJECTORY } from './trajectory.ts';
 
 const trajectoryAt = (atMillis, rate = 10, untilMicros = 1e9) => ({
   atMillis,
@@ -50,16 +50,16 @@ it('reaches as far as a mark that is ahead of the trajectory, until the run has 
   expect(helm.reachMicros(16)).toBe(10 * (16 + 40));
   helm.addMark((millis) => 2_000 + 5 * millis);
   helm.stand();
-  expect([helm.trajectory, helm.reachMicros(60)]).toEqual([STANDING, 2_500]);
+  expect([helm.trajectory, helm.reachMicros(60)]).toEqual([STATIONARY_TRAJECTORY, 2_500]);
   basis = { ...BASIS, jumpCount: 1 };
   expect(helm.reachMicros(60)).toBe(0);
 });
 
 it.each([
-  ['another run', { run: {} }, STANDING],
-  ['an action', { scenario: {} }, STANDING],
-  ['a seek', { jumpCount: 1 }, STANDING],
-  ['a search', { mode: 'held' }, STANDING],
+  ['another run', { run: {} }, STATIONARY_TRAJECTORY],
+  ['an action', { scenario: {} }, STATIONARY_TRAJECTORY],
+  ['a seek', { jumpCount: 1 }, STATIONARY_TRAJECTORY],
+  ['a search', { mode: 'held' }, STATIONARY_TRAJECTORY],
   ['a pause', { mode: 'off' }, null],
 ])('withdraws its trajectory after %s, without being told', (_, change, expected) => {
   let basis = BASIS;

@@ -28,7 +28,12 @@ export interface CatchUpOptions {
  * The trajectory for when Play is on but its course cannot be predicted. Marks then move only with each frame, and
  * never backwards.
  */
-export const STANDING: Trajectory = { atMillis: 0, micros: 0, rate: 0, untilMicros: 0 };
+export const STATIONARY_TRAJECTORY: Trajectory = {
+  atMillis: 0,
+  micros: 0,
+  rate: 0,
+  untilMicros: 0,
+};
 
 /**
  * How far a trajectory may drift, in relative rate and in real time, before it is replaced. Every new trajectory
@@ -128,7 +133,7 @@ export class Helm implements Bearing {
     if (this.#basis !== null && isSameBasis(basis, this.#basis)) return this.#basis;
     this.#basis = basis;
     this.#marks.clear();
-    this.#planned = basis.mode === 'off' ? null : this.#planned && STANDING;
+    this.#planned = basis.mode === 'off' ? null : this.#planned && STATIONARY_TRAJECTORY;
     return basis;
   }
 
@@ -160,7 +165,7 @@ export class Helm implements Bearing {
     const millis = Math.min(nowMillis, this.#frameMillis + MAX_CATCH_UP_MILLIS);
     const seenMillis = seenAtMillis(millis, this.latencyMillis);
     return Math.max(
-      microsOn(this.trajectory ?? STANDING, seenMillis),
+      microsOn(this.trajectory ?? STATIONARY_TRAJECTORY, seenMillis),
       ...[...this.#marks].map((shownAt) => shownAt(seenMillis)),
     );
   }
@@ -196,7 +201,7 @@ export class Helm implements Bearing {
 
   /** Stops predicting beyond this frame, while Play goes on. */
   stand(): void {
-    this.#planned &&= STANDING;
+    this.#planned &&= STATIONARY_TRAJECTORY;
   }
 
   addMark(mark: Mark): () => void {

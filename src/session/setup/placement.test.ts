@@ -168,7 +168,7 @@ it('tags every replica that a partition leaves behind, and not only those that l
   settle();
   named(regionPartitions(run(), session), 'Cut off Virginia').onSelect();
   const servers = ['n1', 'n2', 'n3'].map((id) => run().world.node(id));
-  expect([...compareForTags(run(), servers).standings.values()]).toEqual([
+  expect([...compareForTags(run(), servers).statuses.values()]).toEqual([
     'current',
     'behind',
     'behind',

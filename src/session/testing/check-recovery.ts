@@ -27,9 +27,9 @@ export const checkRetry = ({ operations, records }: Run, { event, retry }: Stop)
 /** Checks what an ending says about recovering servers against the replicas of the run itself. */
 export const checkReturn = ({ protocol, world }: Run, { kind, nodes = [] }: Claim): void => {
   const servers = world.nodeIds.filter(isServerId).map((id) => world.node(id));
-  const { standings } = compareReplicas(protocol, servers) ?? {};
-  const standing =
+  const { statuses } = compareReplicas(protocol, servers) ?? {};
+  const status =
     { 'still-behind': 'behind', uninformed: 'behind', 'in-conflict': 'conflict' }[kind] ??
     'current';
-  for (const id of nodes) expect(standings?.get(id), `${id} ${kind}`).toBe(standing);
+  for (const id of nodes) expect(statuses?.get(id), `${id} ${kind}`).toBe(status);
 };

@@ -1,4 +1,4 @@
-import type { ReplicaComparison, ReplicaStanding } from '../../check/replicas/comparison.ts';
+import type { ReplicaComparison, ReplicaStatus } from '../../check/replicas/comparison.ts';
 import { formatList, formatTruncatedList } from '../../kit/presentation/words.ts';
 import { describeReplicas } from '../../narration/text.ts';
 
@@ -10,17 +10,17 @@ export const formatNames = (names: readonly string[]): string =>
   names.length > MOST_NAMES ? formatTruncatedList(names, MOST_NAMES - 1) : formatList(names);
 
 /** Says which running replicas are in conflict or behind, and then describes the most serious difference. */
-export const summariseReplicas = ({ claim, standings }: ReplicaComparison): string => {
+export const summariseReplicas = ({ claim, statuses }: ReplicaComparison): string => {
   if (claim.kind === 'equal') return 'No running replica is behind or in conflict.';
-  if (standings.size > 0 && [...standings.values()].every((each) => each === 'current'))
+  if (statuses.size > 0 && [...statuses.values()].every((each) => each === 'current'))
     return claim.kind === 'behind' && claim.lacks === 'uncommitted item'
       ? 'The running replicas differ only in updates that are uncommitted or have not arrived.'
       : 'The running replicas differ only in updates that have not arrived.';
-  const having = (standing: ReplicaStanding, label: string): readonly string[] => {
-    const nodes = [...standings.keys()].filter((id) => standings.get(id) === standing);
+  const having = (status: ReplicaStatus, label: string): readonly string[] => {
+    const nodes = [...statuses.keys()].filter((id) => statuses.get(id) === status);
     return nodes.length === 0 ? [] : [`${label}: ${formatNames(nodes)}.`];
   };
-  const isTagged = (id: string): boolean => standings.get(id) !== 'current';
+  const isTagged = (id: string): boolean => statuses.get(id) !== 'current';
   const replicas =
     claim.kind === 'conflict'
       ? { ...claim, behind: [] }

@@ -22,7 +22,7 @@ export const currentMembers = (
  * Says why a server is outside the cluster's configuration. It is `joining` if the latest change of members includes
  * it, or if it has never been a member, and otherwise `removed`.
  */
-export const standingOutside = (
+export const nonMemberStatusOf = (
   { operations, scenario }: Pick<Run, 'operations' | 'scenario'>,
   id: NodeId,
 ): 'joining' | 'removed' => {

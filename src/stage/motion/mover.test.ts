@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
 import { stopClock } from '../../runtime/testing/test-clock.ts';
-import { STANDING } from '../../session/playback/trajectory.ts';
+import { STATIONARY_TRAJECTORY } from '../../session/playback/trajectory.ts';
 import { translate } from '../../ui/svg-translate.ts';
 import { FakeMark } from '../testing/compositor.ts';
 import { Mover } from './mover.ts';
@@ -45,7 +45,7 @@ it('keeps one animation while its way and the trajectory stay the same', async (
 
 it.each([
   ['a pause', 6_000, null],
-  ['a seek back', 3_000, STANDING],
+  ['a seek back', 3_000, STATIONARY_TRAJECTORY],
 ])('shows the exact position after %s', async (_, micros, next) => {
   await draw(500, 5_000, trajectory);
   await draw(600, micros, next);
@@ -57,10 +57,10 @@ it.each([
 
 it('waits where it has been seen when the clock stands, and then follows the frames', async () => {
   const before = await draw(500, 5_000, trajectory);
-  const after = await draw(600, 5_000, STANDING);
+  const after = await draw(600, 5_000, STATIONARY_TRAJECTORY);
   expect(after(640)).toBeCloseTo(before(640), 0);
   expect(after(2_000)).toBeLessThan(before(700));
-  expect((await draw(700, 9_000, STANDING))(700)).toBe(64);
+  expect((await draw(700, 9_000, STATIONARY_TRAJECTORY))(700)).toBe(64);
 });
 
 it('is written frame by frame without a trajectory', async () => {

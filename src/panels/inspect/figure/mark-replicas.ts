@@ -109,8 +109,8 @@ export const conflictIn = (grid: GridDiagram, comparison: ReplicaComparison | nu
   return { conflict, column: grid.columns.findIndex(({ label }) => label === `${index}`) };
 };
 
-const withStandings = (grid: GridDiagram, comparison: ReplicaComparison): GridDiagram => {
-  const { standings } = comparison;
+const withStatuses = (grid: GridDiagram, comparison: ReplicaComparison): GridDiagram => {
+  const { statuses } = comparison;
   const column = conflictIn(grid, comparison)?.column;
   return {
     ...grid,
@@ -118,10 +118,10 @@ const withStandings = (grid: GridDiagram, comparison: ReplicaComparison): GridDi
       index === column ? { ...each, callout: 'first conflict' } : each,
     ),
     rows: grid.rows.map((row) => {
-      const standing =
-        row.node === undefined || row.colour === 'bad' ? undefined : standings.get(row.node);
-      if (standing === 'conflict') return { ...row, detail: standing, colour: 'caution' };
-      return standing === 'behind' && !row.detail ? { ...row, detail: standing } : row;
+      const status =
+        row.node === undefined || row.colour === 'bad' ? undefined : statuses.get(row.node);
+      if (status === 'conflict') return { ...row, detail: status, colour: 'caution' };
+      return status === 'behind' && !row.detail ? { ...row, detail: status } : row;
     }),
   };
 };
@@ -203,7 +203,7 @@ export const markReplicas = (figure: Figure, marks: ReplicaMarks): Figure => {
   const diagrams = figure.diagrams.map((diagram) => {
     if (diagram.kind === 'graph') return markGraph(diagram, marks);
     if (diagram.kind !== 'grid') return diagram;
-    const grid = comparison === null ? diagram : withStandings(diagram, comparison);
+    const grid = comparison === null ? diagram : withStatuses(diagram, comparison);
     return discard === null ? grid : withDiscard(grid, discard);
   });
   const needsRow = discard !== null && !diagrams.some(hasStruckBox);

@@ -4,9 +4,9 @@ import type { Step } from '../../../course/unit-progress.ts';
 import { stepAddress } from '../../../session/course/position.ts';
 import { ChevronIcon } from '../../../ui/icons.tsx';
 import { ItemLink, StepLink } from './ItemLink.tsx';
-import { standingOfExercises, standingOnPath } from './standing.ts';
 import styles from './Units.module.css';
 import type { CourseView } from './use-course.ts';
+import { workStatusOfExercises, workStatusOfUnitStep } from './work-status.ts';
 
 interface StepsProps {
   readonly steps: readonly Step[];
@@ -27,12 +27,12 @@ const Exercises = ({ steps, view }: StepsProps) => {
         title="Practise for the quiz"
         href={first ? stepAddress(view.address, first) : view.address}
         details={[`${steps.length} exercises, one for each kind of question`]}
-        {...standingOfExercises(steps)}
+        {...workStatusOfExercises(steps)}
         isFocused={steps.some((step) => step === view.focused)}
       />
       <p className={styles['exercises']}>
         {steps.map((step) => {
-          const { standing, status } = standingOnPath(step);
+          const { standing, status } = workStatusOfUnitStep(step);
           const href = stepAddress(view.address, step);
           return (
             <a key={href} href={href} data-status={status}>

@@ -55,7 +55,7 @@ const markConflict = (grid: GridDiagram, comparison: ReplicaComparison | null): 
         cell &&
         first !== undefined &&
         index >= first &&
-        comparison?.standings.get(row.node ?? '') === 'conflict'
+        comparison?.statuses.get(row.node ?? '') === 'conflict'
           ? { ...cell, isMarked: true }
           : cell,
       ),

@@ -146,7 +146,10 @@ const withoutWaitingCards = (
  * Returns the places on the stage to highlight as evidence of a violation. Returns null once they have changed, since
  * the highlight would then surround something else.
  */
-export const standingEvidence = (run: Run, finding: Finding): readonly EvidencePlace[] | null => {
+export const evidenceIfUnchanged = (
+  run: Run,
+  finding: Finding,
+): readonly EvidencePlace[] | null => {
   const named = placesOf(finding.violation).filter(({ node }) => run.world.nodeIds.includes(node));
   const places = named.filter((each) => !hasCaughtUp(run, finding, each, named));
   const stands = (each: EvidencePlace): boolean =>

@@ -6,7 +6,7 @@ import { formatCount } from '../../../kit/presentation/words.ts';
 /**
  * The student's status on an item, as its link shows it. `tried` means finished with mistakes, so the link has no tick.
  */
-export interface Standing {
+export interface WorkStatus {
   readonly status: ItemProgress['status'] | 'tried';
   /** The status in words, such as "Done" or "2 of 3 done". It is not shown if the status is `new`. */
   readonly standing: string;
@@ -24,7 +24,7 @@ const describeWork = ({ item: { kind, questionCount }, points, status }: Step): 
 };
 
 /** Describes the work on a step, with its points. */
-export const standingWithPoints = (step: Step): Standing => ({
+export const workStatusWithPoints = (step: Step): WorkStatus => ({
   status: step.status,
   standing: describeWork(step),
 });
@@ -33,16 +33,16 @@ const hadMistakes = ({ item, points, status }: Step): boolean =>
   item.kind === 'exercise' && status === 'done' && points < item.questionCount;
 
 /** Describes the work on a step of a built-in unit. Only quizzes count there, so practice shows no points. */
-export const standingOnPath = (step: Step): Standing => {
+export const workStatusOfUnitStep = (step: Step): WorkStatus => {
   const { item, status } = step;
   if (hadMistakes(step)) return { status: 'tried', standing: 'Tried, with mistakes' };
   const isPractice = item.kind === 'role-play' || (item.kind !== 'check' && item.questionCount > 0);
-  if (!isPractice) return standingWithPoints(step);
+  if (!isPractice) return workStatusWithPoints(step);
   return { status, standing: status === 'done' ? 'Done' : 'Started' };
 };
 
 /** Describes the student's combined status on all the exercises among a unit's main steps. */
-export const standingOfExercises = (steps: readonly Step[]): Standing => {
+export const workStatusOfExercises = (steps: readonly Step[]): WorkStatus => {
   const done = steps.filter(({ status }) => status === 'done').length;
   const missed = steps.filter(hadMistakes).length;
   const standing = `${done} of ${steps.length} done${missed > 0 ? `, ${missed} with mistakes` : ''}`;

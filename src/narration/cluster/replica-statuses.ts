@@ -4,7 +4,7 @@ import {
   compareReplicas,
   ofKind,
   type ReplicaComparison,
-  type ReplicaStanding,
+  type ReplicaStatus,
   readReplicas,
 } from '../../check/replicas/comparison.ts';
 import type { Conflict } from '../../check/replicas/difference.ts';
@@ -53,7 +53,7 @@ const ignoringCommits = (protocol: Protocol): Pick<Protocol, 'replicaData'> => (
 type Comparing = Pick<Protocol, 'replicaData'>;
 
 const lacksUpdate = (protocol: Comparing, server: ComparedServer, other: ComparedServer): boolean =>
-  compareReplicas(protocol, [server, other])?.standings.get(server.id) === 'behind';
+  compareReplicas(protocol, [server, other])?.statuses.get(server.id) === 'behind';
 
 /**
  * Returns whether `other` has all of `server`'s updates, and more. If each lacks an update that the other has, neither
@@ -67,8 +67,8 @@ const isDominated = (
   // Pass only `replicaData`, so that membership is ignored. Membership concerns the whole cluster, and not a pair of
   // servers.
   const replicaData: Protocol['replicaData'] = (state) => protocol.replicaData?.(state) ?? [];
-  const standings = compareReplicas({ replicaData }, [server, other])?.standings;
-  return standings?.get(server.id) === 'behind' && standings.get(other.id) === 'current';
+  const statuses = compareReplicas({ replicaData }, [server, other])?.statuses;
+  return statuses?.get(server.id) === 'behind' && statuses.get(other.id) === 'current';
 };
 
 /**
@@ -180,9 +180,8 @@ export const compareForTags = (
   const comparison = compareReplicas(protocol, servers);
   if (comparison === null || comparison.claim.kind === 'equal') return comparison;
   const conflicts = withoutMergeable(comparison.conflicts, protocol, servers);
-  if (servers.length > MAX_TAGGED_SERVERS)
-    return { ...comparison, conflicts, standings: new Map() };
-  const compared = servers.filter(({ id }) => comparison.standings.has(id));
+  if (servers.length > MAX_TAGGED_SERVERS) return { ...comparison, conflicts, statuses: new Map() };
+  const compared = servers.filter(({ id }) => comparison.statuses.has(id));
   const earlier = rewind(run, compared);
   const epochOf = ({ state }: ComparedServer): number => descriptionOf(protocol, state).epoch ?? 0;
   const isBehind = (server: ComparedServer): boolean => {
@@ -211,11 +210,11 @@ export const compareForTags = (
     );
     return overdue.length > 0 && !isOnItsWay(run, server, overdue);
   };
-  const standings = compared.map((server): [NodeId, ReplicaStanding] => {
-    const standing = comparison.standings.get(server.id);
-    if (standing === 'conflict' && conflicts.length > 0) return [server.id, standing];
-    const isTagged = standing !== 'current' && isBehind(server);
+  const statuses = compared.map((server): [NodeId, ReplicaStatus] => {
+    const status = comparison.statuses.get(server.id);
+    if (status === 'conflict' && conflicts.length > 0) return [server.id, status];
+    const isTagged = status !== 'current' && isBehind(server);
     return [server.id, isTagged ? 'behind' : 'current'];
   });
-  return { ...comparison, conflicts, standings: new Map(standings) };
+  return { ...comparison, conflicts, statuses: new Map(statuses) };
 };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { standingOutside } from './membership.ts';
+import { nonMemberStatusOf } from './membership.ts';
 
 it.each([
   ['n3', 'removed', { 'n1 n2': 'ok' }],
@@ -17,6 +17,6 @@ it.each([
     outcome,
   }));
   expect(
-    standingOutside({ operations, scenario: { nodes: 5, parameters: { founders: 3 } } }, id),
+    nonMemberStatusOf({ operations, scenario: { nodes: 5, parameters: { founders: 3 } } }, id),
   ).toBe(standing);
 });
