@@ -77,9 +77,9 @@ describe('a server’s appearance', () => {
 
   it('shows its membership status', () => {
     const learner = { ...description, role: 'Follower', standing: 'learner' } as const;
-    const look = nodeAppearance(view, learner, protocol, '');
-    expect(look).toMatchObject({ role: 'Follower (learner)', standing: 'learner' });
-    expect(nodeAccessibleName(look, 'term')).toBe('n1, follower (learner), term 3, up');
+    const appearance = nodeAppearance(view, learner, protocol, '');
+    expect(appearance).toMatchObject({ role: 'Follower (learner)', standing: 'learner' });
+    expect(nodeAccessibleName(appearance, 'term')).toBe('n1, follower (learner), term 3, up');
   });
 
   it('has no role, leadership, timeout or quorum when it is down', () => {
@@ -111,8 +111,8 @@ describe('a server’s appearance', () => {
 
 describe('a server’s accessible name', () => {
   it('gives its role, epoch and status', () => {
-    const look = nodeAppearance(view, description, protocol, '');
-    expect(nodeAccessibleName(look, 'term', { data: 'x=5' })).toBe(
+    const appearance = nodeAppearance(view, description, protocol, '');
+    expect(nodeAccessibleName(appearance, 'term', { data: 'x=5' })).toBe(
       'n1, leader, term 3, up, holds x=5',
     );
   });
@@ -126,9 +126,9 @@ describe('a server’s accessible name', () => {
 
   it('says that a running server has a slow disk', () => {
     const slow = { ...view, disk: { ...view.disk, latencyMicros: [0, 2_000_000] } };
-    const look = nodeAppearance(slow, description, protocol, '');
-    expect(look.slowDiskMicros).toBe(2_000_000);
-    expect(nodeAccessibleName(look, 'term')).toContain('up, slow disk');
+    const appearance = nodeAppearance(slow, description, protocol, '');
+    expect(appearance.slowDiskMicros).toBe(2_000_000);
+    expect(nodeAccessibleName(appearance, 'term')).toContain('up, slow disk');
     for (const other of [view, { ...slow, status: 'down' }])
       expect(nodeAppearance(other, description, protocol, '').slowDiskMicros).toBeUndefined();
   });

@@ -22,7 +22,7 @@ export const tests: SharedTests = (protocol) => {
         let layout: StageLayout | undefined;
         let laidOut: Members | undefined;
         tryEveryIntervention(protocol, seed, (run) => {
-          const view = watcher.look(run);
+          const view = watcher.build(run);
           expect([...view.nodes.keys()]).toEqual(view.members.servers);
           if (!layout || laidOut !== view.members) layout = layOut(run, view, SCREENS[0]).layout;
           laidOut = view.members;

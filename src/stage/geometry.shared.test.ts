@@ -133,7 +133,7 @@ export const tests: SharedTests = (protocol, runs) => {
       const { scenario, opensAtMicros = 0 } = freePlayOf(protocol);
       const run = Run.start(protocol, scenario);
       run.advanceTo(opensAtMicros);
-      const view = new StageViewBuilder().look(run);
+      const view = new StageViewBuilder().build(run);
       const opened = layOut(run, view, screen);
       const faults = readyPartitions(run, null).flatMap(({ servers }) => {
         const joined = layOut(run, view, screen, servers.at(-1));
@@ -153,7 +153,7 @@ export const tests: SharedTests = (protocol, runs) => {
         );
         if (partitions.length === 0) return [];
         const run = runs.of(scenario);
-        const picture = layOut(run, new StageViewBuilder().look(run), screen);
+        const picture = layOut(run, new StageViewBuilder().build(run), screen);
         return [
           ...nodeFaults(picture, run),
           ...partitions.flatMap((groups) =>

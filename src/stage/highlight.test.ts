@@ -44,9 +44,9 @@ const lightOf = (
   message: string | null = null,
   watcher = new HighlightTracker(),
 ) => {
-  const lit = new CausalWatcher().look(run, event, direction);
+  const lit = new CausalWatcher().highlightFor(run, event, direction);
   if (lit === null) throw new Error('There is no such event.');
-  return watcher.look(run, lit, message);
+  return watcher.highlightFor(run, lit, message);
 };
 
 describe('the causes of an event', () => {
@@ -76,9 +76,9 @@ describe('the causes of an event', () => {
 describe('the effects of an event', () => {
   it('are highlighted further as the run advances, and less as it rewinds', () => {
     const watcher = new HighlightTracker();
-    const lit = new CausalWatcher().look(run, asks, 'future');
+    const lit = new CausalWatcher().highlightFor(run, asks, 'future');
     if (lit === null) throw new Error('There is no such event.');
-    const litNodes = (): readonly string[] => [...watcher.look(run, lit, null).nodes];
+    const litNodes = (): readonly string[] => [...watcher.highlightFor(run, lit, null).nodes];
     run.seekToEvent(asks + 1);
     expect(litNodes()).toEqual([request.from]);
     run.seekToEvent(arrival + 1);
@@ -113,10 +113,10 @@ describe('a selected message', () => {
 describe('the highlight', () => {
   it('keeps its identity while it is unchanged', () => {
     const watcher = new HighlightTracker();
-    const lit = new CausalWatcher().look(run, arrival, 'past');
+    const lit = new CausalWatcher().highlightFor(run, arrival, 'past');
     if (lit === null) throw new Error('There is no such event.');
-    const before = watcher.look(run, lit, null);
+    const before = watcher.highlightFor(run, lit, null);
     run.advanceTo(milliseconds(700));
-    expect(watcher.look(run, lit, null)).toBe(before);
+    expect(watcher.highlightFor(run, lit, null)).toBe(before);
   });
 });

@@ -60,7 +60,11 @@ export class HighlightTracker {
   #light: StageHighlight | null = null;
 
   /** Returns the current highlight. The endpoints of the selected `message` are always included. */
-  look(run: HighlightRun, highlight: CausalHighlight, message: MessageId | null): StageHighlight {
+  highlightFor(
+    run: HighlightRun,
+    highlight: CausalHighlight,
+    message: MessageId | null,
+  ): StageHighlight {
     if (this.#events !== highlight.events || this.#message !== message)
       this.#begin(highlight, message);
     this.#takeNew(run, highlight);

@@ -33,7 +33,7 @@ const watchColours = (run: Run) => {
   const builder = new StageViewBuilder();
   let last = new Map<string, string>();
   return () => {
-    const colours = new Map(coloursIn(run, builder.look(run)));
+    const colours = new Map(coloursIn(run, builder.build(run)));
     for (const [value, colour] of colours)
       expect(colour, `${value} at event ${run.eventCount}`).toBe(last.get(value) ?? colour);
     last = colours;
@@ -45,10 +45,10 @@ export const tests: SharedTests = (protocol) => {
   it('keeps the colour of each value from stop to stop in every story', () => {
     for (const { scenario } of protocol.scenarios) {
       const run = Run.start(protocol, scenario, { monitors: false });
-      const look = watchColours(run);
+      const appearance = watchColours(run);
       for (const { atMicros } of scenario.captions ?? []) {
         run.seekTo(atMicros);
-        look();
+        appearance();
       }
     }
   });
@@ -57,7 +57,7 @@ export const tests: SharedTests = (protocol) => {
     const { opensAtMicros = 0, scenario } = freePlayOf(protocol);
     const run = Run.start(protocol, scenario, { monitors: false });
     run.advanceTo(opensAtMicros);
-    const look = watchColours(run);
+    const appearance = watchColours(run);
     const clients = scenario.clients.map((_, index) => `c${index + 1}`);
     const first = nextWrite(run);
     let colouredCount = 0;
@@ -72,7 +72,7 @@ export const tests: SharedTests = (protocol) => {
         run.intervene({ kind: 'operation', client: pick(draw(7, index), clients), operation });
       for (let frame = 0; frame < FRAMES_PER_WRITE; frame++) {
         run.advanceTo(run.nowMicros + FRAME_MICROS);
-        colouredCount += look().size;
+        colouredCount += appearance().size;
       }
     }
     if (protocol.colours !== 'epoch' && first && requestCopies(protocol, first).length > 0)
@@ -80,6 +80,6 @@ export const tests: SharedTests = (protocol) => {
     run.seekTo(run.nowMicros - 5 * FRAMES_PER_WRITE * FRAME_MICROS);
     const linked = Run.start(protocol, run.scenario, { monitors: false });
     linked.seekTo(run.nowMicros);
-    expect(watchColours(linked)()).toEqual(look());
+    expect(watchColours(linked)()).toEqual(appearance());
   });
 };

@@ -9,7 +9,7 @@ const play = async (id: string, lines: readonly string[]) =>
 
 const paletteAt = (run: Run, millis: number) => {
   run.seekTo(1_000 * millis);
-  return new StageViewBuilder().look(run).palette;
+  return new StageViewBuilder().build(run).palette;
 };
 
 it('tells each of many writes from the five before it, and from another key’s value', async () => {
@@ -27,7 +27,7 @@ it('gives a set the hue of its newest element', async () => {
   const run = await play('crdt', ['1 ms c1 insert cart=tea', '1 s c1 insert cart=milk']);
   const hues = [900, 2_000].map((millis) => {
     run.seekTo(1_000 * millis);
-    const { clients, palette, summary } = new StageViewBuilder().look(run);
+    const { clients, palette, summary } = new StageViewBuilder().build(run);
     const [onCard, atServer] = [
       clients.get('c1')?.screen?.copies[0],
       summary.servers[2]?.holdings.copies[0],

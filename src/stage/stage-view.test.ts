@@ -26,7 +26,7 @@ const start = (): Run =>
   });
 
 const leaderOf = (watcher: StageViewBuilder, run: Run): string => {
-  const leader = [...watcher.look(run).nodes.values()].find(({ leads }) => leads);
+  const leader = [...watcher.build(run).nodes.values()].find(({ leads }) => leads);
   if (leader === undefined) throw new Error('No leader yet.');
   return leader.id;
 };
@@ -46,7 +46,7 @@ describe('the world as the stage draws it', () => {
       if (step === 260) run.intervene({ kind: 'kill', node: leaderOf(watcher, run) });
       if (step === 300) run.intervene({ kind: 'pause', node: 'n2' });
       if (step === 330) run.intervene({ kind: 'partition', groups: [['n4', 'n5', 'c2'], ['c1']] });
-      expect(asData(watcher.look(run))).toEqual(asData(new StageViewBuilder().look(run)));
+      expect(asData(watcher.build(run))).toEqual(asData(new StageViewBuilder().build(run)));
     }
   });
 
@@ -57,8 +57,8 @@ describe('the world as the stage draws it', () => {
     run.intervene(put('c1', '7'));
     for (const millis of [900, 100, 405, 407, 402, 700, 0]) {
       run.seekTo(milliseconds(millis));
-      expect(asData(watcher.look(run)), `${millis} ms`).toEqual(
-        asData(new StageViewBuilder().look(run)),
+      expect(asData(watcher.build(run)), `${millis} ms`).toEqual(
+        asData(new StageViewBuilder().build(run)),
       );
     }
   });
@@ -67,15 +67,15 @@ describe('the world as the stage draws it', () => {
     const run = start();
     const watcher = new StageViewBuilder();
     run.advanceTo(milliseconds(500));
-    const before = watcher.look(run);
+    const before = watcher.build(run);
     run.advanceTo(milliseconds(620));
-    const after = watcher.look(run);
+    const after = watcher.build(run);
     expect(run.eventCount).toBeGreaterThan(0);
     expect(after).not.toBe(before);
     expect(after.members).toBe(before.members);
     expect(after.cuts).toBe(before.cuts);
     expect(after.sideStatuses).toBe(before.sideStatuses);
-    for (const [id, look] of after.nodes) expect(look).toBe(before.nodes.get(id));
+    for (const [id, appearance] of after.nodes) expect(appearance).toBe(before.nodes.get(id));
   });
 
   it('calls a leader stale as soon as a majority knows a later term, and not before', () => {
@@ -87,7 +87,7 @@ describe('the world as the stage draws it', () => {
     const others = run.world.nodeIds.filter((id) => id.startsWith('n') && id !== leader);
     let wasBoth = 0;
     while (run.nowMicros < milliseconds(2_000) && run.stepForward() !== null) {
-      const view = watcher.look(run);
+      const view = watcher.build(run);
       const own = view.nodes.get(leader)?.epoch ?? 0;
       const later = others.filter((id) => (view.nodes.get(id)?.epoch ?? 0) > own).length;
       expect(view.nodes.get(leader)?.role).toBe(later >= 3 ? 'Leader (stale)' : 'Leader');
@@ -100,7 +100,7 @@ describe('the world as the stage draws it', () => {
     const run = Run.start(raft, { ...start().scenario, rulesOff: ['raft/majority'] });
     run.advanceTo(milliseconds(500));
     run.intervene({ kind: 'partition', groups: [['n4', 'n5']] });
-    const { sideStatuses } = new StageViewBuilder().look(run);
+    const { sideStatuses } = new StageViewBuilder().build(run);
     expect(sideStatuses.map(({ sentence }) => sentence)).toEqual([
       '3 of 5: can elect and commit',
       '2 of 5: can elect and commit',
@@ -114,7 +114,7 @@ describe('the world as the stage draws it', () => {
     const leader = leaderOf(watcher, run);
     run.intervene({ kind: 'partition', groups: [[leader, 'c1', 'c2']] });
     run.advanceTo(milliseconds(2_000));
-    const looks = [...watcher.look(run).nodes.values()];
+    const looks = [...watcher.build(run).nodes.values()];
     const leaders = looks.filter(({ leads }) => leads);
     expect(leaders).toHaveLength(2);
     expect(leaders.find(({ id }) => id === leader)?.role).toBe('Leader (stale)');
@@ -126,12 +126,12 @@ describe('the world as the stage draws it', () => {
     const watcher = new StageViewBuilder();
     run.advanceTo(milliseconds(500));
     run.intervene({ kind: 'partition', groups: [['n4', 'n5']] });
-    expect(watcher.look(run).sideStatuses).toMatchObject([
+    expect(watcher.build(run).sideStatuses).toMatchObject([
       { sentence: '3 of 5: can elect and commit', able: true },
       { sentence: '2 of 5: cannot elect or commit', able: false },
     ]);
     run.intervene({ kind: 'kill', node: 'n1' });
-    expect(watcher.look(run).sideStatuses[0]).toMatchObject({
+    expect(watcher.build(run).sideStatuses[0]).toMatchObject({
       sentence: '2 of 5: cannot elect or commit',
       able: false,
     });
@@ -142,15 +142,15 @@ describe('the world as the stage draws it', () => {
     const watcher = new StageViewBuilder();
     run.advanceTo(milliseconds(500));
     const leader = leaderOf(watcher, run);
-    while (watcher.look(run).messages.length === 0) run.stepForward();
-    const inFlight = watcher.look(run).messages.length;
+    while (watcher.build(run).messages.length === 0) run.stepForward();
+    const inFlight = watcher.build(run).messages.length;
     run.intervene({ kind: 'partition', groups: [[leader]] });
-    const { losses } = watcher.look(run);
+    const { losses } = watcher.build(run);
     expect(losses).toHaveLength(inFlight);
     for (const loss of losses)
       expect(loss).toMatchObject({ atMicros: run.nowMicros, atCut: false });
     run.advanceTo(run.nowMicros + LOSS_SHOWN_MICROS + milliseconds(40));
-    const later = watcher.look(run).losses;
+    const later = watcher.build(run).losses;
     expect(later.length).toBeGreaterThan(0);
     for (const { atCut, atMicros } of later) {
       expect(atCut).toBe(true);
@@ -162,17 +162,17 @@ describe('the world as the stage draws it', () => {
     const run = start();
     const watcher = new StageViewBuilder();
     run.advanceTo(milliseconds(500));
-    expect(watcher.look(run).clients.get('c1')).toMatchObject({ request: '', screen: null });
+    expect(watcher.build(run).clients.get('c1')).toMatchObject({ request: '', screen: null });
     run.intervene(put('c1', '7'));
     const begun = run.nowMicros;
-    while (watcher.look(run).clients.get('c1')?.waitingSinceMicros === null) run.stepForward();
-    expect(watcher.look(run).clients.get('c1')).toMatchObject({
+    while (watcher.build(run).clients.get('c1')?.waitingSinceMicros === null) run.stepForward();
+    expect(watcher.build(run).clients.get('c1')).toMatchObject({
       request: 'put x=7',
       waitingSinceMicros: begun,
       screen: { card: { status: 'saving…' } },
     });
     run.advanceTo(milliseconds(1_500));
-    expect(watcher.look(run).clients.get('c1')).toMatchObject({
+    expect(watcher.build(run).clients.get('c1')).toMatchObject({
       request: 'put x=7',
       waitingSinceMicros: null,
       screen: { card: { status: 'saved' } },
@@ -182,7 +182,7 @@ describe('the world as the stage draws it', () => {
 
 describe('roles that depend on the key', () => {
   const rolesIn = (run: Run, write: string) =>
-    [...new StageViewBuilder().look(run, write.split('=', 1)).nodes.values()].map(
+    [...new StageViewBuilder().build(run, write.split('=', 1)).nodes.values()].map(
       ({ role }) => role,
     );
 

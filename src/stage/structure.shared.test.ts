@@ -7,7 +7,7 @@ import { openWithServers } from './testing/twenty-writes.ts';
 
 export const appliesTo = (protocol) => protocol.structure !== undefined;
 
-const shown = (run: Run) => structureOf(run, new StageViewBuilder().look(run));
+const shown = (run: Run) => structureOf(run, new StageViewBuilder().build(run));
 
 export const tests: SharedTests = (protocol) => {
   it('shows its structure at every size, until the first action', () => {

@@ -25,7 +25,7 @@ export const stageViewOf = ({ run, revision, subject, harm }: SessionState): Sta
   if (last?.revision === revision && last.subject === subject && last.harm === harm)
     return last.view;
   const watcher = last?.watcher ?? new StageViewBuilder();
-  const view = watcher.look(run, subject.keys, clusterSummaryOf({ run, revision, subject, harm }));
+  const view = watcher.build(run, subject.keys, clusterSummaryOf({ run, revision, subject, harm }));
   watchings.set(run, { watcher, revision, subject, harm, view });
   return view;
 };
@@ -64,7 +64,7 @@ export const stageHighlightOf = (state: SessionState): StageHighlight | null => 
   const watcher = last?.watcher ?? new HighlightTracker();
   const events = showsBlamedStep(state) ? null : causalHighlightOf(state);
   const message = selection?.kind === 'message' ? selection.id : null;
-  const light = events === null ? null : watcher.look(run, events, message);
+  const light = events === null ? null : watcher.highlightFor(run, events, message);
   lightings.set(run, { watcher, state, light });
   return light;
 };

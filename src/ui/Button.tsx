@@ -20,14 +20,14 @@ export const tipAttributes = ({ tip, shortcut }: Tip) => ({
       }),
 });
 
-export type ButtonLook = 'plain' | 'accent' | 'strong' | 'bare' | 'link';
+export type ButtonVariant = 'plain' | 'accent' | 'strong' | 'bare' | 'link';
 
 export interface ButtonProps extends ComponentProps<'button'>, Tip {
-  readonly look?: ButtonLook;
+  readonly variant?: ButtonVariant;
   readonly large?: boolean;
 }
 
-const lookClass: Readonly<Record<ButtonLook, string>> = {
+const variantClass: Readonly<Record<ButtonVariant, string>> = {
   plain: '',
   accent: styles['accent'] ?? '',
   strong: styles['strong'] ?? '',
@@ -37,7 +37,7 @@ const lookClass: Readonly<Record<ButtonLook, string>> = {
 
 /** A text button. */
 export const Button = ({
-  look = 'plain',
+  variant = 'plain',
   large = false,
   tip,
   shortcut,
@@ -46,7 +46,7 @@ export const Button = ({
 }: ButtonProps) => (
   <button
     type="button"
-    className={`${styles['button']} ${lookClass[look]} ${large ? styles['large'] : ''} ${className}`}
+    className={`${styles['button']} ${variantClass[variant]} ${large ? styles['large'] : ''} ${className}`}
     {...tipAttributes({ tip, shortcut })}
     {...rest}
   />

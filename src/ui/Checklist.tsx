@@ -41,7 +41,7 @@ export const Checklist = ({ question, options, submitLabel, onSubmit }: Checklis
           </label>
         ))}
       </fieldset>
-      <Button type="submit" look="accent">
+      <Button type="submit" variant="accent">
         {submitLabel}
       </Button>
     </form>

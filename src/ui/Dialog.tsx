@@ -42,7 +42,7 @@ export const Dialog = ({
       >
         <div className={styles['head']}>
           <Base.Title className={styles['title']}>{title}</Base.Title>
-          <IconButton label="Close" shortcut={CANCEL} look="bare" onClick={onClose}>
+          <IconButton label="Close" shortcut={CANCEL} variant="bare" onClick={onClose}>
             <CrossIcon />
           </IconButton>
         </div>

@@ -19,7 +19,7 @@ import {
 } from '../failures/failure.ts';
 import { testFailure } from '../failures/test-failure.ts';
 import { prepareFailureTrials } from '../failures/trial-setup.ts';
-import { type Look, lookOf } from '../model/report.ts';
+import { type ResultStyle, resultStyleOfKind } from '../model/report.ts';
 import { allowedIn } from '../outcomes/allowed.ts';
 import { explainThreeRegions } from '../setup/three-regions.ts';
 import { trialOfFailure } from './failure-trial.ts';
@@ -48,14 +48,14 @@ const KINDS = {
  * Returns the style of a harm, such as a lost write. It is judged in the run that the cell opens, so that the two
  * agree.
  */
-const lookOfHarm = (
+const resultStyleOfHarm = (
   protocol: Protocol,
   kind: FailureHarm,
   { scenario, untilMicros }: Witness,
-): Look => {
+): ResultStyle => {
   const run = Run.start(protocol, scenario);
   run.advanceTo(untilMicros);
-  return lookOf(kind, allowedIn(run));
+  return resultStyleOfKind(kind, allowedIn(run));
 };
 
 const resultsOf = (
@@ -71,7 +71,7 @@ const resultsOf = (
     const [worst] = cell.harms;
     const result: CaseResult = {
       ...summary,
-      look: worst && lookOfHarm(protocol, worst.kind, witness),
+      resultStyle: worst && resultStyleOfHarm(protocol, worst.kind, witness),
       outcome: cell.harms.length > 0 ? 'damage' : service,
       trials: [trialOfFailure(protocol, row.failure, { ...witness, claim })],
     };

@@ -5,7 +5,7 @@ import { isLocal, shareUrl } from '../../session/routing/public-site.ts';
 import { Button, type ButtonProps } from '../../ui/Button.tsx';
 import { useAction } from './use-async.ts';
 
-interface CopyLinkProps extends Pick<ButtonProps, 'look' | 'large'> {
+interface CopyLinkProps extends Pick<ButtonProps, 'variant' | 'large'> {
   /** Returns the hash to link to. */
   readonly hashNow: () => string;
   readonly words: string;

@@ -41,7 +41,7 @@ export const PasteLink = () => {
           setProblem(null);
         }}
       />
-      <Button large look="accent" type="submit">
+      <Button large variant="accent" type="submit">
         Open link
       </Button>
       {problem && <p role="alert">{problem}</p>}

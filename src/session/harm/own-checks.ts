@@ -55,7 +55,7 @@ export const createOwnChecks = (run: Run, onResults: (results: CheckResults) => 
           judged = latest;
           checkSoon();
         });
-        worker.look(isPlaying);
+        worker.checkIfDue(isPlaying);
       }
       if (isPlaying) checkSoon();
       else check();

@@ -19,9 +19,9 @@ export interface LifelineSegment {
 }
 
 /** A node's appearance during a segment of its lifeline, without the segment's start. */
-export type LifelineLook = Omit<LifelineSegment, 'fromEvent' | 'fromMicros'>;
+export type LifelineAppearance = Omit<LifelineSegment, 'fromEvent' | 'fromMicros'>;
 
-const sameLook = (one: LifelineLook, other: LifelineLook): boolean =>
+const hasSameAppearance = (one: LifelineAppearance, other: LifelineAppearance): boolean =>
   one.status === other.status &&
   one.incarnation === other.incarnation &&
   one.state === other.state &&
@@ -44,14 +44,14 @@ export class Lifelines {
   }
 
   /** Begins a new segment unless nothing has changed. */
-  set(node: NodeId, look: LifelineLook, fromEvent: number, fromMicros: number): void {
+  set(node: NodeId, appearance: LifelineAppearance, fromEvent: number, fromMicros: number): void {
     const segments = this.#segments.get(node) ?? [];
     this.#segments.set(node, segments);
     const latest = segments.at(-1);
-    if (latest && sameLook(latest, look)) return;
-    // List the fields instead of spreading `look`, which would make each segment 50% larger in memory. That matters
+    if (latest && hasSameAppearance(latest, appearance)) return;
+    // List the fields instead of spreading `appearance`, which would make each segment 50% larger in memory. That matters
     // because a client has two segments per request.
-    const { status, incarnation, state, epoch, tone, leads } = look;
+    const { status, incarnation, state, epoch, tone, leads } = appearance;
     segments.push({ status, incarnation, state, epoch, tone, leads, fromEvent, fromMicros });
   }
 

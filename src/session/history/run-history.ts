@@ -10,7 +10,7 @@ import { isDestruction } from '../../sim/scenario/intervention.ts';
 import { type LinkChanges, sceneryOf } from '../../sim/scenario/link-condition.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { readWithinBudget } from '../playback/advance.ts';
-import { bisectLast, type LifelineLook, Lifelines } from './lifelines.ts';
+import { bisectLast, type LifelineAppearance, Lifelines } from './lifelines.ts';
 import { MessageTable } from './message-table.ts';
 import { isEmphasised } from './moment-narration.ts';
 import { MomentRecords } from './moment-records.ts';
@@ -149,7 +149,7 @@ export class RunHistory implements EventIndex {
    * Returns the fields that determine a node's colour after `eventCount` events: its epoch or, if it has none, its
    * tone.
    */
-  hueAt(node: NodeId | null, eventCount: number): Pick<LifelineLook, 'epoch' | 'tone'> {
+  hueAt(node: NodeId | null, eventCount: number): Pick<LifelineAppearance, 'epoch' | 'tone'> {
     return (node === null ? null : this.lifelines.at(node, eventCount)) ?? NO_HUE;
   }
 
@@ -263,14 +263,14 @@ export class RunHistory implements EventIndex {
     }
   }
 
-  #setLook(record: EventRecord, node: NodeId, look: LifelineLook): void {
-    this.lifelines.set(node, look, record.index, record.atMicros);
+  #setLook(record: EventRecord, node: NodeId, appearance: LifelineAppearance): void {
+    this.lifelines.set(node, appearance, record.index, record.atMicros);
   }
 
   #lookOf(
     node: NodeId,
     state: NodeState,
-  ): Pick<LifelineLook, 'state' | 'epoch' | 'tone' | 'leads'> {
+  ): Pick<LifelineAppearance, 'state' | 'epoch' | 'tone' | 'leads'> {
     if (!isServerId(node)) {
       return { state: state.value, epoch: null, tone: undefined, leads: false };
     }
@@ -360,4 +360,4 @@ export const eventOfMessage = (run: Run, id: MessageId): number | null => {
   return historyOf(run).eventOfMessage(id);
 };
 
-const NO_HUE: Pick<LifelineLook, 'epoch' | 'tone'> = { epoch: null, tone: undefined };
+const NO_HUE: Pick<LifelineAppearance, 'epoch' | 'tone'> = { epoch: null, tone: undefined };

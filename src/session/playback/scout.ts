@@ -24,7 +24,7 @@ export class Scout {
    * Removes the messages that the run has now sent, and adds those that it will send up to `untilMicros`, if that is
    * not null.
    */
-  look(run: Run, untilMicros: number | null): void {
+  predictUntil(run: Run, untilMicros: number | null): void {
     this.#records = this.#records.filter(({ index }) => index >= run.eventCount);
     const nextMicros = run.world.nextEventMicros() ?? Number.POSITIVE_INFINITY;
     if (!this.#hasFailed && untilMicros !== null && untilMicros >= nextMicros) {

@@ -1,7 +1,7 @@
 /** Compares what the views say of each request. It reads only their words and colours, and not how they decide. */
 
 import { checkProperties } from '../../check/run/judge-run.ts';
-import { lookOfSummary, type Summary } from '../../narration/endings/fate-summary.ts';
+import { resultStyleOfSummary, type Summary } from '../../narration/endings/fate-summary.ts';
 import { type FinalState, finalStateOf } from '../../narration/endings/final-state.ts';
 import { episodeAt, loadedTags } from '../../narration/index.ts';
 import type { Tone } from '../../narration/model/result.ts';
@@ -60,7 +60,7 @@ const shownInWhatIf = (state: FinalState | null, { label, request }: RequestRow)
   });
   // What if's released words have no future tense.
   const tense = /^Will be /.exec(label)?.[0] ?? '';
-  return { words: tense + wordsOf(cell), tone: lookOfSummary(cell).tone };
+  return { words: tense + wordsOf(cell), tone: resultStyleOfSummary(cell).tone };
 };
 
 const shownInPair = (run: Run, phases: Phases<never>, { request }: RequestRow): Shown => {

@@ -58,12 +58,12 @@ const answerLast = (): void => {
 
 const moveTo = (eventCount: number, isPlaying: boolean): void => {
   run.eventCount = eventCount;
-  follower.look(isPlaying);
+  follower.checkIfDue(isPlaying);
 };
 
 describe('a run in a long seek', () => {
   it('is not checked, even when an answer arrives, until the seek has ended', () => {
-    follower.look(true);
+    follower.checkIfDue(true);
     run.eventCount = 500;
     follower.suspend();
     answerLast();
@@ -76,16 +76,16 @@ describe('a run in a long seek', () => {
 
 describe('a paused run', () => {
   it('is checked immediately, and not again until something changes', () => {
-    follower.look(false);
+    follower.checkIfDue(false);
     expect(questions()).toMatchObject([{ eventCount: 10, nowMicros: 1_000 }]);
     answerLast();
-    follower.look(false);
+    follower.checkIfDue(false);
     expect(questions()).toHaveLength(1);
     expect(told).toEqual([10]);
   });
 
   it('is checked again after every seek, including backwards', () => {
-    follower.look(false);
+    follower.checkIfDue(false);
     answerLast();
     moveTo(4, false);
     answerLast();
@@ -95,7 +95,7 @@ describe('a paused run', () => {
 
 describe('a playing run', () => {
   it('is checked a few times per second', () => {
-    follower.look(true);
+    follower.checkIfDue(true);
     answerLast();
     moveTo(11, true);
     moveTo(12, true);
@@ -105,7 +105,7 @@ describe('a playing run', () => {
   });
 
   it('is checked immediately when it is paused', () => {
-    follower.look(true);
+    follower.checkIfDue(true);
     answerLast();
     moveTo(11, true);
     moveTo(11, false);
@@ -117,7 +117,7 @@ describe('a playing run', () => {
 
 describe('a slow checker', () => {
   it('gets one request at a time, and then the latest', () => {
-    follower.look(false);
+    follower.checkIfDue(false);
     moveTo(11, false);
     moveTo(12, false);
     expect(questions()).toHaveLength(1);
@@ -126,7 +126,7 @@ describe('a slow checker', () => {
   });
 
   it('is ignored about a time that is no longer in the past', () => {
-    follower.look(false);
+    follower.checkIfDue(false);
     moveTo(4, false);
     answerLast();
     expect(told).toEqual([]);
@@ -135,7 +135,7 @@ describe('a slow checker', () => {
   });
 
   it('is ignored after the scheduler ends', () => {
-    follower.look(false);
+    follower.checkIfDue(false);
     follower.end();
     answerLast();
     expect(told).toEqual([]);

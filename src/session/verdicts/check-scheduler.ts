@@ -46,7 +46,7 @@ export class CheckScheduler {
   }
 
   /** Requests a check now, or schedules one if the run is playing. Call this whenever the run may have moved. */
-  look(isPlaying: boolean): void {
+  checkIfDue(isPlaying: boolean): void {
     this.#isPlaying = isPlaying;
     this.#isSuspended = false;
     if (this.#open !== null) return;
@@ -56,7 +56,7 @@ export class CheckScheduler {
   }
 
   /**
-   * Requests no checks until `look` is called again. It is used during a seek, whose intermediate moments need no
+   * Requests no checks until `checkIfDue` is called again. It is used during a seek, whose intermediate moments need no
    * verdicts.
    */
   suspend(): void {
@@ -74,7 +74,7 @@ export class CheckScheduler {
     if (judged.run !== this.#number || judged.question !== this.#open) return;
     this.#open = null;
     if (judged.eventCount <= this.#run.eventCount) this.#page.onVerdicts(judged);
-    if (!this.#isSuspended) this.look(this.#isPlaying);
+    if (!this.#isSuspended) this.checkIfDue(this.#isPlaying);
   }
 
   /** Starts again with a new worker, which knows nothing of the run. */
@@ -82,7 +82,7 @@ export class CheckScheduler {
     this.#increments = new Increments(this.#number);
     this.#open = null;
     this.#askedEventCount = -1;
-    if (!this.#isSuspended) this.look(this.#isPlaying);
+    if (!this.#isSuspended) this.checkIfDue(this.#isPlaying);
   }
 
   /** Tells the worker to discard the run. */

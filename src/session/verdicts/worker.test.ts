@@ -42,7 +42,7 @@ const watch = () => {
   });
   const moveTo = (micros) => {
     run.advanceTo(micros);
-    scheduler.look(false);
+    scheduler.checkIfDue(false);
   };
   return { control, judge, moveTo };
 };

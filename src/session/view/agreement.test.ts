@@ -81,7 +81,7 @@ it('draws an allowed loss in solid amber, while What if still ranks it as bad', 
   expect(judgeEnding(finalStateOf(run, loadedPhases(run.protocol)))).toMatchObject({
     label: 'Lost',
     tone: 'bad',
-    look: { tone: 'caution', isGrave: true },
+    resultStyle: { tone: 'caution', isGrave: true },
   });
   expect(agreedRowsOf(run, 'x=1')).toEqual(['Lost, caution', 'Lost, caution']);
 });

@@ -28,7 +28,7 @@ describe('the highlighted events', () => {
     const run = start();
     run.advanceTo(milliseconds(600));
     const event = run.eventCount - 1;
-    const lit = new CausalWatcher().look(run, event, 'past');
+    const lit = new CausalWatcher().highlightFor(run, event, 'past');
     expect([...(lit?.events ?? [])]).toEqual([...causalPast(run.events, event)]);
   });
 
@@ -37,9 +37,9 @@ describe('the highlighted events', () => {
     run.advanceTo(milliseconds(300));
     const event = firstSending(run);
     const watcher = new CausalWatcher();
-    const early = watcher.look(run, event, 'future')?.events.size ?? 0;
+    const early = watcher.highlightFor(run, event, 'future')?.events.size ?? 0;
     run.advanceTo(milliseconds(600));
-    const late = watcher.look(run, event, 'future');
+    const late = watcher.highlightFor(run, event, 'future');
     expect(late?.events.size).toBeGreaterThan(early);
     expect([...(late?.events ?? [])]).toEqual([...causalFuture(run.events, event)]);
   });
@@ -49,12 +49,12 @@ describe('the highlighted events', () => {
     run.advanceTo(milliseconds(600));
     const watcher = new CausalWatcher();
     const event = firstSending(run);
-    const past = watcher.look(run, event, 'past');
+    const past = watcher.highlightFor(run, event, 'past');
     run.advanceTo(milliseconds(900));
-    expect(watcher.look(run, event, 'past')).toBe(past);
-    const future = watcher.look(run, event, 'future');
+    expect(watcher.highlightFor(run, event, 'past')).toBe(past);
+    const future = watcher.highlightFor(run, event, 'future');
     expect(future).not.toBe(past);
-    expect(watcher.look(run, event, 'future')).toBe(future);
+    expect(watcher.highlightFor(run, event, 'future')).toBe(future);
   });
 
   it('drop events invalidated by a change in the past', () => {
@@ -63,13 +63,13 @@ describe('the highlighted events', () => {
     const watcher = new CausalWatcher();
     const event = firstSending(run);
     const last = run.eventCount - 1;
-    watcher.look(run, event, 'future');
+    watcher.highlightFor(run, event, 'future');
     run.seekToEvent(event + 2);
     run.intervene({ kind: 'kill', node: 'n1' });
-    expect([...(watcher.look(run, event, 'future')?.events ?? [])]).toEqual([
+    expect([...(watcher.highlightFor(run, event, 'future')?.events ?? [])]).toEqual([
       ...causalFuture(run.events, event),
     ]);
-    expect(watcher.look(run, last, 'past')).toBeNull();
+    expect(watcher.highlightFor(run, last, 'past')).toBeNull();
   });
 });
 

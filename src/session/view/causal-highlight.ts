@@ -54,7 +54,7 @@ export class CausalWatcher {
   #lit: CausalHighlight | null = null;
 
   /** Returns the highlight for an event, or null if the event is not known yet. */
-  look(run: CausalRun, event: number, direction: CausalDirection): CausalHighlight | null {
+  highlightFor(run: CausalRun, event: number, direction: CausalDirection): CausalHighlight | null {
     if (event < 0 || event >= run.events.length) return null;
     const before = this.#isStillGood(run, event, direction) ? this.#lit : null;
     const { size } = this.#events;
@@ -98,7 +98,7 @@ export const causalHighlightOf = (
   const event = selectedEventOf(state);
   return state.run === null || event === null
     ? null
-    : watcherOf(state.run).look(state.run, event, state.causalDirection);
+    : watcherOf(state.run).highlightFor(state.run, event, state.causalDirection);
 };
 
 /** Describes a highlight: `Causes highlighted: 9 events.` */

@@ -16,7 +16,7 @@ it.each([
   const protocol = await loadProtocol(id);
   const run = Run.start(protocol, scenarioOf(protocol, 'hundred'), { monitors: false });
   run.advanceTo(millis * 1_000);
-  const view = new StageViewBuilder().look(run);
+  const view = new StageViewBuilder().build(run);
   const holders = view.summary.servers.filter(({ holdings }) =>
     holdings.copies.some((copy) => copy.label === label),
   );
@@ -29,7 +29,7 @@ it.each([
 it('tells gossip’s 25 servers apart by their tint while rival values spread', async () => {
   const run = openWithServers(await loadProtocol('gossip'), 25)!;
   const builder = new StageViewBuilder();
-  const { layout } = layOut(run, builder.look(run), SCREENS[0]);
+  const { layout } = layOut(run, builder.build(run), SCREENS[0]);
   for (const value of ['1', '2'])
     run.intervene({
       kind: 'operation',
@@ -38,7 +38,7 @@ it('tells gossip’s 25 servers apart by their tint while rival values spread', 
     });
   const tintCounts = Array.from({ length: 40 }, () => {
     run.advanceTo(run.nowMicros + 20_000);
-    const view = builder.look(run);
+    const view = builder.build(run);
     expect(dataFaults(view, layout)).toEqual([]);
     return new Set([...view.labels.values()].map(({ tint }) => tint)).size;
   });

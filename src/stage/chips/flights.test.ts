@@ -18,7 +18,7 @@ import { TRAY_HEIGHT } from './chip-geometry.ts';
 import { flightBox, planFlights, wayOf } from './flights.ts';
 import { rowsOf } from './rows.ts';
 
-const look = (run: Run) => new StageViewBuilder().look(run);
+const look = (run: Run) => new StageViewBuilder().build(run);
 
 /** Returns Raft just after its leader has sent x=1, perhaps with a cut link to one follower. */
 const fanOut = (nodes: number, hasCut = false) => {

@@ -21,9 +21,9 @@ export const tests: SharedTests = (protocol) => {
     const runs = [...sizes].flatMap((nodes) => openWithServers(protocol, nodes) ?? []);
     expect(runs.length).toBeGreaterThan(0);
     const faults = runs.flatMap((run) => {
-      const first = new StageViewBuilder().look(run);
+      const first = new StageViewBuilder().build(run);
       writeTwentyTimes(run);
-      const last = new StageViewBuilder().look(run);
+      const last = new StageViewBuilder().build(run);
       return SCREENS.flatMap((screen) => {
         const { layout } = layOut(run, first, screen);
         return [first, last]
@@ -43,7 +43,7 @@ export const tests: SharedTests = (protocol) => {
 
   it('gives every owner of a key a slot, unless a hash ring shows one key’s replicas', () => {
     for (const run of [4, 5, 7].flatMap((nodes) => openWithServers(protocol, nodes) ?? [])) {
-      const { summary, topology } = new StageViewBuilder().look(run);
+      const { summary, topology } = new StageViewBuilder().build(run);
       const bare = summary.servers.filter(
         ({ holdings, id }) =>
           [...'abcdefghmtxyz'].some((key) => holdings.ownsKey?.(key)) &&
@@ -55,7 +55,7 @@ export const tests: SharedTests = (protocol) => {
 
   it('cuts off no chip on the first screen', () => {
     for (const run of [3, 5, 7].flatMap((nodes) => openWithServers(protocol, nodes) ?? [])) {
-      const view = new StageViewBuilder().look(run);
+      const view = new StageViewBuilder().build(run);
       for (const screen of SCREENS)
         expect(cutTexts(rowsOf(view, layOut(run, view, screen).layout)), screen.name).toEqual([]);
     }

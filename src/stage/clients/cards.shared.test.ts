@@ -17,7 +17,7 @@ const historyAt = (run: Run, client: string) => {
 };
 
 const checkCards = (run: Run, builder: StageViewBuilder): void => {
-  const view = builder.look(run);
+  const view = builder.build(run);
   for (const { id, screen } of view.clients.values()) {
     const history = historyAt(run, id);
     expect(screen?.card ?? null, `${id} at ${run.nowMicros} µs`).toEqual(

@@ -20,7 +20,7 @@ const afterRequest = (protocol: Protocol, operation: Operation) => {
   run.intervene({ kind: 'partition', groups: [['n1', 'c1']] });
   run.intervene({ kind: 'operation', client: 'c1', operation, to: 'n1' });
   run.advanceTo(1_500_000);
-  return new StageViewBuilder().look(run);
+  return new StageViewBuilder().build(run);
 };
 
 it('says that a request failed, and why', () => {

@@ -17,7 +17,7 @@ const namesAfter = (label: string, text: string): readonly string[] =>
 
 const checkMoment = (run: Run): void => {
   const { protocol, world } = run;
-  const view = new StageViewBuilder().look(run);
+  const view = new StageViewBuilder().build(run);
   const lines = describeStage(run, view, false);
   const text = lines.join('\n');
   const about = `at ${run.nowMicros} µs:\n${text}`;

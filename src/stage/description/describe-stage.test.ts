@@ -19,7 +19,7 @@ const runAt = (micros: number): Run => {
 };
 
 const textOf = (run: Run, hidesConclusions = false): string =>
-  describeStage(run, new StageViewBuilder().look(run), hidesConclusions).join('\n');
+  describeStage(run, new StageViewBuilder().build(run), hidesConclusions).join('\n');
 
 describe('the description of the stage', () => {
   it('names the leaders, the sides, the conflict and who is waiting', () => {

@@ -37,20 +37,24 @@ const describeReach = ({ sideStatuses }: StageView, id: NodeId): string => {
  * question.
  */
 export const describeServer = (view: StageView, id: NodeId): string | null => {
-  const look = view.nodes.get(id);
+  const appearance = view.nodes.get(id);
   const server = view.summary.servers.find((each) => each.id === id);
-  if (look === undefined || server === undefined) return null;
-  if (look.isDestroyed) return `${id} is destroyed: its disk is gone, and it never restarts.`;
+  if (appearance === undefined || server === undefined) return null;
+  if (appearance.isDestroyed) return `${id} is destroyed: its disk is gone, and it never restarts.`;
   if (server.hasForgottenCommits)
     return `${id} has crashed and forgotten its commit index, so its entries are hollow, although they are still on its disk and no commit is undone.`;
-  if (look.status === 'down') return `${id} has crashed, and keeps only what it wrote to disk.`;
-  if (look.status === 'paused')
+  if (appearance.status === 'down')
+    return `${id} has crashed, and keeps only what it wrote to disk.`;
+  if (appearance.status === 'paused')
     return `${id} is paused, so its messages and timers wait until it resumes.`;
-  const role = formatRole(view, server.holdings.role ?? server.description.role, look.epoch);
-  const epoch = look.epoch === null ? '' : ` in ${view.protocol.epochWord} ${look.epoch}`;
-  if (look.traitor) return `${id} is ${role}${epoch}, but is Byzantine: it may lie or stay silent.`;
-  if (look.isStale)
+  const role = formatRole(view, server.holdings.role ?? server.description.role, appearance.epoch);
+  const epoch =
+    appearance.epoch === null ? '' : ` in ${view.protocol.epochWord} ${appearance.epoch}`;
+  if (appearance.traitor)
+    return `${id} is ${role}${epoch}, but is Byzantine: it may lie or stay silent.`;
+  if (appearance.isStale)
     return `${id} believes that it is ${role}${epoch}, but too many servers have moved on.`;
-  const standing = look.standing && look.standing !== 'voter' ? ` (${look.standing})` : '';
+  const standing =
+    appearance.standing && appearance.standing !== 'voter' ? ` (${appearance.standing})` : '';
   return `${id} is ${role}${standing}${epoch}${describeReach(view, id)}.`;
 };

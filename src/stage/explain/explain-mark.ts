@@ -54,9 +54,9 @@ const explainRole = (
   node: NodeId,
   text: string,
 ): string | null => {
-  const look = view.nodes.get(node);
+  const appearance = view.nodes.get(node);
   const meaning = define(definitions, text);
-  const isUnusual = look?.status !== 'up' || look.traitor || look.isStale;
+  const isUnusual = appearance?.status !== 'up' || appearance.traitor || appearance.isStale;
   return isUnusual || meaning === undefined
     ? describeServer(view, node)
     : withMeaning(`${text} (${node})`, meaning);

@@ -17,7 +17,7 @@ export const tests: SharedTests = (protocol, runs) => {
       const run = runs.of(scenario);
       for (const { atMicros } of scenario.captions) {
         run.seekTo(Math.min(atMicros, run.knownUntilMicros));
-        const view = new StageViewBuilder().look(run);
+        const view = new StageViewBuilder().build(run);
         const explain = (mark) => sentences.add(explainMark(view, definitions, mark));
         for (const { epoch, id: node, status } of view.nodes.values()) {
           const text = view.labels.get(node).role;

@@ -22,7 +22,7 @@ async function* stopsOf(id: string) {
     const run = Run.start(protocol, scenario);
     for (const { atMicros } of scenario.captions ?? []) {
       run.advanceTo(atMicros);
-      yield { run, readings: readInstruments(run.world, new StageViewBuilder().look(run)) };
+      yield { run, readings: readInstruments(run.world, new StageViewBuilder().build(run)) };
     }
   }
 }
@@ -73,7 +73,7 @@ it.each([
   const run = Run.start(protocol, freePlayOf(protocol).scenario);
   run.advanceTo(1_000);
   for (const screen of SCREENS) {
-    const { layout, members, widths } = layOut(run, new StageViewBuilder().look(run), screen);
+    const { layout, members, widths } = layOut(run, new StageViewBuilder().build(run), screen);
     const boxes = placeInstruments(
       members.servers.map((each) => ({ id: each, kind })),
       layout,

@@ -11,7 +11,7 @@ import { lanePath } from './lanes.ts';
 const open = async (nodes: number) => {
   const protocol = await loadProtocol('gossip');
   const run = Run.start(protocol, { ...freePlayOf(protocol).scenario, nodes });
-  const view = new StageViewBuilder().look(run);
+  const view = new StageViewBuilder().build(run);
   const links = view.members.servers
     .filter((id) => id !== 'n2')
     .map((from) => ({ from, to: 'n2', isBothWays: false, isLossy: true, amounts: '50% lost' }));

@@ -86,7 +86,7 @@ export const MessageDetails = ({ message, protocol }: MessageDetailsProps) => {
           <p className={styles['handler']}>
             <code translate="no">{handler.text}</code>
             {session === pageSession && (
-              <Button look="link" onClick={() => showLine(handler.id)}>
+              <Button variant="link" onClick={() => showLine(handler.id)}>
                 Show in Algorithm
               </Button>
             )}

@@ -41,7 +41,7 @@ const afterWrite = (side: readonly string[], millis: number) => {
   const operation = { kind: 'put', key: 'x', value: '9' } as const;
   run.intervene({ kind: 'operation', client: 'c1', operation, to: 'n3' });
   run.advanceTo(milliseconds(1_500 + millis));
-  return (isPlaying: boolean) => markedReplicas(run, new StageViewBuilder().look(run), isPlaying);
+  return (isPlaying: boolean) => markedReplicas(run, new StageViewBuilder().build(run), isPlaying);
 };
 
 it('marks a minority that has missed a write as behind', () => {
@@ -60,7 +60,7 @@ it('marks the entries at which a stale leader’s log forks from the majority’
 
 const marksAt = (run: Run, millis: number) => {
   run.seekTo(milliseconds(millis));
-  return markedReplicas(run, new StageViewBuilder().look(run), false);
+  return markedReplicas(run, new StageViewBuilder().build(run), false);
 };
 const play = async (id: string, story: string) =>
   storyRun(await loadProtocol(id), `# (ends 2 s)\n${story}`);
@@ -141,10 +141,10 @@ it.each(['raft', 'multi-paxos', 'zab', 'viewstamped-replication'])(
       const run = Run.start(protocol, { ...scenario, seed }, { monitors: false });
       run.seekTo(milliseconds(5_000));
       const builder = new StageViewBuilder();
-      const layouts = SCREENS.map((screen) => layOut(run, builder.look(run), screen).layout);
+      const layouts = SCREENS.map((screen) => layOut(run, builder.build(run), screen).layout);
       for (let millis = 5_000; millis < 5_060; millis += 6) {
         run.seekTo(milliseconds(millis));
-        const view = builder.look(run);
+        const view = builder.build(run);
         expect(conflictsOf(run, view)).toHaveLength(1);
         expect(laggingReplicas(run, view, false), `seed ${seed}, ${millis} ms`).toEqual([]);
         for (const layout of layouts)
@@ -163,7 +163,7 @@ it.each([
   async (id, key) => {
     const run = await play(id, `with nodes 6\n1 s c1 get ${key}`);
     run.seekTo(milliseconds(1_500));
-    const [[head, second], [, third]] = new StageViewBuilder().look(run).topology.edges;
+    const [[head, second], [, third]] = new StageViewBuilder().build(run).topology.edges;
     run.intervene({
       kind: 'setLink',
       from: head,
@@ -199,7 +199,7 @@ it.each(['chain-replication', 'raft', 'multi-paxos', 'zab', 'viewstamped-replica
       run.advanceTo(milliseconds(1_600));
       while (run.stepForward() && run.nowMicros < milliseconds(4_700)) {
         if ([undefined, deposed].includes(currentLeader(run)?.id)) continue;
-        const behind = laggingReplicas(run, new StageViewBuilder().look(run), false);
+        const behind = laggingReplicas(run, new StageViewBuilder().build(run), false);
         expect(
           behind.filter((server) => server !== deposed),
           `seed ${seed}, ${run.nowMicros} µs`,

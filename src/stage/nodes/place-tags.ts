@@ -67,8 +67,8 @@ export const placeTags = (
   const { metrics, points, reserved = [], size } = layout;
   const borders = boundaries.flatMap(({ line }) => segmentsOf(line));
   const rings = view.members.servers.map((id) => {
-    const look = view.nodes.get(id);
-    const radius = metrics.radius + (look?.leads || look?.settled ? OUTER_RING : 0);
+    const appearance = view.nodes.get(id);
+    const radius = metrics.radius + (appearance?.leads || appearance?.settled ? OUTER_RING : 0);
     return { id, centre: points.get(id) ?? ORIGIN, radius };
   });
   const words = [

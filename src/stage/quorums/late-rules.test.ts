@@ -51,7 +51,7 @@ it.each([
     const builder = new StageViewBuilder();
     const thresholdsAt = (millis: number): number[] => {
       run.advanceTo(millis * 1_000);
-      const view = builder.look(run);
+      const view = builder.build(run);
       return [
         ...chooseQuorums(run, view).flatMap(({ earlier, quorum }) => [
           ...quorum.counts,
@@ -85,7 +85,7 @@ it('shows each proposer in its own ballot, and no open count, as a second value 
     !run.broken.some(({ violation }) => /^Two values/.test(violation.sentence))
   )
     run.advanceTo(run.world.nextEventMicros());
-  const { nodes } = new StageViewBuilder().look(run);
+  const { nodes } = new StageViewBuilder().build(run);
   expect(nodes.get('n4')).toMatchObject({ role: 'Proposes A', epoch: 4 });
   expect(nodes.get('n2')).toMatchObject({ role: 'Proposes B (stale)', epoch: 2 });
   const selection = { kind: 'node', id: 'n4' } as const;

@@ -152,7 +152,7 @@ const checkRun = (run: Run): number => {
 };
 
 const checkPicture = (run: Run): void => {
-  const view = new StageViewBuilder().look(run);
+  const view = new StageViewBuilder().build(run);
   const pictures = picturesOf(run, view, chooseQuorums(run, view));
   expect(describeQuorums(pictures).join()).not.toMatch(/undefined|NaN|\[object/);
   expect(new Set(pictures.map(({ key }) => key)).size).toBe(pictures.length);

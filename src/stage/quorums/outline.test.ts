@@ -22,7 +22,7 @@ const layoutOf = (nodes: number, screen: (typeof SCREENS)[number], positions = {
     script: [],
     positions,
   });
-  return layOut(run, new StageViewBuilder().look(run), screen).layout;
+  return layOut(run, new StageViewBuilder().build(run), screen).layout;
 };
 
 const subsetsOf = (servers: readonly string[]) =>

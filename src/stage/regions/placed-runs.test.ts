@@ -94,6 +94,6 @@ it.each([
 ])('says which regions are lost when %j crash with %j', async (nodes, options, losses) => {
   const { regions, run } = await start();
   for (const node of nodes) run.intervene({ kind: 'kill', node, ...options });
-  const view = new StageViewBuilder().look(run);
+  const view = new StageViewBuilder().build(run);
   expect(regions.map((region) => lossOf(region, view, run.scenario))).toEqual(losses);
 });

@@ -5,7 +5,7 @@ import { Run } from '../../sim/run/run.ts';
 import { type StageView, StageViewBuilder } from '../stage-view.ts';
 
 const viewAfter = async (id: string, millis: number, ...lines: readonly string[]) =>
-  new StageViewBuilder().look(
+  new StageViewBuilder().build(
     storyRun(await loadProtocol(id), [`# (ends ${millis} ms)`, ...lines].join('\n')),
   );
 
@@ -45,7 +45,7 @@ it('frees the keys of a majority of a transaction’s sites, although it is half
   const protocol = await loadProtocol('three-phase-commit');
   const run = Run.start(protocol, scenarioOf(protocol, 'prefers-abort'));
   run.advanceTo(530_000);
-  expect(headingsOf(new StageViewBuilder().look(run))).toContain(
+  expect(headingsOf(new StageViewBuilder().build(run))).toContain(
     '2 of 4: can commit only keys b, c',
   );
 });

@@ -15,12 +15,12 @@ interface Choices {
   readonly partition?: number;
 }
 
-/** Writes a word, crashes a server, partitions the cluster and writes on each side. It calls `look` after each step. */
+/** Writes a word, crashes a server, partitions the cluster and writes on each side. It calls `appearance` after each step. */
 export const playMessily = async (
   protocol: Protocol,
   seed: number,
   { nodes, crashes = true, partition }: Choices = {},
-  look: (play: FreePlay) => void = () => {},
+  appearance: (play: FreePlay) => void = () => {},
 ): Promise<FreePlay> => {
   const play = await openFreePlay(protocol, undefined, nodes === undefined ? {} : { nodes });
   const { run, session, settle } = play;
@@ -28,7 +28,7 @@ export const playMessily = async (
     settle();
     session.seekTo(run().nowMicros + 1_000 * millis);
     settle();
-    look(play);
+    appearance(play);
   };
   const write = (value: string, server: NodeId | null): void => {
     const usual = nextWrite(run());

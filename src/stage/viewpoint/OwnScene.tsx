@@ -40,7 +40,7 @@ const OwnServer = ({
   server,
 }: PartProps & { readonly run: Run; readonly from: NodeId | null }) => {
   const palette = useStageView((view) => view.palette) ?? undefined;
-  const { look, row } = ownPictureOf(run, server, layout);
+  const { appearance, row } = ownPictureOf(run, server, layout);
   const { x, y } = layout.points.get(server) ?? ORIGIN;
   const { metrics } = layout;
   const sourceY = layout.points.get(from ?? '')?.y ?? layout.size.height / 2;
@@ -51,22 +51,22 @@ const OwnServer = ({
     <g
       className={glyph['node']}
       transform={`translate(${x} ${y})`}
-      style={{ color: nodeColour(look) }}
+      style={{ color: nodeColour(appearance) }}
       data-node={server}
-      data-leads={look.leads}
-      data-tone={look.tone}
-      data-has-epoch={look.epoch !== null}
+      data-leads={appearance.leads}
+      data-tone={appearance.tone}
+      data-has-epoch={appearance.epoch !== null}
       data-has-timeout={false}
     >
       <circle className={styles['halo']} r={metrics.radius + ARROW_GAP} />
       <g className={glyph['looks']}>
         <circle className={glyph['disc']} r={metrics.radius - 2} />
-        <Names look={look} metrics={metrics} epochWord={run.protocol.epochWord} />
+        <Names appearance={appearance} metrics={metrics} epochWord={run.protocol.epochWord} />
         <text
           className={glyph['role']}
-          {...rolePoint(layout, server, textWidth(look.specialRole, ROLE_TYPE))}
+          {...rolePoint(layout, server, textWidth(appearance.specialRole, ROLE_TYPE))}
         >
-          {look.specialRole}
+          {appearance.specialRole}
         </text>
       </g>
       {row && !hidesArrow && (

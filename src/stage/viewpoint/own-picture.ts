@@ -15,15 +15,20 @@ export const ownPictureOf = (
   run: Run,
   server: NodeId,
   layout: StageLayout,
-): { readonly look: NodeAppearance; readonly row: Row | undefined } => {
+): { readonly appearance: NodeAppearance; readonly row: Row | undefined } => {
   const node = run.world.node(server);
-  const look = nodeAppearance(node, descriptionOf(run.protocol, node.state), run.protocol, '');
+  const appearance = nodeAppearance(
+    node,
+    descriptionOf(run.protocol, node.state),
+    run.protocol,
+    '',
+  );
   const summary = summariseCluster(run, [node], {});
   const columns = summary.columns.filter(({ cells }) => cells.get(server)?.copies.length);
   const view = {
     summary: { ...summary, columns },
     labels: new Map(),
-    nodes: new Map([[server, look]]),
+    nodes: new Map([[server, appearance]]),
   };
-  return { look, row: new Map(layoutRows(view, layout, labelSpans(layout))).get(server) };
+  return { appearance, row: new Map(layoutRows(view, layout, labelSpans(layout))).get(server) };
 };

@@ -252,7 +252,7 @@ const checkEveryEvent = (protocol: Protocol, scenario: Scenario, untilMicros: nu
     const isHonest = (id: string): boolean => id.startsWith('n') && !traitors.has(id);
     checkRefusals(run, records, seen);
     if (after === before && kind !== 'intervention') continue;
-    const votes = votesOf(run, builder.look(run));
+    const votes = votesOf(run, builder.build(run));
     checkCounts(run, records, votes, isHonest, seen);
     checkVotes(run, records, votes, isHonest, seen);
     checkCompared(run, votes);
@@ -294,7 +294,7 @@ export const tests: SharedTests = (protocol) => {
           .reverse()
           .filter((_, index) => index % 25 === 0)) {
           run.seekToEvent(eventCount);
-          const again = votesOf(run, new StageViewBuilder().look(run));
+          const again = votesOf(run, new StageViewBuilder().build(run));
           expect(withoutColours(again)).toBe(withoutColours(votes));
         }
       }

@@ -65,7 +65,7 @@ const momentOfMessage = (messages: number): Micros => {
 
 const diagramOf = (page: Page): Locator => page.getByRole('region', { name: 'Space-time diagram' });
 
-const BETWEEN_LOOKS_MILLISECONDS = 1_000;
+const BETWEEN_CHECKS_MILLISECONDS = 1_000;
 
 /** Waits until the page has simulated the whole run and the diagram has settled. */
 const untilKnown = async (page: Page): Promise<void> => {
@@ -76,7 +76,7 @@ const untilKnown = async (page: Page): Promise<void> => {
     const isSimulating = await page.getByText(/^Simulating up to/).isVisible();
     if (!isSimulating && now.equals(before)) return;
     before = now;
-    await page.waitForTimeout(BETWEEN_LOOKS_MILLISECONDS);
+    await page.waitForTimeout(BETWEEN_CHECKS_MILLISECONDS);
   }
 };
 

@@ -68,7 +68,7 @@ it.each([1, 2, 3])('draws the quorum of a lock’s holder only, with seed %i', a
   for (let millis = 0; millis < 2000; millis += 25) {
     run.advanceTo(milliseconds(millis));
     const holders = holdersOf(run);
-    for (const { quorum } of chooseQuorums(run, new StageViewBuilder().look(run))) {
+    for (const { quorum } of chooseQuorums(run, new StageViewBuilder().build(run))) {
       if (isComplete(quorum)) expect(holders, `at ${millis} ms`).toContain(quorum.node);
       if (holders.length > 0) expect(membersOf(quorum), `at ${millis} ms`).not.toEqual([]);
       drawnCount += Number(isComplete(quorum));

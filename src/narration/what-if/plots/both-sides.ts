@@ -23,7 +23,12 @@ const judgeSides = (state: FinalState): Judgement => {
   const other = hasTakenEffect(second.result)
     ? uncapitalised(summariseFate(second).label)
     : 'no effect';
-  return { ...ending, ...summariseFate(first), detail: `other side: ${other}`, look: undefined };
+  return {
+    ...ending,
+    ...summariseFate(first),
+    detail: `other side: ${other}`,
+    resultStyle: undefined,
+  };
 };
 
 /**

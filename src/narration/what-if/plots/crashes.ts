@@ -47,7 +47,7 @@ export const planCrashes = ({
             label: 'Available',
             detail: '',
             tone: 'good',
-            look: undefined,
+            resultStyle: undefined,
           }
         : {
             ...played,
@@ -55,7 +55,7 @@ export const planCrashes = ({
             label: 'Unavailable',
             detail: '',
             tone: 'caution',
-            look: undefined,
+            resultStyle: undefined,
           };
     },
   }));

@@ -9,7 +9,7 @@ import type { Summary } from '../../endings/fate-summary.ts';
 import { type FinalState, finalStateOf } from '../../endings/final-state.ts';
 import { summarise } from '../../endings/summary.ts';
 import { harmOf } from '../../model/harm.ts';
-import { lookOf } from '../../model/report.ts';
+import { resultStyleOfKind } from '../../model/report.ts';
 import { hasTakenEffect, type RequestResult } from '../../model/result.ts';
 
 /**
@@ -101,6 +101,6 @@ export const judgeReads = (run: Run, phases: Phases<never>): Judgement => {
         outcome: 'damage',
         detail: 'an update is lost',
         tone: 'bad',
-        look: lookOf('discarded', allows),
+        resultStyle: resultStyleOfKind('discarded', allows),
       };
 };

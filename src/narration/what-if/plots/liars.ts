@@ -56,9 +56,15 @@ export const planLiars = (
       if (isService) sendRequest(run, request, lastClient(scenario), []);
       adversary?.end(run);
       const state = finalStateOf(run, phases);
-      const { look, ...played } = { ...judgeEnding(state), faultAtMicros, scenario: run.scenario };
+      const { resultStyle, ...played } = {
+        ...judgeEnding(state),
+        faultAtMicros,
+        scenario: run.scenario,
+      };
       if (played.outcome === 'damage')
-        return !isService && endsWell(state) ? { ...played, ...AT_RISK } : { ...played, look };
+        return !isService && endsWell(state)
+          ? { ...played, ...AT_RISK }
+          : { ...played, resultStyle };
       if (needsTwoCorrect && count >= others.length) return { ...played, ...TRIVIAL };
       // A broadcast from a lying sender, or only to liars, need not be delivered.
       const isBlocked =

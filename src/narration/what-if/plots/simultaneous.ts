@@ -48,7 +48,7 @@ export const planSimultaneous = (
             label: 'Collision',
             detail: 'takes another round',
             tone: 'caution',
-            look: undefined,
+            resultStyle: undefined,
           }),
         faultAtMicros,
         scenario: run.scenario,

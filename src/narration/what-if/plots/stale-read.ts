@@ -4,7 +4,7 @@ import type { Run } from '../../../sim/run/run.ts';
 import { operationFor } from '../../cluster/named-operations.ts';
 import { nextOperation } from '../../cluster/next-operation.ts';
 import { harmOf } from '../../model/harm.ts';
-import { lookOf } from '../../model/report.ts';
+import { resultStyleOfKind } from '../../model/report.ts';
 import { openCluster } from '../baseline.ts';
 import {
   type Attempt,
@@ -69,7 +69,7 @@ export const planStaleReads = (
       const { allows, fates } = presentStateOf(run, phases);
       const failed = fates.find(({ result }) => result.reply !== 'ok');
       const verdict = fates.some((each) => harmOf(each) === 'damage')
-        ? { ...STALE, look: lookOf('stale', allows) }
+        ? { ...STALE, resultStyle: resultStyleOfKind('stale', allows) }
         : FRESH;
       const text = (failed ?? fates.at(-1))?.text ?? '';
       return {

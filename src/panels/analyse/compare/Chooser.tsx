@@ -124,7 +124,7 @@ const ComparedProtocols = ({ contenders, onChange, servers }: ComparedProtocolsP
             onChange={(protocol) => replace(place, { protocol })}
           />
           <Button
-            look="link"
+            variant="link"
             disabled={contenders.length === 1}
             aria-label={`Remove protocol ${place + 1}`}
             onClick={() => onChange(contenders.toSpliced(place, 1))}
@@ -280,7 +280,7 @@ export const Chooser = ({ onClose, shown }: ChooserProps) => {
               Open as a pair
             </Button>
           )}
-          <Button large look="accent" onClick={open}>
+          <Button large variant="accent" onClick={open}>
             Show side by side
           </Button>
         </>

@@ -14,7 +14,7 @@ import type { ComparisonRow } from '../../../sim/protocol/evaluation.ts';
 import { tipAttributes } from '../../../ui/Button.tsx';
 import { openRun } from '../../common/open-run.ts';
 import { useAction } from '../../common/use-async.ts';
-import { barShare, displayLines, runLinksOf, toneOf, visibleRows } from './cell-look.ts';
+import { barShare, displayLines, runLinksOf, toneOf, visibleRows } from './cell-style.ts';
 import styles from './MeasuredTable.module.css';
 
 interface ComparisonTableProps {

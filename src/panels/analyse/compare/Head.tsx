@@ -45,7 +45,7 @@ export const Head = ({ shown, shownNow }: HeadProps) => {
             {isWide && (
               <Button
                 large
-                look="bare"
+                variant="bare"
                 tip="Show the clusters and the results as two slides"
                 onClick={present}
               >

@@ -94,7 +94,7 @@ const SideBySide = ({ shown, stage }: SideBySideProps) => {
               {showsResults ? 'Show clusters' : 'Show results'}
             </Button>
             {showsResults && openNextScene && (
-              <Button look="accent" data-main-action onClick={openNextScene}>
+              <Button variant="accent" data-main-action onClick={openNextScene}>
                 {isInLecture ? 'Next' : 'Next scene'}
               </Button>
             )}
@@ -136,7 +136,7 @@ const SideBySide = ({ shown, stage }: SideBySideProps) => {
                 </div>
                 <StepControls player={clusters.player} isBrief={isPresenting} hasButtons={false}>
                   <Button
-                    look="bare"
+                    variant="bare"
                     shortcut={historyCommands.undo}
                     tip="Undo your last action"
                     aria-disabled={undo === null}

@@ -4,7 +4,7 @@ import { defaultComparison } from '../../../compare/table/address.ts';
 import type { Comparison } from '../../../compare/table/comparison.ts';
 import { localWorker } from '../../../compare/testing/local-worker.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
-import { barShare, displayLines, runLinksOf, toneOf } from './cell-look.ts';
+import { barShare, displayLines, runLinksOf, toneOf } from './cell-style.ts';
 import { tableText } from './table-files.ts';
 
 const { order } = defaultComparison('leader-dies', [{ protocol: 'raft' }, { protocol: 'gossip' }]);

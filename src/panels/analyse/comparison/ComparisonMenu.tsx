@@ -70,7 +70,7 @@ export const ComparisonMenu = (props: ComparisonMenuProps) => {
   ];
   return (
     <>
-      <MenuButton look="bare" large aria-label="More tools" groups={groups}>
+      <MenuButton variant="bare" large aria-label="More tools" groups={groups}>
         <DotsIcon />
       </MenuButton>
       {showsDifferences && (

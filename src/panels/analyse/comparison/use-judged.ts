@@ -27,7 +27,7 @@ export const useJudged = (
     };
   }, [run]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the run is mutated, and the time signals the change
-  useEffect(() => judging.current?.look(isPlaying), [micros, isPlaying]);
+  useEffect(() => judging.current?.checkIfDue(isPlaying), [micros, isPlaying]);
   const replicas = replicasOf(run);
   const isKnown = readerOf(run).read(EVENTS_AT_ONCE);
   return verdictsOf(run, { judged, convergence: isKnown ? convergenceOf(run, replicas) : null });

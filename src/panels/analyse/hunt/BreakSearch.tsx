@@ -35,7 +35,7 @@ const Finds = ({ protocol, design, report, isRunning }: FindsProps) => {
         <div key={find.kind} className={styles['find']}>
           <b className={styles['headline']}>{formatHeadline(protocol, find)}</b>
           <Button
-            look="accent"
+            variant="accent"
             aria-label={`Step through the run. ${formatHeadline(protocol, find)}`}
             onClick={() => openFind(find)}
           >
@@ -76,7 +76,7 @@ export const BreakSearch = () => {
       </div>
       <div className={styles['controls']}>
         <Button
-          {...(!isRunning && { look: search?.status === 'done' ? 'link' : 'accent' })}
+          {...(!isRunning && { variant: search?.status === 'done' ? 'link' : 'accent' })}
           onClick={isRunning ? designSearch.cancel : startDesignSearch}
         >
           {isRunning ? 'Stop' : label}

@@ -95,13 +95,13 @@ export const ModelCheckingButtons = ({
   }
   return (
     <>
-      <Button large {...(found === null ? { look: 'accent' } : {})} onClick={() => start(form)}>
+      <Button large {...(found === null ? { variant: 'accent' } : {})} onClick={() => start(form)}>
         {state.kind === 'over' ? 'Search again' : 'Start model checking'}
       </Button>
       {found !== null && (
         <Button
           large
-          look="accent"
+          variant="accent"
           onClick={() => pageSession.open(protocol, found, 0, { isPausePressed: false })}
         >
           Open this run

@@ -145,13 +145,13 @@ export const RandomRunsButtons = ({
   }
   return (
     <>
-      <Button large {...(found === null ? { look: 'accent' } : {})} onClick={() => start(form)}>
+      <Button large {...(found === null ? { variant: 'accent' } : {})} onClick={() => start(form)}>
         {state.kind === 'over' ? 'Search again' : 'Start search'}
       </Button>
       {found !== null && (
         <Button
           large
-          look="accent"
+          variant="accent"
           onClick={() =>
             pageSession.open(protocol, asScenario(found, protocol), 0, { isPausePressed: false })
           }

@@ -32,7 +32,7 @@ export const RulesOff = ({ protocol, scenario, servers }: RulesOffProps) => {
   return (
     <p className={styles['soft']}>
       {protocol.title} with all its rules, {servers} servers at most.{' '}
-      <Button look="link" onClick={() => openSetup('rules')}>
+      <Button variant="link" onClick={() => openSetup('rules')}>
         Switch a rule off
       </Button>{' '}
       to see what it protects.

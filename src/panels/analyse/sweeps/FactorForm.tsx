@@ -67,7 +67,7 @@ export const FactorForm = ({ shown }: { readonly shown: SweepView }) => {
             />
             {vary.length > 1 && (
               <Button
-                look="link"
+                variant="link"
                 className={styles['leave'] ?? ''}
                 aria-label={`Remove ${factor.name}`}
                 onClick={() => change(vary.toSpliced(place, 1))}

@@ -85,7 +85,7 @@ const FileDialog = ({ onClose, shown }: FileDialogProps) => {
           >
             Save it
           </Button>
-          <Button large look="accent" disabled={mistake !== null} onClick={show}>
+          <Button large variant="accent" disabled={mistake !== null} onClick={show}>
             Run this
           </Button>
         </>

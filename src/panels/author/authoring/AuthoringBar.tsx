@@ -66,7 +66,7 @@ export const AuthoringBar = () => {
   return (
     <section className={styles['bar']} aria-label="Authoring">
       {scenario?.challenge && (
-        <Button look="accent" onClick={() => goTo(challengeAddress(scenario, [], revision))}>
+        <Button variant="accent" onClick={() => goTo(challengeAddress(scenario, [], revision))}>
           Play challenge
         </Button>
       )}

@@ -96,7 +96,7 @@ export const EditorDialog = ({ run }: { readonly run: Run }) => {
         {error !== undefined && <li>{error}</li>}
         {problems.map(({ line, sentence }) => (
           <li key={`${line} ${sentence}`}>
-            <Button look="link" onClick={() => view.current && goToLine(view.current, line)}>
+            <Button variant="link" onClick={() => view.current && goToLine(view.current, line)}>
               Line {line}
             </Button>{' '}
             {sentence}
@@ -119,7 +119,7 @@ export const EditorDialog = ({ run }: { readonly run: Run }) => {
       </Button>
       <Button
         large
-        look="accent"
+        variant="accent"
         tip="Replace the open run with this text"
         shortcut={editorShortcuts.submit}
         onClick={() => apply(text)}

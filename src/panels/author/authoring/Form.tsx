@@ -141,7 +141,7 @@ export const FormDialog = ({
       <Button large onClick={form.close}>
         Discard changes
       </Button>
-      <Button large look="accent" type="submit" form={id}>
+      <Button large variant="accent" type="submit" form={id}>
         Save
       </Button>
     </>

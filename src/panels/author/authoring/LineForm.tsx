@@ -78,7 +78,7 @@ export const LineForm = ({ submit, wrong, isNew, onSubmit, onCancel, children }:
       )}
       <div className={styles['foot']}>
         <Button onClick={onCancel}>Cancel</Button>
-        <Button look="accent" type="submit">
+        <Button variant="accent" type="submit">
           {submit}
         </Button>
       </div>

@@ -23,7 +23,7 @@ export const FileButtons = ({ onOpen, text }: FileButtonsProps) => {
   };
   const downloadButton = (
     <Button
-      look="bare"
+      variant="bare"
       tip="Save the code as a file, which the command also runs"
       onClick={() => saveFile(codeFileNameOf(text), new Blob([text], { type: 'text/plain' }))}
     >
@@ -34,14 +34,14 @@ export const FileButtons = ({ onOpen, text }: FileButtonsProps) => {
   return (
     <>
       <Button
-        look="bare"
+        variant="bare"
         tip="Begin again from the starter. This code stays under Open"
         onClick={() => open(STARTER)}
       >
         New
       </Button>
       <Button
-        look="bare"
+        variant="bare"
         tip="Open a draft, an example or a file"
         aria-haspopup="dialog"
         onClick={() => setDialog('open')}
@@ -50,7 +50,7 @@ export const FileButtons = ({ onOpen, text }: FileButtonsProps) => {
       </Button>
       {downloadButton}
       <Button
-        look="bare"
+        variant="bare"
         tip="How to write a machine"
         aria-haspopup="dialog"
         onClick={() => setDialog('guide')}

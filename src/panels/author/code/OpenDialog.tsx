@@ -71,7 +71,7 @@ const DraftRow = ({
         )}
       </button>
       <Button
-        look="bare"
+        variant="bare"
         aria-label={`${verb} ${name}`}
         disabled={source === current}
         onClick={toggle}

@@ -24,7 +24,7 @@ export const ProblemList = ({ isRefused, onLine, problems }: ProblemListProps) =
           data-mild={isAboutName === false || undefined}
         >
           {line !== null && (
-            <Button look="link" onClick={() => onLine(line)}>
+            <Button variant="link" onClick={() => onLine(line)}>
               Line {line}
             </Button>
           )}{' '}

@@ -42,7 +42,7 @@ export const tests: SharedTests = (protocol) => {
     const { pages } = await loadPrintout(new AbortController().signal);
     const own = await protocol.loadFigure?.();
     const pictureOf = (run: Run) => ({
-      stage: describeStage(run, new StageViewBuilder().look(run), false),
+      stage: describeStage(run, new StageViewBuilder().build(run), false),
       harm: harmAt(run)?.label,
       figures: own?.figures(figureInput(run)).flatMap(describeFigure),
     });

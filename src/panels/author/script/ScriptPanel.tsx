@@ -105,7 +105,7 @@ const Script = ({ run }: { readonly run: Run }) => {
         </h2>
         <IconButton
           ref={addButton}
-          look="bare"
+          variant="bare"
           label="Add an action"
           onClick={() => setIsAdding(true)}
         >
@@ -113,7 +113,7 @@ const Script = ({ run }: { readonly run: Run }) => {
         </IconButton>
         <IconButton
           ref={undoButton}
-          look="bare"
+          variant="bare"
           label="Undo"
           shortcut={historyCommands.undo}
           disabled={!canUndo}
@@ -123,7 +123,7 @@ const Script = ({ run }: { readonly run: Run }) => {
         </IconButton>
         <IconButton
           ref={redoButton}
-          look="bare"
+          variant="bare"
           label="Redo"
           shortcut={historyCommands.redo}
           disabled={!canRedo}
@@ -133,14 +133,14 @@ const Script = ({ run }: { readonly run: Run }) => {
         </IconButton>
         {!standalone && (
           <IconButton
-            look="bare"
+            variant="bare"
             label="Open a saved run or story; you can also drop it on the page"
             onClick={files.open}
           >
             <Upload size={15} aria-hidden="true" />
           </IconButton>
         )}
-        <IconButton look="bare" label="Save this run as a file" onClick={files.save}>
+        <IconButton variant="bare" label="Save this run as a file" onClick={files.save}>
           <Download size={15} aria-hidden="true" />
         </IconButton>
         {files.input}

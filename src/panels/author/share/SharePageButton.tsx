@@ -25,7 +25,7 @@ export const ShareButton = ({
     <>
       <Button
         large
-        look="bare"
+        variant="bare"
         aria-haspopup="dialog"
         onClick={({ currentTarget }) => setDialog(open({ anchor: currentTarget, onClose }))}
       >

@@ -28,7 +28,7 @@ const CopyButton = ({
       (isCopied) => setResult(isCopied ? 'Copied' : 'The browser refused to copy'),
     );
   return (
-    <Button look="link" className="desk-only" onClick={copy} onBlur={() => setResult(null)}>
+    <Button variant="link" className="desk-only" onClick={copy} onBlur={() => setResult(null)}>
       {error ?? result ?? label}
     </Button>
   );
@@ -50,7 +50,7 @@ export const AlgorithmFooter = ({ algorithm }: { readonly algorithm: AlgorithmSt
           ? `This variant of the algorithm has no line “${lineId}”.`
           : message}{' '}
         {elsewhere !== null && (
-          <Button look="link" onClick={() => openElsewhere(pageSession)}>
+          <Button variant="link" onClick={() => openElsewhere(pageSession)}>
             See it in “{elsewhere.scenario.title}”
           </Button>
         )}
@@ -58,14 +58,14 @@ export const AlgorithmFooter = ({ algorithm }: { readonly algorithm: AlgorithmSt
       <div className={styles['actions']}>
         <span className={styles['node']}>{step === null ? '' : `On ${step.record.node}`}</span>
         <Button
-          look="link"
+          variant="link"
           tip="Scroll with the run again"
           disabled={algorithm.follow === null}
           onClick={() => algorithm.follow?.()}
         >
           Follow
         </Button>
-        <Button look="link" onClick={algorithm.toggleAll}>
+        <Button variant="link" onClick={algorithm.toggleAll}>
           {algorithm.isAllOpen ? 'Collapse' : 'Expand'}
         </Button>
         <CopyButton label="Copy text" text={() => formatListing(shown, rulesOff)} />

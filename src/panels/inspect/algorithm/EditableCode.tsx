@@ -93,7 +93,7 @@ export const EditableCode = ({ children, context, line }: EditableCodeProps) => 
               was: <code translate="no">{blank.original}</code>
             </span>
             <Button
-              look="link"
+              variant="link"
               aria-label={`Reset to ${blank.original}`}
               onClick={() => reset(blank)}
             >

@@ -18,7 +18,7 @@ export const RuleReasons = ({ rules }: { readonly rules: readonly Rule[] }) => {
         <b>{title}.</b> {claim}{' '}
         {protocol && story && (
           <Button
-            look="link"
+            variant="link"
             tip={story.scenario.title}
             onClick={() => {
               seeRuleBreak(protocol, story);

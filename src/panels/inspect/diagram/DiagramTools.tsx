@@ -41,7 +41,7 @@ export const DiagramTools = memo(
       {showsTimestamps !== null && (
         <IconButton
           className={styles['tool']}
-          look="bare"
+          variant="bare"
           label="Show Lamport and vector timestamps"
           aria-pressed={showsTimestamps}
           onClick={() => pageLayout.showTimestamps(showsTimestamps ? null : 'lamport')}
@@ -52,7 +52,7 @@ export const DiagramTools = memo(
       {onShowClients && (
         <IconButton
           className={styles['tool']}
-          look="bare"
+          variant="bare"
           label="Show the clients’ lifelines"
           aria-pressed={showsClients}
           onClick={() => onShowClients(!showsClients)}
@@ -62,7 +62,7 @@ export const DiagramTools = memo(
       )}
       <IconButton
         className={styles['tool']}
-        look="bare"
+        variant="bare"
         label="Zoom out"
         onClick={() => onZoom(ZOOM_STEP)}
       >
@@ -70,7 +70,7 @@ export const DiagramTools = memo(
       </IconButton>
       <IconButton
         className={styles['tool']}
-        look="bare"
+        variant="bare"
         label="Zoom in"
         onClick={() => onZoom(1 / ZOOM_STEP)}
       >
@@ -78,7 +78,7 @@ export const DiagramTools = memo(
       </IconButton>
       <IconButton
         className={styles['tool']}
-        look="bare"
+        variant="bare"
         label="Fit the whole run"
         aria-pressed={tracking === 'fit'}
         onClick={() => onTrack('fit')}
@@ -87,7 +87,7 @@ export const DiagramTools = memo(
       </IconButton>
       <IconButton
         className={styles['tool']}
-        look="bare"
+        variant="bare"
         label="Follow the current time"
         aria-pressed={tracking === 'follow'}
         onClick={() => onTrack('follow')}

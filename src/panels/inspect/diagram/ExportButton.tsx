@@ -31,7 +31,7 @@ export const ExportButton = ({ run, view }: ExportButtonProps) => {
       <IconButton
         id="export"
         className={styles['tool'] ?? ''}
-        look="bare"
+        variant="bare"
         label="Save the run as a file"
         aria-haspopup="dialog"
         aria-expanded={isOpen}

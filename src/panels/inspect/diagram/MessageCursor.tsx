@@ -59,7 +59,7 @@ export const MessageCursor = ({ run, view }: MessageCursorProps) => {
   return (
     <IconButton
       className={styles['tool'] ?? ''}
-      look="bare"
+      variant="bare"
       label="Next message; arrow keys move between messages"
       onClick={() => go(1)}
       onKeyDown={onKeyDown}

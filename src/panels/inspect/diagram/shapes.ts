@@ -1,4 +1,4 @@
-import type { LifelineLook } from '../../../session/history/lifelines.ts';
+import type { LifelineAppearance } from '../../../session/history/lifelines.ts';
 import { IS_COPY, IS_TOUCHED } from '../../../session/history/message-table.ts';
 import type { RunHistory } from '../../../session/history/run-history.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
@@ -23,7 +23,7 @@ export interface PlotColours {
   /** Returns an epoch's colour; null means no epoch. */
   readonly epoch: (epoch: number | null) => string;
   /** Returns the colour of a node's epoch or, without one, its tone. */
-  readonly node: (look: Pick<LifelineLook, 'epoch' | 'tone'>) => string;
+  readonly node: (look: Pick<LifelineAppearance, 'epoch' | 'tone'>) => string;
 }
 
 /** A time range of a run, with its layout and colours. */

@@ -53,7 +53,7 @@ export const OtherView = ({
           </div>
           <div className={styles['footer']}>
             <Button
-              look="link"
+              variant="link"
               onClick={() => session.chooseSideView(active === 'logs' ? 'figure' : active)}
             >
               Show the figure

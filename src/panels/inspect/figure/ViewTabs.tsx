@@ -47,7 +47,7 @@ export const ViewTabs = (list: ViewTabsProps) => {
       <TabList label="Views" {...list} />
       {overflows && (
         <MenuButton
-          look="bare"
+          variant="bare"
           aria-label="All views"
           className={styles['options'] ?? ''}
           groups={() => [

@@ -13,7 +13,7 @@ import { EventPanel } from './messages/EventPanel.tsx';
 import { ServerPanel } from './server/ServerPanel.tsx';
 
 /** Rendering is slow, so it happens after every intervention and only occasionally in between. */
-const EVENTS_BETWEEN_LOOKS = 16;
+const EVENTS_BETWEEN_CHECKS = 16;
 
 export const appliesTo = isRegistered;
 
@@ -31,7 +31,7 @@ export const tests: SharedTests = (protocol) => {
       for (const seed of seeds) {
         tryEveryIntervention(protocol, seed, (run) => {
           const last = run.records.at(run.eventCount - 1);
-          if (last?.kind !== 'intervention' && run.eventCount % EVENTS_BETWEEN_LOOKS !== 0) return;
+          if (last?.kind !== 'intervention' && run.eventCount % EVENTS_BETWEEN_CHECKS !== 0) return;
           const nodes = run.world.nodeIds.map((id) => run.world.node(id));
           const servers = nodes.filter(({ kind }) => kind === 'server');
           const members = servers.filter(({ status }) => status !== 'removed');
@@ -40,7 +40,7 @@ export const tests: SharedTests = (protocol) => {
           expect(renderToString(<ServerPanel {...loaded} run={run} node={node} />)).toContain(
             `Inside ${node.id}`,
           );
-          if (run.eventCount % EVENTS_BETWEEN_LOOKS !== 0) return;
+          if (run.eventCount % EVENTS_BETWEEN_CHECKS !== 0) return;
           const client = nodes.find(({ kind }) => kind === 'client');
           const others = (
             <>

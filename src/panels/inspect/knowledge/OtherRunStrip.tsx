@@ -19,7 +19,7 @@ export const OtherRunStrip = ({
         <b>Another run</b>
         {isWide && ` that ${observer} could not tell from yours`}
       </p>
-      <Button look="link" onClick={() => backToMyRun(session)}>
+      <Button variant="link" onClick={() => backToMyRun(session)}>
         Back to my run
       </Button>
     </section>

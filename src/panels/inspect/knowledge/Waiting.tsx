@@ -48,7 +48,7 @@ export const Waiting = ({ run, node, columns = [], timerNames }: Props) => {
               </span>
               {!isNearQuestion && (
                 <Button
-                  look="link"
+                  variant="link"
                   onClick={() => tellInCaption(session, explainOwnWait(run, id, wait))}
                 >
                   Why?

@@ -52,7 +52,7 @@ const Transition = ({ run, chart, listing, record }: StepProps) => {
       <p>
         <b>{heading}</b>
         {open && (
-          <Button look="link" onClick={open}>
+          <Button variant="link" onClick={open}>
             Show pseudocode
           </Button>
         )}
@@ -108,7 +108,7 @@ export const ChartFooter = ({
       <p className={styles['footer']}>
         This chart only observes: no server runs it.{' '}
         {running >= 0 && (
-          <Button look="link" onClick={() => store.setState({ chart: `${running}` })}>
+          <Button variant="link" onClick={() => store.setState({ chart: `${running}` })}>
             Show Server
           </Button>
         )}

@@ -141,7 +141,7 @@ const InstanceView = ({
               : unlabelled && <b>Last: {unlabelled.labels.join(', or ')}</b>}
         </p>
         <MenuButton
-          look="bare"
+          variant="bare"
           aria-label="Chart options"
           groups={() => [
             [
@@ -209,7 +209,7 @@ export const StatesView = (props: StatesViewProps) => {
         </b>
       ) : (
         <MenuButton
-          look="bare"
+          variant="bare"
           tip="Choose a chart"
           groups={() => [
             [itemOf('Follow the run', null)],

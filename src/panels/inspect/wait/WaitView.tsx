@@ -59,11 +59,11 @@ export const WaitView = ({ onClose }: { readonly onClose?: MouseEventHandler }) 
         >
           <Prose text={wait ? describeWait(wait).title : 'What the client waited for'} />
         </h2>
-        <Button look="link" disabled={wait === null} onClick={() => setIsText(!isText)}>
+        <Button variant="link" disabled={wait === null} onClick={() => setIsText(!isText)}>
           {isText ? 'As picture' : 'As text'}
         </Button>
         {onClose && (
-          <Button look="link" tip="All recent messages in order, not to scale" onClick={onClose}>
+          <Button variant="link" tip="All recent messages in order, not to scale" onClick={onClose}>
             By step
           </Button>
         )}

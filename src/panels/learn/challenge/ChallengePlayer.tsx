@@ -173,7 +173,7 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
       </Button>
       <Button
         large
-        look="accent"
+        variant="accent"
         tip="Go on to the next event"
         shortcut={playbackCommands.next}
         data-main-action
@@ -255,7 +255,7 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
             <Clock />
             <div className={layout['timeline']}>{isWide && timeline}</div>
             <Tool
-              look="bare"
+              variant="bare"
               tip="Redo the next move"
               shortcut={historyCommands.redo}
               disabled={position === moves.length}
@@ -263,7 +263,7 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
             >
               Redo
             </Tool>
-            <Tool look="bare" disabled={position === 0} onClick={() => attempt.goTo(0)}>
+            <Tool variant="bare" disabled={position === 0} onClick={() => attempt.goTo(0)}>
               Start again
             </Tool>
             {mode === 'presenting' && <PresentButtons />}

@@ -107,7 +107,7 @@ export const FigurePlayer = ({
                     {`Show ${showsStage ? 'figure' : 'cluster'}${isChanged ? 's' : ''}`}
                   </Button>
                 )}
-                <Button look="link" onClick={() => openInSimulator(figure, latest.player)}>
+                <Button variant="link" onClick={() => openInSimulator(figure, latest.player)}>
                   Open in the simulator
                 </Button>
               </StepControls>

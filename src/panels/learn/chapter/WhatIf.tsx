@@ -43,7 +43,7 @@ const Control = ({ control: { kind, label, positions }, onMove, position }: Cont
       {positions.map((each, index) => (
         <Button
           key={each.label}
-          {...(index === position && { look: 'strong' })}
+          {...(index === position && { variant: 'strong' })}
           aria-pressed={index === position}
           onClick={() => onMove(index)}
         >

@@ -87,7 +87,7 @@ export const PaperForm = ({ children, onChange, onMarked, questions, sitting }: 
           <Button
             ref={focus}
             large
-            look="accent"
+            variant="accent"
             aria-describedby={warningId}
             onClick={() => showProblem(open[0]?.name)}
           >
@@ -100,7 +100,7 @@ export const PaperForm = ({ children, onChange, onMarked, questions, sitting }: 
       )}
       {!isMarked && !asksAboutBlanks && (
         <div className={exercise['actions']}>
-          <Button type="submit" look="accent" large>
+          <Button type="submit" variant="accent" large>
             Check answers
           </Button>
         </div>

@@ -61,7 +61,7 @@ export const Result = ({ check: { id, unitNumber }, onRetake, paper, sitting }: 
   const unitName = isAssigned ? 'Quiz' : `Unit ${unitNumber}`;
   const name = unitNumber === null ? 'Final quiz' : unitName;
   const retake = (
-    <Button large {...(!isComplete && { look: 'accent' })} onClick={onRetake}>
+    <Button large {...(!isComplete && { variant: 'accent' })} onClick={onRetake}>
       Try new questions
     </Button>
   );

@@ -30,7 +30,7 @@ const FinishButton = ({ finishing: { confirm, explain } }: FinishProps) => {
           foot={
             <>
               <Button onClick={close}>Keep working</Button>
-              <Button look="accent" onClick={() => confirm().catch(reportError)}>
+              <Button variant="accent" onClick={() => confirm().catch(reportError)}>
                 Finish attempt
               </Button>
             </>

@@ -15,7 +15,7 @@ const ReopenDialog = () => {
       <Button large onClick={close}>
         Not now
       </Button>
-      <Button large look="accent" onClick={reopenActivity}>
+      <Button large variant="accent" onClick={reopenActivity}>
         Reopen
       </Button>
     </>

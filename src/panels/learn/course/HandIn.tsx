@@ -76,7 +76,7 @@ export const HandIn = ({
             not checked it, so your mark can be higher than your points here.
           </p>
         )}
-        <Button large type="submit" look={unfinished === 0 ? 'accent' : 'plain'}>
+        <Button large type="submit" variant={unfinished === 0 ? 'accent' : 'plain'}>
           Download file to hand in
         </Button>
       </form>

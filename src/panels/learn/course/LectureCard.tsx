@@ -26,7 +26,7 @@ export const LectureCard = ({ address, course, loaded }: LectureCardProps) => {
   const omitted = describeOmitted(loaded);
   return (
     <Card title="Lecture">
-      <PresentButton address={address} look={isLecture(course) ? 'accent' : 'plain'} />
+      <PresentButton address={address} variant={isLecture(course) ? 'accent' : 'plain'} />
       {unpresented !== null && <p className={frame['note']}>{unpresented}</p>}
       {isLecture(course) && <a href={courseAddress(course, 'read')}>Read or print</a>}
       {hasFileContent(loaded) && <LectureFileButton course={course} />}

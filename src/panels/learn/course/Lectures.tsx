@@ -58,7 +58,7 @@ export const BuiltInLectures = () => {
           <Tile key={course.title} course={course}>
             <PresentButton
               address={courseAddress(course)}
-              look={index === 0 ? 'accent' : 'plain'}
+              variant={index === 0 ? 'accent' : 'plain'}
             />
             <Button large onClick={() => editCopy(course)}>
               Make a copy
@@ -86,14 +86,14 @@ const OwnLecture = ({ course, id }: StoredLecture) => {
     <Tile course={course} isDeleted={deletion !== null}>
       {!deletion && countSlides(course) > 0 && (
         <>
-          <PresentButton address={courseAddress(course)} look="plain" />
+          <PresentButton address={courseAddress(course)} variant="plain" />
           <a href={courseAddress(course, 'read')}>Read or print</a>
         </>
       )}
       {!deletion && <a href={courseAddress(course, 'edit')}>Edit or download</a>}
       <Button
         large
-        look={deletion ? 'plain' : 'bare'}
+        variant={deletion ? 'plain' : 'bare'}
         onClick={({ detail }) => detail < 2 && toggle()}
       >
         {deletion ? 'Undo' : 'Delete'}

@@ -1,7 +1,7 @@
 import { openSlide } from '../../../session/lecture/slides.ts';
 import { pageLayout } from '../../../session/page/layout.ts';
 import { setAuthoring } from '../../../session/story/authoring.ts';
-import { Button, type ButtonLook } from '../../../ui/Button.tsx';
+import { Button, type ButtonVariant } from '../../../ui/Button.tsx';
 import { useAction } from '../../common/use-async.ts';
 import { Problem } from './Frame.tsx';
 import { openCourse } from './open-course.ts';
@@ -15,17 +15,17 @@ const present = (): void => {
 /** Presents the lecture at an address from its first slide. */
 export const PresentButton = ({
   address,
-  look,
+  variant,
 }: {
   readonly address: string;
-  readonly look: ButtonLook;
+  readonly variant: ButtonVariant;
 }) => {
   const { error, open } = useAction();
   return (
     <>
       <Button
         large
-        look={look}
+        variant={variant}
         tip="Page Down and Page Up go through every slide"
         onClick={() => open((signal) => openCourse(address, signal), present)}
       >

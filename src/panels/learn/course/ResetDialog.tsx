@@ -51,7 +51,7 @@ export const ResetDialog = ({ onCleared, onClose, onReset, ...view }: ResetDialo
           <Button large onClick={onClose}>
             Cancel
           </Button>
-          <Button large look="accent" onClick={isForAll ? clear : onReset}>
+          <Button large variant="accent" onClick={isForAll ? clear : onReset}>
             Delete
           </Button>
         </>

@@ -46,7 +46,7 @@ const FoldedLine = ({ children }: { readonly children: ReactNode }) => {
         {children}
       </div>
       {overflows && (
-        <Button look="link" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
+        <Button variant="link" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
           {isOpen ? 'Less' : 'More'}
         </Button>
       )}
@@ -69,7 +69,7 @@ const PopoverSetting = ({ children, title, words }: PopoverSettingProps) => {
   return (
     <>
       <Button
-        look="bare"
+        variant="bare"
         aria-haspopup="dialog"
         aria-expanded={anchor !== null}
         onClick={({ currentTarget }) => setAnchor(currentTarget)}
@@ -93,7 +93,7 @@ const ServerOrder = ({ design, onChange, servers }: DesignSetupProps) => (
         {[index - 1, index + 1].map((to) => (
           <IconButton
             key={to}
-            look="bare"
+            variant="bare"
             label={`Move ${id} ${to < index ? 'earlier' : 'later'}`}
             disabled={servers[to] === undefined}
             onClick={() => onChange(reorderServer(design, index, to))}
@@ -150,7 +150,7 @@ export const DesignSetup = (props: DesignSetupProps) => {
         )}
       </PopoverSetting>
       <MenuButton
-        look="bare"
+        variant="bare"
         groups={() => [
           SIZES.map((size) =>
             option(`${size} servers`, size === servers.length, resizeDesign(design, size)),
@@ -162,7 +162,7 @@ export const DesignSetup = (props: DesignSetupProps) => {
       {modesOfDesign(design).map(({ label, name, value, values }) => (
         <MenuButton
           key={name}
-          look="bare"
+          variant="bare"
           groups={() => [
             values.map((each) =>
               option(`${label} ${each.label}`, each.value === value, {
@@ -177,7 +177,7 @@ export const DesignSetup = (props: DesignSetupProps) => {
       ))}
       {roles === 'leader' && (
         <MenuButton
-          look="bare"
+          variant="bare"
           tip="The region of the first leader. After a failure, the servers elect another"
           groups={() => [
             [...new Set(design.servers)].map((region) =>

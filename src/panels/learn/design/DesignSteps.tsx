@@ -68,7 +68,7 @@ export const DesignSteps = (props: DesignStepsProps) => {
       )}
       <Button
         large
-        look="accent"
+        variant="accent"
         data-main-action
         aria-disabled={!main.onClick}
         onClick={main.onClick}

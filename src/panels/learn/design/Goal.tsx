@@ -185,7 +185,7 @@ export const Goal = ({
         {!isHomework && (
           <Button
             large
-            look={task === 'edit' ? 'strong' : 'bare'}
+            variant={task === 'edit' ? 'strong' : 'bare'}
             tip="Change the title, users and requirements. Share then links to your own problem"
             onClick={task === 'edit' ? finishEditing : () => setTask('edit')}
           >

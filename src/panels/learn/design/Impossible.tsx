@@ -96,7 +96,7 @@ export const Impossible = ({
         ))}
       {feedback && <p role="alert">{feedback}</p>}
       <div className={styles['buttons']}>
-        <Button large look="accent" onClick={submit}>
+        <Button large variant="accent" onClick={submit}>
           These conflict
         </Button>
         <Button large onClick={onClose}>

@@ -217,7 +217,7 @@ export const ProblemEditor = ({ draft: { design, problem }, onChange }: ProblemE
           <header>
             <b>{describeRequirement(requirement)}</b>
             <IconButton
-              look="bare"
+              variant="bare"
               label={`Remove requirement ${index + 1}`}
               disabled={requirements.length === 1}
               onClick={() => onChange({ requirements: requirements.toSpliced(index, 1) })}

@@ -24,11 +24,11 @@ export const ScoreCard = (props: ScoreCardProps) => {
       <small>{remark}</small>
       {proof && <p>{proof}</p>}
       <p className={styles['links']}>
-        <Button look="link" disabled={!hasRun} onClick={onWatch}>
+        <Button variant="link" disabled={!hasRun} onClick={onWatch}>
           Watch the slowest
         </Button>
         {better && (
-          <Button look="link" onClick={() => onRestore(better.design)}>
+          <Button variant="link" onClick={() => onRestore(better.design)}>
             {`Restore your best: ${better.timeMillis} ms`}
           </Button>
         )}

@@ -56,7 +56,7 @@ export const Solved = ({ draft, onShow, report, score }: SolvedProps) => {
           <p>
             {otherDrop && `It drops “${describeRequirement(otherDrop)}”. `}
             {other.text}{' '}
-            <Button look="link" onClick={() => onShow(other)}>
+            <Button variant="link" onClick={() => onShow(other)}>
               Show it on the map
             </Button>
           </p>

@@ -52,7 +52,7 @@ export const WatchingSteps = ({ onReturn, watched }: WatchingStepsProps) => {
       >
         {isOver ? 'Watch again' : 'Next'}
       </Button>
-      <Button large look="accent" onClick={onReturn}>
+      <Button large variant="accent" onClick={onReturn}>
         Back to my design
       </Button>
     </>

@@ -65,14 +65,14 @@ const Handout = ({ course, pictures }: HandoutProps) => {
         <div className={`${frame['row']} ${styles['tools']}`}>
           <Button
             large
-            look="accent"
+            variant="accent"
             aria-disabled={printing === 'drawing'}
             aria-busy={printing === 'drawing'}
             onClick={startPrinting}
           >
             {printing === 'drawing' ? 'Drawing the pictures…' : 'Print or save as PDF'}
           </Button>
-          {slides.length > 0 && <PresentButton address={courseAddress(course)} look="plain" />}
+          {slides.length > 0 && <PresentButton address={courseAddress(course)} variant="plain" />}
         </div>
       </header>
       <LoadListener value={trackPending}>

@@ -53,7 +53,11 @@ export const CodeNotice = ({ session }: NoticeProps) => {
       <div className={styles['linked']}>
         <MenuButton groups={() => [listVersions(session)]}>Restore a version</MenuButton>
         <p>Earlier code is kept.</p>
-        <Button look="bare" aria-label="Hide versions" onClick={() => session.offerVersions(false)}>
+        <Button
+          variant="bare"
+          aria-label="Hide versions"
+          onClick={() => session.offerVersions(false)}
+        >
           <CrossIcon />
         </Button>
       </div>
@@ -68,7 +72,7 @@ export const KeepNotice = ({ session }: NoticeProps) =>
   useStore(session.store, ({ graded, isLinked }) => isLinked && graded !== null) && (
     <div className={styles['keep']}>
       <p>This code came from a link, so it does not count as your work until you keep it.</p>
-      <Button look="accent" onClick={session.keepLinked}>
+      <Button variant="accent" onClick={session.keepLinked}>
         Keep
       </Button>
     </div>

@@ -16,7 +16,7 @@ export const LabShareButton = ({ session }: { readonly session: LabSession }) =>
       <Button
         id="share"
         large
-        look="bare"
+        variant="bare"
         aria-haspopup="dialog"
         onClick={({ currentTarget }) => setAnchor(currentTarget)}
       >

@@ -69,7 +69,7 @@ export const Comparisons = () => {
             onChange={(protocol) => change({ contenders: contenders.with(index, { protocol }) })}
           />
         ))}
-        <Button look="accent" onClick={() => goTo(pair ?? comparisonHash(shown))}>
+        <Button variant="accent" onClick={() => goTo(pair ?? comparisonHash(shown))}>
           {pair ? 'Open as a pair' : 'Show side by side'}
         </Button>
       </div>

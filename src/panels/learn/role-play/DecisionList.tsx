@@ -29,7 +29,7 @@ interface DecisionListProps {
  * choice there was correct.
  */
 export const DecisionList = ({ children, player }: DecisionListProps) => (
-  <MenuButton look="bare" tip="Go to any decision" groups={() => [listDecisions(player)]}>
+  <MenuButton variant="bare" tip="Go to any decision" groups={() => [listDecisions(player)]}>
     {children}
     <ChevronIcon />
   </MenuButton>

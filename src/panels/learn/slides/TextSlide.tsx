@@ -65,7 +65,7 @@ export const TextSlide = ({
             <Button large onClick={() => step('back')}>
               Back
             </Button>
-            <Button large look="accent" data-main-action onClick={() => step('next')}>
+            <Button large variant="accent" data-main-action onClick={() => step('next')}>
               Next
             </Button>
           </>
@@ -75,7 +75,12 @@ export const TextSlide = ({
               {slide ? 'All slides' : 'Teach'}
             </a>
             {slide && (
-              <Button large look="accent" data-main-action onClick={() => pageLayout.present(true)}>
+              <Button
+                large
+                variant="accent"
+                data-main-action
+                onClick={() => pageLayout.present(true)}
+              >
                 Present
               </Button>
             )}

@@ -107,7 +107,7 @@ const BranchesPopover = () => {
         <ErrorMessage className={styles['actionError']} text={actionError} role="alert" />
       )}
       <div className={styles['foot']}>
-        <Button look="accent" onClick={pageSession.forkHere}>
+        <Button variant="accent" onClick={pageSession.forkHere}>
           Fork here
         </Button>
         <Button
@@ -159,7 +159,7 @@ const Row = ({ branch, origin, isCurrent, isOnly, onRename, onDelete }: RowProps
     </button>
     {!isCurrent && (
       <IconButton
-        look="bare"
+        variant="bare"
         label={`Compare ${branch.name} with the branch shown`}
         onClick={() => {
           pageSession.closeDialog();
@@ -169,11 +169,11 @@ const Row = ({ branch, origin, isCurrent, isOnly, onRename, onDelete }: RowProps
         <Columns2 size={15} aria-hidden="true" />
       </IconButton>
     )}
-    <IconButton look="bare" label={`Rename ${branch.name}`} data-rename onClick={onRename}>
+    <IconButton variant="bare" label={`Rename ${branch.name}`} data-rename onClick={onRename}>
       <Pencil size={14} aria-hidden="true" />
     </IconButton>
     {!isOnly && (
-      <IconButton look="bare" label={`Delete ${branch.name}`} onClick={onDelete}>
+      <IconButton variant="bare" label={`Delete ${branch.name}`} onClick={onDelete}>
         <Trash2 size={15} aria-hidden="true" />
       </IconButton>
     )}

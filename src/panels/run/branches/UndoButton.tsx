@@ -16,7 +16,7 @@ export const UndoButton = () => {
     pageSession.redo();
     if (!pageSession.store.getState().canRedo) undoButton.current?.focus();
   };
-  const common = { look: 'bare', className: styles['undo'] ?? '' } as const;
+  const common = { variant: 'bare', className: styles['undo'] ?? '' } as const;
   return (
     <>
       {canRedo && (

@@ -71,7 +71,7 @@ const StateForm = ({ protocol, scenario, onClose }: StateFormProps) => {
       <Button large onClick={discard}>
         Discard changes
       </Button>
-      <Button large look="accent" type="submit" form={formId}>
+      <Button large variant="accent" type="submit" form={formId}>
         Apply and restart
       </Button>
     </>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { setUpExperiment } from '../../../narration/experiments/set-up.ts';
 import { loadNarrator } from '../../../narration/index.ts';
-import { ALLOWS_NOTHING, lookOf } from '../../../narration/model/report.ts';
+import { ALLOWS_NOTHING, resultStyleOfKind } from '../../../narration/model/report.ts';
 import { outcomesOf, violationsOf } from '../../../narration/outcomes/run-outcomes.ts';
 import { episodeAt } from '../../../narration/stops/narrator.ts';
 import { ruleStory } from '../../../protocols/testing/conformance.ts';
@@ -80,7 +80,7 @@ test('a broken guarantee is red, and an anomaly that the protocol allows is ambe
 });
 
 test.each(['refused', 'aborted'])('a request that is %s is grey, like its row', (kind) => {
-  expect(lookOf('unsuccessful', ALLOWS_NOTHING).tone).toBe('neutral');
+  expect(resultStyleOfKind('unsuccessful', ALLOWS_NOTHING).tone).toBe('neutral');
   expect(outcomeColour(outcome(kind, 100, 'x=1'), () => 'var(--value-1)')).toBe('var(--soft)');
 });
 

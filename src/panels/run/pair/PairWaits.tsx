@@ -74,10 +74,10 @@ export const PairWaits = ({
           <b>
             <Prose text={row.title} />
           </b>
-          <Button look="link" tip="Go back to this action" onClick={onGoBack}>
+          <Button variant="link" tip="Go back to this action" onClick={onGoBack}>
             Rewind
           </Button>
-          <IconButton look="bare" label="Back to the table" onClick={onClose}>
+          <IconButton variant="bare" label="Back to the table" onClick={onClose}>
             <CrossIcon />
           </IconButton>
         </div>
@@ -96,7 +96,7 @@ export const PairWaits = ({
                 {[cost.delays, cost.messages].filter(Boolean).join('. ')}.
               </p>
               <Button
-                look="link"
+                variant="link"
                 tip="With Why? and the algorithm. Undo brings back the pair"
                 onClick={() => onOpenAlone(side, cell)}
               >

@@ -63,9 +63,9 @@ export const LectureBar = ({ hasExit, index }: LectureBarProps) => {
         <span>{context.isDetour || title.includes(topic) ? '' : ` · ${topic}`}</span>
       </p>
       {context.isDetour && (
-        <Button look="strong" onClick={resumeSlide}>{`Back to slide ${index + 1}`}</Button>
+        <Button variant="strong" onClick={resumeSlide}>{`Back to slide ${index + 1}`}</Button>
       )}
-      <MenuButton look="bare" tip="Go to another slide" groups={() => menuOf(slides, index)}>
+      <MenuButton variant="bare" tip="Go to another slide" groups={() => menuOf(slides, index)}>
         {`Slide ${index + 1} of ${slides.length}`}
       </MenuButton>
       {hasExit && (

@@ -40,7 +40,7 @@ const Speed = () => {
   return (
     <SpeedSlider speed={speed} onChange={pageSession.setSpeed}>
       <Button
-        look="link"
+        variant="link"
         aria-pressed={!hasConstantSpeed}
         tip={
           hasConstantSpeed

@@ -25,7 +25,7 @@ const close = (): void => pageLayout.setSummaryOpen(false);
 /** The Summary button, which opens a popover with the full caption and the run's history. */
 export const SummaryButton = ({ className = '' }: { readonly className?: string | undefined }) => (
   <Button
-    look="link"
+    variant="link"
     className={className}
     tip="The whole caption, and what has happened so far"
     aria-haspopup="dialog"

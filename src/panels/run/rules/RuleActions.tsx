@@ -27,7 +27,7 @@ export const RuleActions = ({ protocol, rule, onLeave }: RuleActionsProps) => {
   return (
     <div className={styles['actions']}>
       <Button
-        look="link"
+        variant="link"
         tip={`Compare this run with one in which the rule is ${isOff ? 'enabled' : 'disabled'}`}
         aria-label={`Compare this run: ${rule.title}`}
         onClick={compareHere}
@@ -37,7 +37,7 @@ export const RuleActions = ({ protocol, rule, onLeave }: RuleActionsProps) => {
       <ShowWhy protocol={protocol} rule={rule} onLeave={onLeave} />
       {made !== undefined && (
         <Button
-          look="link"
+          variant="link"
           tip={`“${made.scenario.title}”, with the rule off`}
           aria-label={`Play without this rule: ${rule.title}`}
           onClick={() => {

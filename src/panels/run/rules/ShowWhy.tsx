@@ -29,7 +29,7 @@ export const ShowWhy = ({ protocol, rule, onLeave }: ShowWhyProps) => {
   return (
     <>
       <Button
-        look="link"
+        variant="link"
         tip="Play one story with and without the rule"
         aria-label={`Show why: ${rule.title}`}
         onClick={show}

@@ -13,7 +13,7 @@ export const NoteText = ({ status, text }: LinkNote) => (
     <small>
       From the person who shared this run
       {status === 'replaying' && (
-        <Button look="link" data-unspoken onClick={() => setNoteStatus(pageSession, 'closed')}>
+        <Button variant="link" data-unspoken onClick={() => setNoteStatus(pageSession, 'closed')}>
           Show captions
         </Button>
       )}

@@ -46,7 +46,7 @@ const checkPresses = async (
       state(),
       hasFreeActions(run().scenario),
     ];
-    expect(visit.button().look, walk).toBe('accent');
+    expect(visit.button().variant, walk).toBe('accent');
     await visit.click();
     expect(
       observe().some((part, index) => part !== before[index]),

@@ -94,7 +94,7 @@ const LoadedCases = ({
       {error !== undefined && (
         <p role="alert">
           The cases could not be run. {error}{' '}
-          <Button look="link" onClick={restart}>
+          <Button variant="link" onClick={restart}>
             Try again
           </Button>
         </p>

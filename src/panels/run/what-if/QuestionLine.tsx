@@ -32,7 +32,7 @@ export const Word = ({ children, groups, onAsk, tip }: WordProps) => {
     );
   if (items.length === 0) return children;
   return (
-    <MenuButton look="bare" className={styles['word'] ?? ''} tip={tip} groups={() => items}>
+    <MenuButton variant="bare" className={styles['word'] ?? ''} tip={tip} groups={() => items}>
       {children}
     </MenuButton>
   );

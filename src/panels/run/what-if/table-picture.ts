@@ -1,7 +1,7 @@
 import type { FigureLayout } from '../../../figures/layout.ts';
 import { box, boxWidth, INK, label, type Shape } from '../../../figures/shapes.ts';
 import { FONT, textWidth, wrapText } from '../../../figures/text.ts';
-import { lookOfSummary } from '../../../narration/results.ts';
+import { resultStyleOfSummary } from '../../../narration/results.ts';
 import { placementOf } from '../../../narration/setup.ts';
 import {
   type CaseTable,
@@ -114,8 +114,8 @@ export const tablePicture = (
       : cell.results.map((result) => ({
           text: result.label,
           details: [formatDetail(result), formatMark(cell)].filter(Boolean),
-          colour: lookOfSummary(result).tone,
-          style: lookOfSummary(result).isGrave ? 'filled' : 'tinted',
+          colour: resultStyleOfSummary(result).tone,
+          style: resultStyleOfSummary(result).isGrave ? 'filled' : 'tinted',
         }));
   const scene = table.notes
     ? [describeSetup(protocol, table), table.scene, ...(revealed ? [] : table.notes)].join(' ')

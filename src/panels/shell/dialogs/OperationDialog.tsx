@@ -188,7 +188,7 @@ const DraftDialog = ({ run, draft }: { readonly run: Run; readonly draft: Draft 
           <Button large onClick={session.closeDraft}>
             Cancel
           </Button>
-          <Button large look="accent" type="submit">
+          <Button large variant="accent" type="submit">
             Send
           </Button>
         </div>

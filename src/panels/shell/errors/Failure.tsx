@@ -19,7 +19,7 @@ export const PageFailure = ({ message }: { readonly message: string }) => {
         The address still holds your run. Reload to continue it, or{' '}
         <a href={standalone ? location.pathname : './'}>start again</a>.
       </p>
-      <Button look="accent" onClick={reload}>
+      <Button variant="accent" onClick={reload}>
         Reload
       </Button>
     </main>

@@ -15,7 +15,7 @@ export const PictureSwitch = ({ labels, onChange, shown }: PictureSwitchProps) =
     {PICTURES.map((each) => (
       <Button
         key={each}
-        look="bare"
+        variant="bare"
         aria-pressed={each === shown}
         tip={`Show the ${labels.stage.toLowerCase()}, the ${labels.side.toLowerCase()} or both`}
         shortcut={sideViewCommands.cycle}

@@ -24,7 +24,7 @@ const CodeSwitch = () => {
   return (
     <div className={styles['buttons']}>
       <Button
-        look="bare"
+        variant="bare"
         tip={isInView ? 'Show States and the other views' : 'Follow the run in its code'}
         onClick={isInView ? () => showInColumn('side-view') : showCode}
       >
@@ -63,7 +63,7 @@ export const PlayerBar = ({ hasSteps, mode }: PlayerBarProps) => {
       {hasSteps ? (
         <div className={styles['steps']}>
           <Button onClick={() => step('back')}>Back</Button>
-          <Button look="accent" data-main-action onClick={() => step('next')}>
+          <Button variant="accent" data-main-action onClick={() => step('next')}>
             Next
           </Button>
         </div>

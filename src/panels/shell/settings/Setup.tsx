@@ -133,14 +133,14 @@ const SetupOfRun = ({ children, isSheet, name, run }: SetupProps & { readonly ru
         <h2 id="setup-title">{name ? `Setup of ${name}` : 'Setup'}</h2>
         {children}
         <Button
-          look="link"
+          variant="link"
           tip="Restore every setting, rule and formula. Your actions stay"
           disabled={!problem && !canReset(protocol, scenario, base)}
           onClick={() => onChoose(...listResets(protocol, scenario, base))}
         >
           Reset all
         </Button>
-        <IconButton label="Close Setup" look="bare" onClick={close}>
+        <IconButton label="Close Setup" variant="bare" onClick={close}>
           <CrossIcon />
         </IconButton>
         <TabList

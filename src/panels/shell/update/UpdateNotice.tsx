@@ -43,7 +43,7 @@ export const UpdateNotice = ({ stalls, updates }: UpdateNoticeProps) => {
   return (
     <Note text={MESSAGES[status]}>
       {status !== 'sandboxed' && (
-        <Button look="accent" onClick={() => location.reload()}>
+        <Button variant="accent" onClick={() => location.reload()}>
           Reload
         </Button>
       )}

@@ -19,7 +19,7 @@ export const StepControls = ({ step }: { readonly step: FollowedStep }) => {
     <div className={styles['controls']}>
       {server !== null && hasPanel && (
         <Button
-          look="link"
+          variant="link"
           tip={`Show ${server}’s variables, timers, disk and actions`}
           onClick={() => pageSession.inspect({ kind: 'node', id: server })}
         >
@@ -28,7 +28,7 @@ export const StepControls = ({ step }: { readonly step: FollowedStep }) => {
       )}
       {server !== null && (
         <Button
-          look="link"
+          variant="link"
           tip="Follow the steps of every server"
           onClick={() => pageSession.select(null)}
         >

@@ -17,7 +17,7 @@ export const UnhandledEvents = ({ protocol }: { readonly protocol: Protocol }) =
   return (
     <p className={styles['unhandled']}>
       <span data-spoken>{text}</span>{' '}
-      <Button look="link" onClick={() => setDismissed(text)}>
+      <Button variant="link" onClick={() => setDismissed(text)}>
         Dismiss
       </Button>
     </p>

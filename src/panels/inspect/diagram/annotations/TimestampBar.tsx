@@ -74,7 +74,7 @@ export const TimestampBar = (props: TimestampBarProps) => {
         </Button>
       ))}
       <IconButton
-        look="bare"
+        variant="bare"
         label="Move to an earlier event"
         onClick={() => move(-1)}
         onKeyDown={onKeyDown}
@@ -89,7 +89,7 @@ export const TimestampBar = (props: TimestampBarProps) => {
         Pick event
       </Button>
       <IconButton
-        look="bare"
+        variant="bare"
         label="Move to a later event"
         onClick={() => move(1)}
         onKeyDown={onKeyDown}

@@ -1,15 +1,15 @@
-import type { LifelineLook } from '../../../../session/history/lifelines.ts';
+import type { LifelineAppearance } from '../../../../session/history/lifelines.ts';
 import { isServerId } from '../../../../sim/data/identifiers.ts';
 import { lifelinePieces } from '../lifeline-pieces.ts';
 import type { Picture } from './picture.ts';
 
 /** A colour used for servers without an epoch, and the roles it represents. */
 export interface OccurringTone {
-  readonly tone: LifelineLook['tone'];
+  readonly tone: LifelineAppearance['tone'];
   readonly roles: readonly string[];
 }
 
-const tones: readonly LifelineLook['tone'][] = ['active', 'done', undefined];
+const tones: readonly LifelineAppearance['tone'][] = ['active', 'done', undefined];
 
 /** Returns the tones of the running servers without an epoch in an image. */
 export const tonesIn = ({
@@ -26,7 +26,7 @@ export const tonesIn = ({
   const pieces = lanes.ids
     .filter(isServerId)
     .flatMap((id) => lifelinePieces(history.lifelines.of(id), window.startMicros, end, 0));
-  const roles = new Map<LifelineLook['tone'], Set<string>>();
+  const roles = new Map<LifelineAppearance['tone'], Set<string>>();
   const asked = new Set<string>();
   for (const { segment } of pieces) {
     const { status, epoch, tone, state, fromEvent } = segment;

@@ -80,7 +80,7 @@ export const SettingsForm = <Settings extends { readonly latencyMicros: MicrosRa
         <div className={styles['apply']}>
           {scopes.map(({ label, apply }, place) =>
             place === 0 ? (
-              <Button key={label} type="submit" look="accent">
+              <Button key={label} type="submit" variant="accent">
                 {label}
               </Button>
             ) : (

@@ -17,7 +17,7 @@ export const EventLink = ({ run, index, text }: EventLinkProps) => {
     text
   ) : (
     <Button
-      look="link"
+      variant="link"
       className={styles['wrapping'] ?? ''}
       onClick={() => session.select({ kind: 'event', index })}
     >

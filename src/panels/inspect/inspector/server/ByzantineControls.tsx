@@ -74,7 +74,7 @@ export const ByzantineControls = ({ run, node }: ByzantineControlsProps) => {
               return (
                 <Button
                   key={other}
-                  look={isDeceived ? 'strong' : 'plain'}
+                  variant={isDeceived ? 'strong' : 'plain'}
                   aria-pressed={isDeceived}
                   onClick={() => aimAt(isDeceived ? rest : [...rest, other])}
                 >

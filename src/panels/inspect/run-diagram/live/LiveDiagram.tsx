@@ -46,7 +46,7 @@ const Diagram = ({ run }: { readonly run: Run }) => {
       />
       <p className={styles['footer']}>
         {hasEarlier && (
-          <Button look="link" onClick={() => session.seekToEvent(diagram.firstEvent)}>
+          <Button variant="link" onClick={() => session.seekToEvent(diagram.firstEvent)}>
             Earlier messages
           </Button>
         )}{' '}

@@ -109,7 +109,7 @@ export const ScrollingRow = ({ current, diagram }: ScrollingRowProps) => {
         <span className={styles['earlier']}>
           <IconButton
             label="Scroll to earlier rounds"
-            look="bare"
+            variant="bare"
             onClick={() => scroller.current?.scrollBy(margin - width, 0)}
           >
             <ChevronIcon />

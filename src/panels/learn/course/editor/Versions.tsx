@@ -38,7 +38,7 @@ export const OtherVersionNotice = ({ editor }: { readonly editor: CourseEditor }
     <Card title={offer.isLatest ? 'There is a newer version' : 'There is another version'}>
       <p data-spoken>{describeVersion(offer.course, missing, extra)}</p>
       <div className={frame['row']}>
-        <Button large look="accent" onClick={editor.openOffered}>
+        <Button large variant="accent" onClick={editor.openOffered}>
           {offer.isLatest ? 'Open newer version' : 'Open other version'}
         </Button>
         {missing > 0 && extra > 0 && (

@@ -46,7 +46,7 @@ export const AnswerForm = (loaded: LoadedExercise) => {
       ))}
       <div className={styles['actions']}>
         {!isMarked && (
-          <Button type="submit" look="accent" large>
+          <Button type="submit" variant="accent" large>
             Check answers
           </Button>
         )}

@@ -58,7 +58,7 @@ export const ReturnMarks = ({ course, marks, ...state }: ReturnProps & SheetStat
         )}
         <Button
           large
-          look="accent"
+          variant="accent"
           disabled={!filled}
           onClick={() => filled && saveSheet(course, filled.csv)}
         >
