@@ -1,4 +1,4 @@
-import { PICTURES, pageLayout, usePageLayout } from '../page/layout.ts';
+import { pageLayout, usePageLayout, VISIBLE_VIEW_CHOICES } from '../page/layout.ts';
 import { toggleLogs } from '../page/side-view.ts';
 import { pageSession } from '../store.ts';
 import type { Commands } from './command.ts';
@@ -8,7 +8,7 @@ const showNextArrangement = (): void => {
   const [shown, show] = pageSession.store.getState().companion
     ? [pairPictures, pageLayout.showPairPictures]
     : [pictures, pageLayout.showPictures];
-  show(PICTURES[PICTURES.indexOf(shown) + 1] ?? 'both');
+  show(VISIBLE_VIEW_CHOICES[VISIBLE_VIEW_CHOICES.indexOf(shown) + 1] ?? 'both');
 };
 
 /** The view beside the stage. */

@@ -1,12 +1,12 @@
 import { isTab, RELEASED_QUESTION } from '../routing/shown-view.ts';
 import { pageSession } from '../store.ts';
-import { PICTURES, pageLayout, usePageLayout } from './layout.ts';
+import { pageLayout, usePageLayout, VISIBLE_VIEW_CHOICES } from './layout.ts';
 import { hasOnlyTable } from './open-table.ts';
 
 const readAddress = (): void => {
   const query = new URLSearchParams(location.search);
   const view = query.get('view') ?? '';
-  const pictures = PICTURES.find((each) => each === query.get('show'));
+  const pictures = VISIBLE_VIEW_CHOICES.find((each) => each === query.get('show'));
   // Addresses from earlier releases name the tab in the `view` query parameter, and not in the hash.
   if (view === 'what-if')
     pageSession.store.setState(({ run, whatIf }) => ({

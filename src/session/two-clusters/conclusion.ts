@@ -1,5 +1,5 @@
 import type { Micros } from '../../sim/data/time.ts';
-import { type Pictures, pageLayout, usePageLayout } from '../page/layout.ts';
+import { pageLayout, usePageLayout, type VisibleViews } from '../page/layout.ts';
 import { type Session, type SessionState, useSession } from '../store.ts';
 import { isWaitTab } from '../view/wait-tab.ts';
 
@@ -31,7 +31,7 @@ export const useIsConcluded = (): boolean => {
  * Returns whether a presented pair shows its stages, its side view or both. A request's waits are drawn in the side
  * view, so they make it visible.
  */
-export const usePairPictures = (): Pictures => {
+export const usePairVisibleViews = (): VisibleViews => {
   const chosen = usePageLayout(({ pairPictures }) => pairPictures);
   const hasWait = useSession(({ sideView }) => isWaitTab(sideView));
   if (useIsConcluded()) return 'side';
@@ -39,7 +39,10 @@ export const usePairPictures = (): Pictures => {
 };
 
 /** Chooses what a presented pair shows. Choosing the clusters alone closes a request's waits. */
-export const choosePairPictures = (sessions: readonly Session[], pictures: Pictures): void => {
+export const choosePairVisibleViews = (
+  sessions: readonly Session[],
+  pictures: VisibleViews,
+): void => {
   if (pictures === 'stage') for (const each of sessions) each.chooseSideView('figure');
   pageLayout.showPairPictures(pictures);
 };

@@ -10,9 +10,9 @@ import { Arrow, Pill } from '../labels/Marks.tsx';
 import type { Box } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import styles from './ByHand.module.css';
-import type { DrawnMark, DrawnStopwatch } from './compose-picture.ts';
+import type { DrawnMark, DrawnStopwatch } from './button-layout.ts';
 import { MessageButton } from './MessageButton.tsx';
-import { usePicture } from './use-picture.ts';
+import { useByHandButtonLayout } from './use-by-hand-button-layout.ts';
 
 /** With more servers than this, a stopwatch shows only while its server is pointed at or selected. */
 const MAX_STOPWATCHES = 12;
@@ -103,7 +103,7 @@ const Stopwatch = ({ box, isQuiet, node, onMenu, timers }: StopwatchProps) => {
 
 /** The messages that wait on their links, and the nodes' timers, as buttons over the stage. */
 export const ByHand = ({ layout, scale, texts, markStore, arrowLayer }: ByHandProps) => {
-  const { marks, stopwatches } = usePicture(layout, texts, useStore(markStore));
+  const { marks, stopwatches } = useByHandButtonLayout(layout, texts, useStore(markStore));
   const [pointed, setPointed] = useState<MessageId | null>(null);
   const [menu, setMenu] = useState<{ anchor: HTMLElement; groups: MenuGroups } | null>(null);
   const openMenu: OpenMenu = (anchor, groups) =>

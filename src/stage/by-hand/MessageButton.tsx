@@ -7,7 +7,7 @@ import { REMOVE } from '../../text/standard-shortcuts.ts';
 import type { MenuGroups } from '../../ui/Menu.tsx';
 import type { Point } from '../layout/geometry.ts';
 import styles from './ByHand.module.css';
-import type { DrawnMark } from './compose-picture.ts';
+import type { DrawnMark } from './button-layout.ts';
 import {
   actionOn,
   crowdMenu,

@@ -11,7 +11,7 @@ import { boxesOverlap, distanceToBox, insideBox } from '../layout/geometry.ts';
 import { compose } from '../testing/compose.ts';
 import { WINDOWS } from '../testing/screens.ts';
 import { stageViewOf } from '../use-stage.ts';
-import { composePicture } from './compose-picture.ts';
+import { layoutByHandButtons } from './button-layout.ts';
 
 export const appliesTo = isRegistered;
 
@@ -25,7 +25,7 @@ const wordsIn = (text) => text.split(/[ (),]+|(?<=[a-z])(?=[A-Z])/);
 const listFaults = (state, screen) => {
   const { layout, texts, words } = compose(state, screen);
   const reserved = [...texts, ...words.map(({ box }) => box)];
-  const picture = composePicture(state.run, stageViewOf(state), layout, reserved, new Map());
+  const picture = layoutByHandButtons(state.run, stageViewOf(state), layout, reserved, new Map());
   const marks = picture.marks.filter(({ principal }) => principal.state !== 'lost');
   const servers = [...layout.points].filter(([id]) => !layout.clients.has(id));
   const isDisc = (box) => servers.some(([, point]) => distanceToBox(point, box) === 0);

@@ -12,7 +12,7 @@ import { regionNameOf } from '../../sim/scenario/regions.ts';
 import { shownTags } from '../clients/shown-tags.ts';
 import { readInstruments } from '../instruments/readings.ts';
 import { describeFaultyLink, listFaultyLinks } from '../links/faulty-links.ts';
-import { describeQuorums, type QuorumPicture } from '../quorums/quorum-picture.ts';
+import { describeQuorums, type QuorumViewModel } from '../quorums/quorum-view-model.ts';
 import type { StageView } from '../stage-view.ts';
 import { describeVotes } from '../votes/vote-words.ts';
 import { votesOf } from '../votes/votes.ts';
@@ -174,7 +174,7 @@ const describeCards = (run: Run, view: StageView, hidesTags: boolean): readonly 
 
 const describeWaiting = (
   { clients, nodes }: StageView,
-  drawn: readonly QuorumPicture[],
+  drawn: readonly QuorumViewModel[],
 ): readonly string[] => {
   const requests = [...clients.values()].flatMap(({ id, request, server, waitingSinceMicros }) =>
     waitingSinceMicros === null ? [] : `${id} is waiting for ${server} to answer ${request}.`,
@@ -206,7 +206,7 @@ export const describeStage = (
   run: Run,
   view: StageView,
   hidesConclusions: boolean,
-  quorums: readonly QuorumPicture[] = [],
+  quorums: readonly QuorumViewModel[] = [],
 ): readonly string[] => {
   const servers = view.members.servers.map((id) => run.world.node(id));
   const comparison = hidesConclusions ? null : compareForTags(run, servers);

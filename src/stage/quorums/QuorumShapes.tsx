@@ -3,7 +3,7 @@ import { type HeadingCount, PIP, pipsWidth } from './heading-counts.ts';
 import { centreOf, LINE_HEIGHT } from './place-label.ts';
 import { BADGE_SIZE, type QuorumMarks, type QuorumShape } from './place-quorums.ts';
 import styles from './QuorumShapes.module.css';
-import { describeQuorum } from './quorum-picture.ts';
+import { describeQuorum } from './quorum-view-model.ts';
 
 interface QuorumShapesProps {
   readonly shapes: readonly QuorumShape[];
@@ -14,19 +14,19 @@ interface QuorumShapesProps {
 export const QuorumShapes = ({ isPlaying, shapes }: QuorumShapesProps) => (
   <g className={styles['shapes']} data-growing={isPlaying}>
     {shapes
-      .filter(({ picture }) => !picture.isChecklist)
+      .filter(({ viewModel }) => !viewModel.isChecklist)
       .toReversed()
-      .map(({ outlines, picture }) => (
+      .map(({ outlines, viewModel }) => (
         <path
-          key={picture.key}
+          key={viewModel.key}
           className={styles['shape']}
-          style={{ color: picture.colour }}
+          style={{ color: viewModel.colour }}
           d={outlines.map((outline) => pathThrough(outline, true)).join('')}
-          data-members={picture.members.join(' ')}
-          data-counted-by={picture.node}
-          data-complete={picture.isComplete}
-          data-structure={picture.counts.length === 0 || undefined}
-          data-earlier={picture.isEarlier}
+          data-members={viewModel.members.join(' ')}
+          data-counted-by={viewModel.node}
+          data-complete={viewModel.isComplete}
+          data-structure={viewModel.counts.length === 0 || undefined}
+          data-earlier={viewModel.isEarlier}
         />
       ))}
   </g>
@@ -45,13 +45,13 @@ export const SharedBadge = ({ x, y }: Point) => (
   </g>
 );
 
-const Count = ({ box, picture, pips, text, title }: HeadingCount) => (
+const Count = ({ box, viewModel, pips, text, title }: HeadingCount) => (
   <g
     className={styles['count']}
-    style={{ color: picture.colour }}
+    style={{ color: viewModel.colour }}
     transform={`translate(${box.left} ${centreOf(box).y})`}
-    data-quorum={picture.node}
-    data-tip={describeQuorum(picture)}
+    data-quorum={viewModel.node}
+    data-tip={describeQuorum(viewModel)}
   >
     {pips.map((isCounted, index) => {
       const x = PIP.radius + 1 + index * PIP.pitch;
@@ -68,12 +68,12 @@ const Count = ({ box, picture, pips, text, title }: HeadingCount) => (
 export const QuorumLabels = ({ counts, labels }: Omit<QuorumMarks, 'badges'>) => (
   <>
     {counts.map((count) => (
-      <Count key={count.picture.key} {...count} />
+      <Count key={count.viewModel.key} {...count} />
     ))}
-    {labels.map(({ box, lines, picture, tie }) => (
-      <g key={picture.key} className={styles['label']} style={{ color: picture.colour }}>
+    {labels.map(({ box, lines, viewModel, tie }) => (
+      <g key={viewModel.key} className={styles['label']} style={{ color: viewModel.colour }}>
         {tie !== null && <path d={pathThrough(tie)} />}
-        <g data-quorum={picture.node} data-tip={describeQuorum(picture)}>
+        <g data-quorum={viewModel.node} data-tip={describeQuorum(viewModel)}>
           {lines.map(({ kind, text }, index) => {
             const y = box.top + (index + 1) * LINE_HEIGHT - 4;
             return (

@@ -2,12 +2,12 @@ import { SMALL_TYPE, textWidth, wrapText } from '../labels/text-fit.ts';
 import type { Box } from '../layout/geometry.ts';
 import { widthOf } from '../sides/areas.ts';
 import { PLAIN_SIZE } from './place-label.ts';
-import type { QuorumPicture } from './quorum-picture.ts';
 import { briefCount, shortestCount } from './quorum-text.ts';
+import type { QuorumViewModel } from './quorum-view-model.ts';
 
 /** A quorum's count, written on the heading line of its side of a partition, or of the whole cluster. */
 export interface HeadingCount {
-  readonly picture: QuorumPicture;
+  readonly viewModel: QuorumViewModel;
   readonly box: Box;
   /** The dots before the text: one for each server that is needed, true once that server has been counted. */
   readonly pips: readonly boolean[];
@@ -17,7 +17,7 @@ export interface HeadingCount {
 
 /** A quorum whose count is to be written, with the `remarks` that must accompany the count. */
 export interface CountRequest {
-  readonly picture: QuorumPicture;
+  readonly viewModel: QuorumViewModel;
   readonly remarks: readonly string[];
   /** Optional remarks, which are written only if there is room. */
   readonly asides: readonly string[];
@@ -40,14 +40,19 @@ export const pipsWidth = ({ length }: readonly boolean[]): number =>
 const measure = ({ pips, text, title }: Wording): number =>
   pipsWidth(pips) + textWidth(title) + textWidth(`: ${text}`, PLAIN_SIZE);
 
-const pipsOf = ({ counts: [count, ...others] }: QuorumPicture): readonly boolean[] =>
+const pipsOf = ({ counts: [count, ...others] }: QuorumViewModel): readonly boolean[] =>
   count === undefined || others.length > 0 || count.needed > MAX_PIPS || count.note
     ? []
     : Array.from({ length: count.needed }, (_, index) => index < count.have.length);
 
 /** Lists the wordings of a count, longest first. Each has the whole title and the remarks. */
-const wordingsOf = ({ asides, isForeign, picture, remarks }: CountRequest): readonly Wording[] => {
-  const { isComplete, isEarlier, lines, title } = picture;
+const wordingsOf = ({
+  asides,
+  isForeign,
+  viewModel,
+  remarks,
+}: CountRequest): readonly Wording[] => {
+  const { isComplete, isEarlier, lines, title } = viewModel;
   const word = (pips: readonly boolean[], ...parts: readonly string[]): Wording => ({
     pips,
     title,
@@ -56,27 +61,27 @@ const wordingsOf = ({ asides, isForeign, picture, remarks }: CountRequest): read
   if (isForeign) return [word([], 'before the partition'), word([], 'earlier')];
   // A complete quorum uses its brief count, because `3 of 5` would read as a repeat of the side's size.
   const isPlain = isComplete && !isEarlier && lines.length === 1;
-  const pips = pipsOf(picture);
+  const pips = pipsOf(viewModel);
   // Label an earlier quorum as such. Under `cannot commit`, an earlier commit would otherwise seem to contradict the
   // heading.
   const when = isEarlier ? ', earlier' : '';
-  const brief = briefCount(picture) + when;
+  const brief = briefCount(viewModel) + when;
   const full = isPlain ? [brief] : lines;
   return [
     word(pips, ...full, ...asides),
     word(pips, brief, ...asides),
     word(pips, ...full),
     word(pips, brief),
-    word(pips, shortestCount(picture) + when),
-    word([], shortestCount(picture) + when),
+    word(pips, shortestCount(viewModel) + when),
+    word([], shortestCount(viewModel) + when),
   ];
 };
 
 const leastWidth = (request: CountRequest): number => Math.min(...wordingsOf(request).map(measure));
 
 /** Returns the width that shortening a title can save. */
-const titleSlack = ({ picture }: CountRequest): number =>
-  Math.max(0, textWidth(picture.title) - MIN_TITLE_WIDTH);
+const titleSlack = ({ viewModel }: CountRequest): number =>
+  Math.max(0, textWidth(viewModel.title) - MIN_TITLE_WIDTH);
 
 /** Returns the fullest wording that fits, or else shortens the title and then the remarks. */
 const wordWithin = (request: CountRequest, width: number): Wording => {
@@ -86,7 +91,7 @@ const wordWithin = (request: CountRequest, width: number): Wording => {
   const shorten = (words: string, room: number): string => wrapText(words, room, 1).lines.join('');
   const text = wordings.at(-1)?.text ?? '';
   const title = shorten(
-    request.picture.title,
+    request.viewModel.title,
     Math.max(MIN_TITLE_WIDTH, width - measure({ pips: [], title: '', text })),
   );
   const room = ((width - measure({ pips: [], title, text: '' })) * SMALL_TYPE) / PLAIN_SIZE;
@@ -98,7 +103,7 @@ const write = (request: CountRequest, line: Box, isAtEnd = false): HeadingCount 
   const left = isAtEnd ? line.right - measure(wording) : line.left;
   return {
     ...wording,
-    picture: request.picture,
+    viewModel: request.viewModel,
     box: { ...line, left, right: left + measure(wording) },
   };
 };

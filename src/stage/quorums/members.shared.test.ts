@@ -16,8 +16,8 @@ import { Run } from '../../sim/run/run.ts';
 import { StageViewBuilder } from '../stage-view.ts';
 import { chooseQuorums } from './choose-quorums.ts';
 import { earlierQuorum } from './earlier-quorum.ts';
-import { describeQuorums, picturesOf } from './quorum-picture.ts';
 import { membersOf } from './quorum-text.ts';
+import { describeQuorums, quorumViewModelsOf } from './quorum-view-model.ts';
 
 export const appliesTo = isRegistered;
 
@@ -151,11 +151,11 @@ const checkRun = (run: Run): number => {
   return counted.length;
 };
 
-const checkPicture = (run: Run): void => {
+const checkViewModel = (run: Run): void => {
   const view = new StageViewBuilder().build(run);
-  const pictures = picturesOf(run, view, chooseQuorums(run, view));
-  expect(describeQuorums(pictures).join()).not.toMatch(/undefined|NaN|\[object/);
-  expect(new Set(pictures.map(({ key }) => key)).size).toBe(pictures.length);
+  const viewModels = quorumViewModelsOf(run, view, chooseQuorums(run, view));
+  expect(describeQuorums(viewModels).join()).not.toMatch(/undefined|NaN|\[object/);
+  expect(new Set(viewModels.map(({ key }) => key)).size).toBe(viewModels.length);
 };
 
 export const tests: SharedTests = (protocol) => {
@@ -168,7 +168,7 @@ export const tests: SharedTests = (protocol) => {
         const run = Run.start(protocol, randomRun(protocol, seed));
         for (let micros = 0; micros < 3_000_000 && run.eventCount < 2_000; micros += 150_000) {
           run.advanceTo(micros);
-          checkPicture(run);
+          checkViewModel(run);
         }
         checkRun(run);
       }
@@ -183,11 +183,11 @@ export const tests: SharedTests = (protocol) => {
         let checked = 0;
         for (const seed of seeds)
           checked += checkRun(
-            (await walkAtRandom(protocol, seed, (_, run) => checkPicture(run))).run(),
+            (await walkAtRandom(protocol, seed, (_, run) => checkViewModel(run))).run(),
           );
         // A random walk may send no request, and without a leader nothing else needs a quorum.
         if (checked === 0)
-          checked = checkRun((await walkToolbar(protocol, (_, run) => checkPicture(run))).run());
+          checked = checkRun((await walkToolbar(protocol, (_, run) => checkViewModel(run))).run());
         expect(checked).toBeGreaterThan(0);
       },
     );

@@ -8,7 +8,7 @@ import type { NodeAppearance } from '../appearance.ts';
 import { describedOutcome } from '../proof.ts';
 import { stageViewOf } from '../use-stage.ts';
 import { chooseWaiter, meterTitle } from './quorum-members.ts';
-import type { QuorumPicture } from './quorum-picture.ts';
+import type { QuorumViewModel } from './quorum-view-model.ts';
 import { namedNodes, reportsResult } from './shown-quorums.ts';
 
 const NO_METERS: readonly QuorumMeter[] = [];
@@ -46,7 +46,7 @@ export const countingServer = (
 };
 
 /** Returns the checklist (a set of servers that must all reply), if any, that a server on each side is waiting for. */
-export const shownChecklists = (state: SessionState): readonly QuorumPicture[] => {
+export const shownChecklists = (state: SessionState): readonly QuorumViewModel[] => {
   const view = state.pendingSeek === null ? stageViewOf(state) : null;
   return (view?.sideStatuses ?? []).flatMap(({ part }) => {
     const node = countingServer(

@@ -18,7 +18,7 @@ const MARGIN = 4;
 const faultsOf = ({
   boundaries,
   layout,
-  pictures,
+  viewModels,
   sides,
   texts,
   widths,
@@ -41,11 +41,11 @@ const faultsOf = ({
       textBoxesOf(layout, widths, [id]).flatMap((box) => check(id, box, servers)),
     ),
   ]);
-  const ofQuorums = pictures
+  const ofQuorums = viewModels
     .filter(({ counts }) => counts.length > 0)
     .flatMap((picture) => {
       const { isEarlier, members, node, overlap, title } = picture;
-      const own = words.filter((each) => each.picture === picture);
+      const own = words.filter((each) => each.viewModel === picture);
       if (own.length !== 1) return `${title} has ${own.length} labels`;
       const [{ box, pips, text }] = own;
       const hasCount = /\d of |needs \d/.test(text);
@@ -117,9 +117,9 @@ it.each([
       for (const screen of LOW_STAGES) {
         const whole = compose(play.session.store.getState(), screen);
         // A narrow side has one line for counts, which goes to its latest quorum.
-        const isLabelled = (each) => whole.words.some(({ picture }) => picture === each);
-        const pictures = whole.pictures.filter((each) => !each.isEarlier || isLabelled(each));
-        const picture = { ...whole, pictures };
+        const isLabelled = (each) => whole.words.some(({ viewModel }) => viewModel === each);
+        const viewModels = whole.viewModels.filter((each) => !each.isEarlier || isLabelled(each));
+        const picture = { ...whole, viewModels };
         if (picture.sides.length !== 2) continue;
         if (picture.boundaries.some(({ line }) => line.length > 2))
           faults.add(`${screen.name}: the boundary winds`);

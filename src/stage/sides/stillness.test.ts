@@ -18,7 +18,7 @@ const watch = (screen: (typeof WINDOWS)[number]) => {
   const places = new Map<string, string>();
   const look = (state: SessionState): void => {
     const { cuts, members } = stageViewOf(state);
-    const { layout, pictures, sides, words } = compose(state, screen);
+    const { layout, viewModels, sides, words } = compose(state, screen);
     const expectStill = (name: string, place: unknown): void => {
       const [key, here] = [JSON.stringify([name, members, [...cuts]]), JSON.stringify(place)];
       if ((places.get(key) ?? here) !== here) faults.add(`${name} moves`);
@@ -26,17 +26,17 @@ const watch = (screen: (typeof WINDOWS)[number]) => {
     };
     for (const [id, point] of layout.points)
       expectStill(id, layout.clients.get(id) ?? [point, layout.metrics]);
-    const counted = pictures.filter(({ counts, isEarlier }) => counts.length > 0 && !isEarlier);
+    const counted = viewModels.filter(({ counts, isEarlier }) => counts.length > 0 && !isEarlier);
     for (const { servers } of sides) {
       const own = counted.find(({ node }) => servers.includes(node));
       if (own === undefined) continue;
-      const { box, text } = words.find(({ picture }) => picture === own);
+      const { box, text } = words.find(({ viewModel }) => viewModel === own);
       expectStill(`the count of ${servers}`, [box.left, box.top]);
       texts.add(text);
     }
     if (
       state.mode === 'playing' &&
-      pictures.some(({ isComplete, overlap }) => overlap && !isComplete)
+      viewModels.some(({ isComplete, overlap }) => overlap && !isComplete)
     )
       faults.add('the earlier quorum appears before the later one is complete');
   };

@@ -64,12 +64,12 @@ export const compose = (state: SessionState, screen: Screen) => {
     zone: outlinesOf(zones, index, layout.size),
   }));
   const boundaries = zones?.boundaries ?? [];
-  const pictures = [...shownQuorums(state, false), ...shownChecklists(state)];
+  const viewModels = [...shownQuorums(state, false), ...shownChecklists(state)];
   const surroundings = { layout, sides, boundaries, texts, obstacles: boxes, links: [] };
-  const { counts, labels } = markQuorums(shapeQuorums(pictures, layout), surroundings, []);
+  const { counts, labels } = markQuorums(shapeQuorums(viewModels, layout), surroundings, []);
   const words = [
     ...counts,
     ...labels.map((label) => ({ ...label, text: label.lines.map(({ text }) => text).join(' ') })),
   ];
-  return { ...surroundings, pictures, widths, words };
+  return { ...surroundings, viewModels, widths, words };
 };

@@ -21,7 +21,7 @@ import stage from '../Stage.module.css';
 import { useScene } from '../use-scene.ts';
 import { useStageView } from '../use-stage.ts';
 import styles from './OwnScene.module.css';
-import { ownPictureOf } from './own-picture.ts';
+import { singleServerViewOf } from './single-server-view.ts';
 import { placeYouTag, YouTag } from './YouTag.tsx';
 
 /** In stage units: the gap between a disc and the arrow, and half the height of the input's label. */
@@ -40,7 +40,7 @@ const OwnServer = ({
   server,
 }: PartProps & { readonly run: Run; readonly from: NodeId | null }) => {
   const palette = useStageView((view) => view.palette) ?? undefined;
-  const { appearance, row } = ownPictureOf(run, server, layout);
+  const { appearance, row } = singleServerViewOf(run, server, layout);
   const { x, y } = layout.points.get(server) ?? ORIGIN;
   const { metrics } = layout;
   const sourceY = layout.points.get(from ?? '')?.y ?? layout.size.height / 2;

@@ -35,7 +35,7 @@ export const teachingFaults: readonly Fault[] = [
     file: 'src/session/lecture/printed-steps.ts',
     find: ' || stop.atMicros > toMicros',
     replace: '',
-    tests: ['src/session/lecture/last-picture.test.ts'],
+    tests: ['src/session/lecture/final-item-view.test.ts'],
   },
   {
     name: 'votes survive going back and acting',

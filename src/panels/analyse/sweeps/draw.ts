@@ -24,7 +24,9 @@ export interface ChartSpec {
 }
 
 /** A chart. `value` is the dot near the pointer, if any. */
-export type Picture = SVGSVGElement & { readonly value?: (Dot & { readonly text: string }) | null };
+export type SweepChartElement = SVGSVGElement & {
+  readonly value?: (Dot & { readonly text: string }) | null;
+};
 
 /** A dot with its position on the chart's scales. */
 interface PlacedDot extends Dot {
@@ -510,7 +512,7 @@ const keyMarks = (
 };
 
 /** Draws a sweep's results so far in the current theme. `width` is in pixels. */
-export const draw = (part: ChartSpec, width: number): Picture => {
+export const draw = (part: ChartSpec, width: number): SweepChartElement => {
   const measure = part.result.measures[part.measure];
   if (measure === undefined) throw new Error('A sweep is drawn by one of its measures.');
   const { dots, height, key, marks, scales } = partsOf(part, measure);
@@ -551,5 +553,5 @@ export const draw = (part: ChartSpec, width: number): Picture => {
         }),
       ),
     ],
-  }) as Picture;
+  }) as SweepChartElement;
 };

@@ -13,7 +13,7 @@ import { StepLink } from '../course/ItemLink.tsx';
 import { type CourseView, useCourse } from '../course/use-course.ts';
 import styles from './Chapter.module.css';
 import { ChapterText, goToSection } from './ChapterPage.tsx';
-import type { Pictures } from './LiveFigure.tsx';
+import type { ChapterViews } from './LiveFigure.tsx';
 import { loadChapter } from './load-chapter.ts';
 
 const LessonItems = ({ lesson, view }: { readonly lesson: Lesson; readonly view: CourseView }) => {
@@ -58,10 +58,10 @@ const loadText = async (hash: string) => {
  */
 export const LessonPage = ({
   hash,
-  pictures,
+  views,
 }: {
   readonly hash: string;
-  readonly pictures: Pictures;
+  readonly views: ChapterViews;
 }) => {
   const { view, error: courseError } = useCourse(hash);
   const { value: text, error = courseError } = useAsync(useCallback(() => loadText(hash), [hash]));
@@ -73,7 +73,7 @@ export const LessonPage = ({
         <ChapterText
           address={text.address}
           chapter={text.chapter}
-          pictures={pictures}
+          views={views}
           lesson={{
             address: view.address,
             anchor: slugOf(text.lesson.sections[0]),

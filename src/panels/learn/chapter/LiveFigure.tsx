@@ -18,7 +18,7 @@ import { WhatIf } from './WhatIf.tsx';
  * The simulator's components that a chapter's figure reuses. Each works on the session of the nearest enclosing
  * `SessionProvider`.
  */
-export interface Pictures {
+export interface ChapterViews {
   readonly stage: ReactNode;
   readonly figure: ReactNode;
   readonly frameLoop: ReactNode;
@@ -26,7 +26,7 @@ export interface Pictures {
 
 export interface FigureProps {
   readonly part: FigurePart & { readonly line: number };
-  readonly pictures: Pictures;
+  readonly views: ChapterViews;
 }
 
 interface LiveFigureProps extends FigureProps {
@@ -35,10 +35,10 @@ interface LiveFigureProps extends FigureProps {
 }
 
 /** Draws the enclosing session's run as the stage, the diagram or both, according to `part.shows`. */
-export const FigurePictures = ({ part, pictures }: FigureProps) => (
+export const FigureViews = ({ part, views }: FigureProps) => (
   <div className={styles['pictures']}>
-    {part.shows !== 'diagram' && <div>{pictures.stage}</div>}
-    {part.shows !== 'stage' && <div>{pictures.figure}</div>}
+    {part.shows !== 'diagram' && <div>{views.stage}</div>}
+    {part.shows !== 'stage' && <div>{views.figure}</div>}
   </div>
 );
 
@@ -63,7 +63,7 @@ export const FigurePlayer = ({
   figure,
   isAnimated,
   part,
-  pictures,
+  views,
 }: LiveFigureProps & { readonly figure: LoadedFigure }) => {
   const [positions, setPositions] = useState(figure.opening);
   const { latest, isStale, error } = useAsync(
@@ -90,11 +90,7 @@ export const FigurePlayer = ({
             <ComparisonView
               player={latest.player}
               picture={
-                <FigurePictures
-                  key={latest.change}
-                  part={hasChoice ? chosen : part}
-                  pictures={pictures}
-                />
+                <FigureViews key={latest.change} part={hasChoice ? chosen : part} views={views} />
               }
               firstShown={1}
               isStacked={showsStage && isPlaced(figure.run.scenario)}

@@ -3,11 +3,11 @@ import { SessionProvider } from '../../../session/store.ts';
 import { ErrorMessage } from '../../common/ErrorMessage.tsx';
 import { useAsync } from '../../common/use-async.ts';
 import styles from './Chapter.module.css';
-import { FigurePictures, type FigureProps } from './LiveFigure.tsx';
+import { type FigureProps, FigureViews } from './LiveFigure.tsx';
 import { loadPrintout } from './load-figure.ts';
 
 /** The printed version of a chapter's figure: pictures of its chosen steps, and the results of its controls as text. */
-export const PrintedFigure = ({ part, pictures }: FigureProps) => {
+export const PrintedFigure = ({ part, views }: FigureProps) => {
   const { value, error } = useAsync(useCallback(() => loadPrintout(part), [part]));
   if (error !== undefined) return <ErrorMessage text={error} />;
   return (
@@ -16,8 +16,8 @@ export const PrintedFigure = ({ part, pictures }: FigureProps) => {
         {value.steps.map(({ heading, text, view }) => (
           <div key={heading} className={styles['step']}>
             <SessionProvider value={view}>
-              <FigurePictures part={part} pictures={pictures} />
-              {pictures.frameLoop}
+              <FigureViews part={part} views={views} />
+              {views.frameLoop}
             </SessionProvider>
             <p>
               <b>{heading}.</b> {text}

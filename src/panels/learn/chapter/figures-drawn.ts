@@ -1,12 +1,12 @@
 import { isAtRest } from '../../common/use-printing.ts';
 import styles from './Chapter.module.css';
 
-const [PRINTED, PICTURES, LISTING] = ['printed', 'pictures', 'listing'].map(
+const [PRINTED, VIEWS, LISTING] = ['printed', 'pictures', 'listing'].map(
   (name) => `.${styles[name]}`,
 );
 
 /** Returns whether a chapter's listings and its figures for print have their content. */
 export const areFiguresDrawn = (): boolean =>
   document.querySelector(
-    `${PRINTED}:empty, ${LISTING}:empty, ${PRINTED} ${PICTURES} > div:not(:has(svg[role]))`,
+    `${PRINTED}:empty, ${LISTING}:empty, ${PRINTED} ${VIEWS} > div:not(:has(svg[role]))`,
   ) === null && [...document.querySelectorAll(`${PRINTED}`)].every(isAtRest);

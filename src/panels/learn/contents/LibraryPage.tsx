@@ -7,7 +7,7 @@ import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { catalogue } from '../../common/catalogue.ts';
 import { LibraryNavigation } from '../../shell/top-bar/LibraryNavigation.tsx';
 import { TopBar } from '../../shell/top-bar/TopBar.tsx';
-import type { Pictures } from '../chapter/LiveFigure.tsx';
+import type { ChapterViews } from '../chapter/LiveFigure.tsx';
 import { StartingPoints } from '../library/StartingPoints.tsx';
 import { Contents, SHARED_PAGES } from './Contents.tsx';
 import styles from './Library.module.css';
@@ -38,10 +38,10 @@ const recordQuery = (route: LibraryRoute, query: string): void => {
 
 /** The library as a page with an address. An unknown `page` shows the map. */
 export const LibraryPage = ({
-  pictures,
+  views,
   route,
 }: {
-  readonly pictures: Pictures;
+  readonly views: ChapterViews;
   readonly route: LibraryRoute;
 }) => {
   const field = useRef<HTMLInputElement>(null);
@@ -78,7 +78,7 @@ export const LibraryPage = ({
               <ProtocolPage
                 key={protocol.id}
                 protocol={protocol}
-                pictures={pictures}
+                views={views}
                 section={route.section}
                 titleId={TITLE_ID}
                 why={route.why}

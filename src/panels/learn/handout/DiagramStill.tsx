@@ -7,7 +7,7 @@ import type { Run } from '../../../sim/run/run.ts';
 import { useAsync } from '../../common/use-async.ts';
 import { useAnnotations } from '../../inspect/diagram/annotations/use-annotations.ts';
 import { pictureOf } from '../../inspect/diagram/export/capture-picture.ts';
-import { drawPicture } from '../../inspect/diagram/export/diagram-svg.ts';
+import { renderDiagramSvg } from '../../inspect/diagram/export/diagram-svg.ts';
 import { pictureLanes } from '../../inspect/diagram/export/picture.ts';
 import { windowAround } from '../../inspect/diagram/time-scale.ts';
 import { Problem } from '../course/Frame.tsx';
@@ -50,7 +50,10 @@ export const DiagramStill = ({ run, times }: DiagramStillProps) => {
   if (history === undefined) return <Problem text={error} />;
   const area = { window: windowAround(times), width: PLOT_PIXELS, lanes: pictureLanes(nodeIds) };
   const { height, svg, width } = inLightTheme(() =>
-    drawPicture({ ...pictureOf(run, history, area, annotations), title: 'Space-time diagram' }),
+    renderDiagramSvg({
+      ...pictureOf(run, history, area, annotations),
+      title: 'Space-time diagram',
+    }),
   );
   return (
     <img

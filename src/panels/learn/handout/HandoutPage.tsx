@@ -19,7 +19,7 @@ import { SlideBody } from '../slides/SlideBody.tsx';
 import styles from './Handout.module.css';
 import { ItemSlide } from './ItemSlide.tsx';
 import { Sheet } from './Sheet.tsx';
-import type { HandoutPictures } from './Stills.tsx';
+import type { HandoutViews } from './Stills.tsx';
 
 const readLecture = (hash: string): Course => {
   const course = readCourseAddress(hash);
@@ -44,10 +44,10 @@ const hasSettled = (): boolean =>
 
 interface HandoutProps {
   readonly course: Course;
-  readonly pictures: HandoutPictures;
+  readonly views: HandoutViews;
 }
 
-const Handout = ({ course, pictures }: HandoutProps) => {
+const Handout = ({ course, views }: HandoutProps) => {
   const [printing, startPrinting] = usePrinting(hasSettled);
   const slides = listSlides(course);
   // Skips the title slide, which a lecture has if it has a description, because the handout's heading shows the same
@@ -93,7 +93,7 @@ const Handout = ({ course, pictures }: HandoutProps) => {
               )}
             </Sheet>
           ) : (
-            <ItemSlide key={index} number={index + 1} link={address} {...{ pictures, title }} />
+            <ItemSlide key={index} number={index + 1} link={address} {...{ views, title }} />
           );
         })}
       </LoadListener>
@@ -104,13 +104,13 @@ const Handout = ({ course, pictures }: HandoutProps) => {
 /** A lecture on one page, to read or to print. */
 export const HandoutPage = ({
   hash,
-  pictures,
-}: Pick<HandoutProps, 'pictures'> & { readonly hash: string }) => {
+  views,
+}: Pick<HandoutProps, 'views'> & { readonly hash: string }) => {
   const { value: course, error } = useAsync(useCallback(async () => readLecture(hash), [hash]));
   return (
     <Frame title={course?.title ?? 'Handout'} help="teaching/handouts-and-slides">
       {error !== undefined && <BrokenLink error={error} />}
-      {course && <Handout course={course} pictures={pictures} />}
+      {course && <Handout course={course} views={views} />}
     </Frame>
   );
 };

@@ -1,7 +1,7 @@
 import { type ReactNode, useCallback } from 'react';
 import type { Item } from '../../../course/items/item.ts';
 import { loadItem } from '../../../course/load-course.ts';
-import { type LastPicture, loadLastPicture } from '../../../session/lecture/last-picture.ts';
+import { type FinalItemView, loadFinalItemView } from '../../../session/lecture/final-item-view.ts';
 import { shareUrl, usePublicSite } from '../../../session/routing/public-site.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { useAsync } from '../../common/use-async.ts';
@@ -10,7 +10,7 @@ import { Problem } from '../course/Frame.tsx';
 import { ExerciseStill } from './ExerciseStill.tsx';
 import styles from './Handout.module.css';
 import { Sheet } from './Sheet.tsx';
-import { ClustersStill, type HandoutPictures, RunStill } from './Stills.tsx';
+import { ClustersStill, type HandoutViews, RunStill } from './Stills.tsx';
 
 const ComparisonStill = lazyComponent(
   async () => (await import('./ComparisonStill.tsx')).ComparisonStill,
@@ -54,17 +54,17 @@ const ItemAddress = ({ address, kind, topic }: Item) => {
 const Picture = ({
   heading,
   last,
-  pictures,
+  views,
 }: {
   readonly heading: ReactNode;
-  readonly last: LastPicture;
-  readonly pictures: HandoutPictures;
+  readonly last: FinalItemView;
+  readonly views: HandoutViews;
 }) => {
   switch (last.kind) {
     case 'run':
-      return <RunStill {...{ ...last, heading, pictures }} />;
+      return <RunStill {...{ ...last, heading, views }} />;
     case 'clusters':
-      return <ClustersStill {...{ ...last, heading, pictures }} />;
+      return <ClustersStill {...{ ...last, heading, views }} />;
     case 'comparison':
       return (
         <>
@@ -95,23 +95,23 @@ interface ItemSlideProps {
   readonly number: number;
   readonly link: string;
   readonly title: string;
-  readonly pictures: HandoutPictures;
+  readonly views: HandoutViews;
 }
 
 /** An item of a handout: its steps, questions and pictures, and its link. */
-export const ItemSlide = ({ link, number, pictures, title }: ItemSlideProps) => {
+export const ItemSlide = ({ link, number, views, title }: ItemSlideProps) => {
   const { value: item, error } = useAsync(
     useCallback(() => loadItem({ link, title }), [link, title]),
   );
   const last = useAsync(
-    useCallback(async (signal) => item && loadLastPicture(item, signal), [item]),
+    useCallback(async (signal) => item && loadFinalItemView(item, signal), [item]),
   );
   const problem = error ?? last.error;
   return (
     <Sheet number={number} title={item?.title ?? title}>
       {(heading) => (
         <>
-          {last.value ? <Picture last={last.value} {...{ heading, pictures }} /> : heading}
+          {last.value ? <Picture last={last.value} {...{ heading, views }} /> : heading}
           <Problem text={problem && `This slide cannot be shown. ${problem}`} />
           {last.value === undefined && problem === undefined && (
             <p className={`${frame['note']} ${styles['waiting']}`} data-loading>

@@ -1,17 +1,17 @@
 import { useCallback } from 'react';
 import { ErrorMessage } from '../../common/ErrorMessage.tsx';
 import { useAsync } from '../../common/use-async.ts';
-import { FigurePlayer, type Pictures } from '../chapter/LiveFigure.tsx';
+import { type ChapterViews, FigurePlayer } from '../chapter/LiveFigure.tsx';
 import { loadIntroduction } from './load-introduction.ts';
 
 interface IntroductionProps {
   readonly protocol: string;
-  readonly pictures: Pictures;
+  readonly views: ChapterViews;
 }
 
 /** A protocol's introductory story as a live figure. */
-export const Introduction = ({ pictures, protocol }: IntroductionProps) => {
+export const Introduction = ({ views, protocol }: IntroductionProps) => {
   const { value, error } = useAsync(useCallback(() => loadIntroduction(protocol), [protocol]));
   if (error !== undefined) return <ErrorMessage text={error} />;
-  return value && <FigurePlayer {...value} pictures={pictures} isAnimated />;
+  return value && <FigurePlayer {...value} views={views} isAnimated />;
 };

@@ -1,5 +1,5 @@
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
-import type { Pictures } from '../../author/print/Pages.tsx';
+import type { PrintViews } from '../../author/print/Pages.tsx';
 import { PrintPreview } from '../../author/print/PrintPreview.tsx';
 
 const Inspector = lazyComponent(
@@ -17,6 +17,6 @@ const CasesStill = lazyComponent(
 );
 
 /** The slides of the page's run. The panel is passed in, because it leads to comparisons, which have slides too. */
-export const RunSlides = (pictures: Pictures) => (
-  <PrintPreview {...{ CasesStill, StillDial }} {...pictures} inspector={inspector} />
+export const RunSlides = (views: PrintViews) => (
+  <PrintPreview {...{ CasesStill, StillDial }} {...views} inspector={inspector} />
 );

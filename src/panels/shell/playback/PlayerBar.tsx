@@ -7,8 +7,8 @@ import { InvitationSlot } from '../../run/moments/RulerSlot.tsx';
 import { PresentButtons } from '../../run/playback/Presentation.tsx';
 import { PlayButton } from '../../run/playback/playback-controls.tsx';
 import { type LayoutProps, ToolSlot, VerdictSlot } from '../layout/run-parts.tsx';
-import { PictureSwitch } from './PictureSwitch.tsx';
 import styles from './PlayerBar.module.css';
+import { StageOrSideViewSwitch } from './StageOrSideViewSwitch.tsx';
 
 const LABELS = { both: 'Both', stage: 'Cluster', side: 'Figure' } as const;
 const LABELS_WITH_CODE = { ...LABELS, side: 'Code' } as const;
@@ -75,7 +75,7 @@ export const PlayerBar = ({ hasSteps, mode }: PlayerBarProps) => {
         </>
       )}
       {hasCode && <CodeSwitch />}
-      <PictureSwitch labels={labels} shown={pictures} onChange={pageLayout.showPictures} />
+      <StageOrSideViewSwitch labels={labels} shown={pictures} onChange={pageLayout.showPictures} />
       <PresentButtons />
     </footer>
   );

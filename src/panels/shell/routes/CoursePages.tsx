@@ -1,6 +1,6 @@
-import type { Pictures } from '../../learn/chapter/LiveFigure.tsx';
+import type { ChapterViews } from '../../learn/chapter/LiveFigure.tsx';
 import { CoursePage } from '../../learn/course/CoursePage.tsx';
-import type { HandoutPictures } from '../../learn/handout/Stills.tsx';
+import type { HandoutViews } from '../../learn/handout/Stills.tsx';
 import { StageContext } from '../../learn/slides/stage-context.ts';
 import { lazyPage } from './lazy-page.tsx';
 
@@ -55,17 +55,16 @@ const PRACTICE = /^#\/(course\/practice|labs|challenge|design|exercise\/?($|\?))
  */
 export const CoursePages = ({
   hash,
-  pictures,
+  views,
   seatedStage,
 }: {
   readonly hash: string;
-  readonly pictures: Pictures;
+  readonly views: ChapterViews;
   /** Renders the stage with its frame loop, optionally with the servers in a given order. */
-  readonly seatedStage: HandoutPictures['stage'];
+  readonly seatedStage: HandoutViews['stage'];
 }) => {
-  if (hash.startsWith('#/chapter'))
-    return <ChapterPage key={hash} hash={hash} pictures={pictures} />;
-  if (hash.startsWith('#/lesson')) return <LessonPage key={hash} hash={hash} pictures={pictures} />;
+  if (hash.startsWith('#/chapter')) return <ChapterPage key={hash} hash={hash} views={views} />;
+  if (hash.startsWith('#/lesson')) return <LessonPage key={hash} hash={hash} views={views} />;
   if (PRACTICE.test(hash)) return <PracticePage key={hash} hash={hash} />;
   if (hash.startsWith('#/course/teach')) return <TeachPage />;
   if (hash.startsWith('#/course/edit')) return <EditorPage key={hash} hash={hash} />;
@@ -79,7 +78,7 @@ export const CoursePages = ({
   return (
     <StageContext value={seatedStage()}>
       {hash.startsWith('#/course/read/') ? (
-        <HandoutPage key={hash} hash={hash} pictures={{ ...pictures, stage: seatedStage }} />
+        <HandoutPage key={hash} hash={hash} views={{ ...views, stage: seatedStage }} />
       ) : (
         <CoursePage key={hash} hash={hash} />
       )}

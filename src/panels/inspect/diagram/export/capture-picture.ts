@@ -66,7 +66,7 @@ export const pictureOf = (
 };
 
 /** Captures the visible part of the diagram. Rejects on abort. */
-export const capturePicture = async (
+export const captureVisibleDiagram = async (
   run: Run,
   view: DiagramView,
   signal: AbortSignal,

@@ -9,7 +9,7 @@ import { inFlight } from '../../../../sim/testing/records.ts';
 import { collectFlags } from '../collect-flags.ts';
 import type { Flag } from '../flags.ts';
 import { lifelineWidths } from '../lanes.ts';
-import { drawPicture } from './diagram-svg.ts';
+import { renderDiagramSvg } from './diagram-svg.ts';
 import { type Picture, pictureLanes } from './picture.ts';
 
 const epochColour = (epoch: number | null): string =>
@@ -66,7 +66,7 @@ const pictureOf = (script: readonly ScriptEntry[], change: Partial<Picture> = {}
   };
 };
 
-const svgOf = (picture: Picture): string => drawPicture(picture).svg;
+const svgOf = (picture: Picture): string => renderDiagramSvg(picture).svg;
 
 const cut: ScriptEntry = {
   atMicros: 900_000,
@@ -88,7 +88,7 @@ const isWellFormed = (svg: string): boolean => {
 describe('the picture of a diagram', () => {
   it('is a well-formed document of its own size, with its title as text', () => {
     const picture = pictureOf([cut]);
-    const { svg, width, height } = drawPicture(picture);
+    const { svg, width, height } = renderDiagramSvg(picture);
     expect(svg).toContain(`width="${width}" height="${height}"`);
     expect(isWellFormed(svg)).toBe(true);
     expect(svg).toContain('Three nodes &amp; a &lt;cut&gt;');
@@ -240,7 +240,7 @@ describe('the picture of a diagram', () => {
     });
     const title = 'A title without end '.repeat(20);
     const flags = [flagAt(0, 'wide at the left'), flagAt(1_999_999, 'wide at the right')];
-    const { svg, width } = drawPicture(pictureOf([], { title, flags, width: 200 }));
+    const { svg, width } = renderDiagramSvg(pictureOf([], { title, flags, width: 200 }));
     expect(svg).toContain(`<title>${title}</title>`);
     expect(svg).not.toContain(`>${title}</text>`);
     for (const [, x, wide] of svg.matchAll(/<rect x="(-?[\d.]+)" y="4" width="([\d.]+)"/g)) {

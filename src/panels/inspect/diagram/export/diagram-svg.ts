@@ -161,7 +161,7 @@ export interface Drawing {
 }
 
 /** Renders a time range as an SVG document with title, axis and legend. */
-export const drawPicture = (picture: Picture): Drawing => {
+export const renderDiagramSvg = (picture: Picture): Drawing => {
   const { title, lanes, colours } = picture;
   const explained = legend(picture);
   const plotHeight = FLAGS_HEIGHT + lanes.height;

@@ -1,8 +1,8 @@
 import type { Run } from '../../../../sim/run/run.ts';
 import { fileNameOf, saveFile } from '../../../../ui/save-file.ts';
 import type { DiagramView } from '../diagram-view.ts';
-import { capturePicture } from './capture-picture.ts';
-import { drawPicture } from './diagram-svg.ts';
+import { captureVisibleDiagram } from './capture-picture.ts';
+import { renderDiagramSvg } from './diagram-svg.ts';
 import { pngOf } from './png.ts';
 
 /** Downloads the visible part of the space-time diagram, and returns the file's name. Rejects on abort. */
@@ -13,7 +13,7 @@ export const saveDiagramPicture = async (
   signal: AbortSignal,
 ): Promise<string> => {
   if (view === null) throw new Error('The space-time diagram is no longer open.');
-  const drawing = drawPicture(await capturePicture(run, view, signal));
+  const drawing = renderDiagramSvg(await captureVisibleDiagram(run, view, signal));
   const name = `${fileNameOf(run.scenario.title ?? run.protocol.title)}.${format}`;
   saveFile(
     name,

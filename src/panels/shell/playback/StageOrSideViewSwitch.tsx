@@ -1,18 +1,18 @@
 import { sideViewCommands } from '../../../session/commands/side-view.ts';
-import { PICTURES, type Pictures } from '../../../session/page/layout.ts';
+import { VISIBLE_VIEW_CHOICES, type VisibleViews } from '../../../session/page/layout.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './PlayerBar.module.css';
 
-interface PictureSwitchProps {
-  readonly labels: Readonly<Record<Pictures, string>>;
-  readonly shown: Pictures;
-  readonly onChange: (pictures: Pictures) => void;
+interface StageOrSideViewSwitchProps {
+  readonly labels: Readonly<Record<VisibleViews, string>>;
+  readonly shown: VisibleViews;
+  readonly onChange: (pictures: VisibleViews) => void;
 }
 
 /** Present's choice between the stage, the view beside it and both. */
-export const PictureSwitch = ({ labels, onChange, shown }: PictureSwitchProps) => (
+export const StageOrSideViewSwitch = ({ labels, onChange, shown }: StageOrSideViewSwitchProps) => (
   <div className={styles['buttons']} role="group" aria-label="Show">
-    {PICTURES.map((each) => (
+    {VISIBLE_VIEW_CHOICES.map((each) => (
       <Button
         key={each}
         variant="bare"

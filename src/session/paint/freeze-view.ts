@@ -22,7 +22,7 @@ const CHOICES = [
  * Creates a function that makes a jump, such as Result or Undo, and freezes the view until the run has arrived.
  * Components read the run at different times, so each would otherwise show a different moment on the way.
  */
-export const createPictureHold = (
+export const createViewFreezer = (
   store: StoreApi<SessionState>,
   relay: Relay,
   redraw: () => void,

@@ -22,7 +22,7 @@ export interface DrawnStopwatch {
 }
 
 /** The buttons that By hand mode adds to the stage. */
-export interface ByHandPicture {
+export interface ByHandButtonLayout {
   readonly marks: readonly DrawnMark[];
   readonly stopwatches: readonly DrawnStopwatch[];
 }
@@ -32,13 +32,13 @@ export interface ByHandPicture {
  * @param reserved the boxes that no button may cover, such as a server's chips, its role and the quorum's count
  * @param before where each message was in the previous layout
  */
-export const composePicture = (
+export const layoutByHandButtons = (
   run: Run,
   view: StageView,
   layout: StageLayout,
   reserved: readonly Box[],
   before: ReadonlyMap<MessageId, MarkPlace>,
-): ByHandPicture => {
+): ByHandButtonLayout => {
   const { clients, metrics, points, size } = layout;
   const centres = [...points].flatMap(([id, point]) => (clients.has(id) ? [] : point));
   // Leave out the discs' own boxes. They include the room for the ring, on which a stopwatch sits.

@@ -5,25 +5,25 @@ import { messageIdOf } from '../../sim/run/record.ts';
 import type { Box } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { useStageView } from '../use-stage.ts';
+import { type ByHandButtonLayout, layoutByHandButtons } from './button-layout.ts';
 import type { MarkPlace } from './candidate-places.ts';
-import { type ByHandPicture, composePicture } from './compose-picture.ts';
 
 /**
  * Returns the message and timer buttons of By hand mode. It remembers their positions, so that a waiting message does
  * not move after each click.
  */
-export const usePicture = (
+export const useByHandButtonLayout = (
   layout: StageLayout,
   texts: readonly Box[],
   annotations: readonly Box[],
-): ByHandPicture => {
+): ByHandButtonLayout => {
   const run = useSession((state) => state.run);
   const view = useStageView((each) => each);
   const shown = useRef({ points: layout.points, places: new Map<MessageId, MarkPlace>() });
   const picture = useMemo(() => {
     if (!run?.world.isByHand || view === null) return { marks: [], stopwatches: [] };
     const before = shown.current.points === layout.points ? shown.current.places : new Map();
-    return composePicture(run, view, layout, [...texts, ...annotations], before);
+    return layoutByHandButtons(run, view, layout, [...texts, ...annotations], before);
   }, [run, view, layout, texts, annotations]);
   useEffect(() => {
     const places = picture.marks.flatMap(({ members, place }) =>

@@ -11,7 +11,7 @@ import { type LastClusters, loadLastBranches, loadLastPair } from './last-cluste
 import { type LastRun, loadLastRun } from './last-run.ts';
 
 /** The content of a lecture item at its end, from which its still picture is drawn. */
-export type LastPicture =
+export type FinalItemView =
   | LastRun
   | LastClusters
   | { readonly kind: 'comparison'; readonly spec: ComparisonSpec }
@@ -28,10 +28,10 @@ const orThrow = <Value>(read: Value | string): Value => {
  * Plays a lecture item to its end, without affecting the page's own run. Returns null for an item that has no picture,
  * such as a chapter.
  */
-export const loadLastPicture = async (
+export const loadFinalItemView = async (
   { address, kind, print }: Item,
   signal: AbortSignal,
-): Promise<LastPicture | null> => {
+): Promise<FinalItemView | null> => {
   switch (kind) {
     case 'story':
       if (hasSecondCluster(address) || findPreparedPair(address))

@@ -11,7 +11,7 @@ import type { StageLayout } from '../layout/layout.ts';
  * Returns a server's appearance and row as if it were the only server. On the usual stage they reveal facts about the
  * others: a leader is called stale, and a row has a slot for an entry that only another server holds.
  */
-export const ownPictureOf = (
+export const singleServerViewOf = (
   run: Run,
   server: NodeId,
   layout: StageLayout,

@@ -5,10 +5,10 @@ import { listBuiltInLectures } from '../../course/lecture/library.ts';
 import { loadItem } from '../../course/load-course.ts';
 import { slugOf } from '../../text/slug.ts';
 import { pageSession } from '../store.ts';
-import { loadLastPicture } from './last-picture.ts';
+import { loadFinalItemView } from './final-item-view.ts';
 
 const lastPictureOf = async (link: string) =>
-  loadLastPicture(await loadItem({ link, title: '' }), new AbortController().signal);
+  loadFinalItemView(await loadItem({ link, title: '' }), new AbortController().signal);
 
 it.each(listBuiltInLectures())(
   'ends each run of $title on a caption with which the remote leaves it',

@@ -27,7 +27,7 @@ interface Overlap {
 }
 
 /** Everything that is drawn or spoken of one quorum, apart from its position. */
-export interface QuorumPicture {
+export interface QuorumViewModel {
   /** An identifier that stays the same while the quorum grows. */
   readonly key: string;
   readonly node: NodeId;
@@ -72,7 +72,7 @@ const lostDiskText = ({ eventCount, interventions }: Run, quorum: PastQuorum): s
     : formatWithVerb(wiped, 'has lost its disk', 'have lost their disks');
 };
 
-const pictureOf = (quorum: Quorum, view: StageView): QuorumPicture => ({
+const viewModelOf = (quorum: Quorum, view: StageView): QuorumViewModel => ({
   key: `${quorum.node} ${decisionOf(quorum)}`,
   node: quorum.node,
   members: membersOf(quorum),
@@ -95,21 +95,21 @@ const majoritiesOf = (
   quorum: Quorum,
   view: StageView,
   hidesConclusions: boolean,
-): readonly QuorumPicture[] =>
+): readonly QuorumViewModel[] =>
   quorum.counts.map((count, index) => {
     const part = { ...quorum, counts: [count] };
-    const picture = {
-      ...pictureOf(part, view),
+    const viewModel = {
+      ...viewModelOf(part, view),
       warning: hidesConclusions ? null : lackText(part, view),
     };
-    if (quorum.counts.length === 1) return picture;
+    if (quorum.counts.length === 1) return viewModel;
     return {
-      ...picture,
-      key: `${picture.key} ${index}`,
+      ...viewModel,
+      key: `${viewModel.key} ${index}`,
       isInner: index > 0,
-      colour: colourOf(quorum, view, index > 0 ? picture.colour : ''),
+      colour: colourOf(quorum, view, index > 0 ? viewModel.colour : ''),
       title: capitalised(`${count.quorum} quorum`),
-      lines: [briefCount(picture), ...(index === 0 ? [quorum.title] : [])],
+      lines: [briefCount(viewModel), ...(index === 0 ? [quorum.title] : [])],
     };
   });
 
@@ -117,21 +117,21 @@ const majoritiesOf = (
  * Returns the view models of the chosen quorums. If `hidesConclusions` is set, as during a question, they omit what
  * could give away the answer.
  */
-export const picturesOf = (
+export const quorumViewModelsOf = (
   run: Run,
   view: StageView,
   chosen: readonly ChosenQuorum[],
   hidesConclusions = false,
-): readonly QuorumPicture[] =>
+): readonly QuorumViewModel[] =>
   chosen.flatMap(({ colour, earlier, isConflict = false, isRival = false, quorum }) => {
     if (hidesConclusions || earlier === undefined)
-      return majoritiesOf(quorum, view, hidesConclusions).map((picture, index) => ({
-        ...picture,
+      return majoritiesOf(quorum, view, hidesConclusions).map((viewModel, index) => ({
+        ...viewModel,
         ...(colour && index === 0 && { colour }),
         ...(isRival && { isRival, isInner: true }),
       }));
-    const current = { ...pictureOf(quorum, view), warning: lackText(quorum, view) };
-    const other = pictureOf(earlier, view);
+    const current = { ...viewModelOf(quorum, view), warning: lackText(quorum, view) };
+    const other = viewModelOf(earlier, view);
     const servers = current.members.filter((id) => other.members.includes(id));
     const isPlain =
       servers.length > 0 ? quorum.maxFaulty === undefined : quorum.status === 'gathering';
@@ -161,7 +161,10 @@ const GROUP_COLOURS = [ACCENT, epochColour(5), epochColour(1)];
  * Returns view models for the first three server groups of a protocol's structure, which free play shows until the user
  * acts. They have no counts, since nothing has been decided.
  */
-export const structurePictures = ({ groups, intersects }: Structure): readonly QuorumPicture[] =>
+export const quorumSystemViewModels = ({
+  groups,
+  intersects,
+}: Structure): readonly QuorumViewModel[] =>
   groups.slice(0, GROUP_COLOURS.length).map((group, index) => {
     const servers =
       intersects && index === 0
@@ -194,7 +197,7 @@ export const describeQuorum = ({
   members,
   title,
   warning,
-}: QuorumPicture): string => {
+}: QuorumViewModel): string => {
   const kind = isEarlier ? 'Earlier' : isComplete ? 'Complete' : 'Incomplete';
   const facts = [...lines, ...(warning === null ? [] : [warning])].join('; ');
   if (isChecklist) return `${title}: ${facts}.`;
@@ -203,8 +206,8 @@ export const describeQuorum = ({
 };
 
 /** Describes each quorum on the stage in a sentence, and adds which servers a pair of quorums shares. */
-export const describeQuorums = (pictures: readonly QuorumPicture[]): readonly string[] =>
-  pictures.flatMap((picture, index) => {
-    const overlap = pictures[index - 1]?.overlap;
-    return [describeQuorum(picture), ...(overlap ? [`These two have ${overlap.text}.`] : [])];
+export const describeQuorums = (viewModels: readonly QuorumViewModel[]): readonly string[] =>
+  viewModels.flatMap((viewModel, index) => {
+    const overlap = viewModels[index - 1]?.overlap;
+    return [describeQuorum(viewModel), ...(overlap ? [`These two have ${overlap.text}.`] : [])];
   });
