@@ -1,9 +1,15 @@
-import { type HistoryOperation, isWrite, keysOf, type Operation, type Result } from './history.ts';
+import {
+  type HistoryOperation,
+  isWrite,
+  type KeyOperation,
+  type KeyOperationResult,
+  keysOf,
+} from './history.ts';
 
 const MAX_SHOWN = 6;
 
 /** Formats a result: `3`, `nothing`, `[1, 2]`. Only the end of a long list is shown. */
-export const describeResult = (result: Result | null): string => {
+export const describeResult = (result: KeyOperationResult | null): string => {
   switch (result?.kind) {
     case undefined:
       return 'nothing';
@@ -52,7 +58,7 @@ export const describeKey = (key: string): string => (/^-?\d/.test(key) ? `key ${
 /**
  * Names an operation's key in a sentence. An unnamed object is `the register`, `the counter`, etc.
  */
-const nameOf = ({ key, kind }: Operation): string => {
+const nameOf = ({ key, kind }: KeyOperation): string => {
   if (key !== '') return describeKey(key);
   switch (kind) {
     case 'append':
@@ -69,15 +75,18 @@ const nameOf = ({ key, kind }: Operation): string => {
 };
 
 /** Formats `x = 3`, or just `3` for an unnamed object. */
-const keyed = ({ key }: Operation, value: string): string =>
+const keyed = ({ key }: KeyOperation, value: string): string =>
   key === '' ? value : `${describeKey(key)} = ${value}`;
 
 /** Describes a removed list element: `b at index 1`, or `the element at index 1` if it is unknown. */
-const takenFrom = ({ index }: { readonly index: number }, result: Result | null): string =>
+const takenFrom = (
+  { index }: { readonly index: number },
+  result: KeyOperationResult | null,
+): string =>
   `${result?.kind === 'value' ? describeValue(result.value) : 'the element'} at index ${index}`;
 
 /** Describes an atomic read of several keys: `x = 1 and y = nothing at once`. */
-const readTogether = (operation: Operation, result: Result | null): string => {
+const readTogether = (operation: KeyOperation, result: KeyOperationResult | null): string => {
   const values = result?.kind === 'values' ? result.values : [];
   const told = keysOf(operation).map(
     (key, place) => `${describeKey(key)} = ${describeValue(values[place] ?? null)}`,
@@ -87,8 +96,8 @@ const readTogether = (operation: Operation, result: Result | null): string => {
 
 /** Returns a write's verb in the past tense and the infinitive, and the rest of the phrase. */
 const writing = (
-  operation: Exclude<Operation, { readonly kind: 'get' }>,
-  result: Result | null,
+  operation: Exclude<KeyOperation, { readonly kind: 'get' }>,
+  result: KeyOperationResult | null,
 ): readonly [done: string, tried: string, rest: string] => {
   const name = nameOf(operation);
   switch (operation.kind) {
@@ -144,7 +153,7 @@ export const describeOperation = (record: HistoryOperation): string => {
   }
 };
 
-const NOUNS: Readonly<Record<Operation['kind'], string>> = {
+const NOUNS: Readonly<Record<KeyOperation['kind'], string>> = {
   put: 'write',
   get: 'read',
   cas: 'compare-and-swap',

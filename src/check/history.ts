@@ -16,7 +16,7 @@
 export type HistoryOutcome = 'ok' | 'fail' | 'unknown';
 
 /** A request on one key. Values are strings; an empty key reads as null. */
-export type Operation =
+export type KeyOperation =
   | { readonly kind: 'put'; readonly key: string; readonly value: string }
   | { readonly kind: 'get'; readonly key: string }
   | {
@@ -53,7 +53,7 @@ export type Operation =
     };
 
 /** The response to an operation. */
-export type Result =
+export type KeyOperationResult =
   | { readonly kind: 'value'; readonly value: string | null; readonly elements?: readonly string[] }
   | { readonly kind: 'list'; readonly values: readonly string[] }
   /** The values of several keys, in the order requested. */
@@ -70,12 +70,12 @@ export interface HistoryOperation {
   readonly client: string;
   /** The client to name in explanations, if a checker has moved the operation into a session of its own. */
   readonly issuer?: string;
-  readonly operation: Operation;
+  readonly operation: KeyOperation;
   readonly invokedAtMicros: number;
   /** When the client stopped waiting; null while it is still open. */
   readonly completedAtMicros: number | null;
   readonly outcome: HistoryOutcome;
-  readonly result: Result | null;
+  readonly result: KeyOperationResult | null;
   /** The server that responded, if known. */
   readonly replica?: string | null;
   /** Set for a read that a test made after healing the cluster: Jepsen's `:final?`. */
@@ -115,11 +115,11 @@ export const precedesInRealTime = (earlier: HistoryOperation, later: HistoryOper
 };
 
 /** Returns the name of an operation, such as `put`. */
-export const operationName = (operation: Operation): string =>
+export const operationName = (operation: KeyOperation): string =>
   operation.kind === 'other' ? operation.asked : operation.kind;
 
 /** Whether the operation can change a key. */
-export const isWrite = (operation: Operation): boolean =>
+export const isWrite = (operation: KeyOperation): boolean =>
   operation.kind !== 'get' && !('keys' in operation);
 
 /**
@@ -147,7 +147,7 @@ export const stillOpen = (operation: HistoryOperation): HistoryOperation =>
 
 const splitBy = (
   history: readonly HistoryOperation[],
-  nameOf: (operation: Operation) => string,
+  nameOf: (operation: KeyOperation) => string,
 ): ReadonlyMap<string, readonly HistoryOperation[]> => {
   const split = new Map<string, HistoryOperation[]>();
   for (const record of history) {
@@ -165,7 +165,7 @@ export const byKey = (
 ): ReadonlyMap<string, readonly HistoryOperation[]> => splitBy(history, ({ key }) => key);
 
 /** Creates an atomic read of several keys. */
-export const readOfAll = (keys: readonly string[]): Operation => ({
+export const readOfAll = (keys: readonly string[]): KeyOperation => ({
   kind: 'other',
   key: `${keys.join(', ')} at once`,
   asked: 'getAll',
@@ -173,7 +173,7 @@ export const readOfAll = (keys: readonly string[]): Operation => ({
 });
 
 /** Returns the keys that an operation accesses. */
-export const keysOf = (operation: Operation): readonly string[] =>
+export const keysOf = (operation: KeyOperation): readonly string[] =>
   'keys' in operation && operation.keys !== undefined ? operation.keys : [operation.key];
 
 /**
@@ -216,8 +216,10 @@ export const sameRecord = (a: HistoryOperation, b: HistoryOperation): boolean =>
     sameFlatData(a.operation, b.operation) &&
     sameFlatData(a.result, b.result));
 
-const sameFlatData = (a: Operation | Result | null, b: Operation | Result | null): boolean =>
-  a === b || JSON.stringify(a) === JSON.stringify(b);
+const sameFlatData = (
+  a: KeyOperation | KeyOperationResult | null,
+  b: KeyOperation | KeyOperationResult | null,
+): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
 
 /** Replaces each successful multi-key read by reads of its keys, and drops the unanswered ones. */
 export const splitMultiKeyReads = (

@@ -1,6 +1,6 @@
-import type { HistoryOperation, Operation, Result } from './history.ts';
+import type { HistoryOperation, KeyOperation, KeyOperationResult } from './history.ts';
 
-const REGISTER_OPERATIONS: readonly Operation['kind'][] = ['get', 'put', 'delete', 'cas'];
+const REGISTER_OPERATIONS: readonly KeyOperation['kind'][] = ['get', 'put', 'delete', 'cas'];
 
 /**
  * Returns an equivalent history whose objects start empty, or null if there is none. In registers the initial
@@ -21,7 +21,7 @@ export const withEmptyStart = (
     return null;
   const swap = (value: string | null): string | null =>
     value === initial ? null : (value ?? initial);
-  const operationOf = (operation: Operation): Operation => {
+  const operationOf = (operation: KeyOperation): KeyOperation => {
     const { key } = operation;
     if (operation.kind === 'cas')
       return { ...operation, expected: swap(operation.expected), value: swap(operation.value) };
@@ -29,7 +29,7 @@ export const withEmptyStart = (
     const value = swap(operation.kind === 'put' ? operation.value : null);
     return value === null ? { kind: 'delete', key } : { kind: 'put', key, value };
   };
-  const resultOf = (result: Result | null): Result | null => {
+  const resultOf = (result: KeyOperationResult | null): KeyOperationResult | null => {
     if (result?.kind === 'number') return { ...result, value: result.value - Number(initial) };
     if (result?.kind !== 'value') return result;
     return {

@@ -1,6 +1,6 @@
 import { elementsOf } from '../sim/clients/elements.ts';
 import { buildCausalGraph, closeOrder, INITIAL } from './consistency/causality.ts';
-import { byKey, type HistoryOperation, type Operation, operationName } from './history.ts';
+import { byKey, type HistoryOperation, type KeyOperation, operationName } from './history.ts';
 
 /**
  * Classifies a key by the writes that a read reveals: one for a `register`, all for a `growing` list
@@ -30,8 +30,8 @@ const isGrowth = ({ operation }: HistoryOperation): boolean => isElement(operati
 
 /** Whether the operation puts an element into a list or a set. */
 export const isElement = (
-  operation: Operation,
-): operation is Extract<Operation, { kind: 'append' | 'insert' | 'insertAt' }> =>
+  operation: KeyOperation,
+): operation is Extract<KeyOperation, { kind: 'append' | 'insert' | 'insertAt' }> =>
   operation.kind === 'append' || operation.kind === 'insert' || operation.kind === 'insertAt';
 
 /** Returns the elements that a read of a list or set returned. */

@@ -21,7 +21,7 @@ import { separationNotes } from './schedules/sites.ts';
 import { requireOneVerdict } from './schedules/two-readings.ts';
 import { BadCell } from './tables/cell.ts';
 import type { TableCorrections } from './tables/table.ts';
-import type { CriterionVerdict, Violation } from './verdict.ts';
+import type { CheckerViolation, CriterionVerdict } from './verdict.ts';
 
 const EXIT = { holds: 0, violated: 1, badInput: 2, undecided: 3 } as const;
 
@@ -334,7 +334,7 @@ const detailsOf = (verdict: CriterionVerdict, read: HistoryRead): string => {
   }
 };
 
-const violationInWords = (violation: Violation, read: HistoryRead): string => {
+const violationInWords = (violation: CheckerViolation, read: HistoryRead): string => {
   const { firstBrokenAtMicros, sentence, operations, tried, isSmallest = true } = violation;
   const records = new Map(read.history.map((record) => [record.id, record]));
   const breaking = read.history.findIndex(

@@ -19,7 +19,7 @@ export interface EffectPoint {
 }
 
 /** A counterexample and its explanation. */
-export interface Violation {
+export interface CheckerViolation {
   readonly kind: 'violated';
   /**
    * A minimal set of operations that cannot be explained together, in invocation order. This holds
@@ -73,7 +73,7 @@ export type CriterionVerdict =
       /** The number of cases examined, and a phrase that describes them. */
       readonly evidence?: { readonly count: number; readonly text: string };
     }
-  | Violation
+  | CheckerViolation
   | { readonly kind: 'undecided'; readonly steps: number }
   | {
       readonly kind: 'doesNotApply';

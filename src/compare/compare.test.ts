@@ -4,7 +4,7 @@ import { Run } from '../sim/run/run.ts';
 import { compare } from './compare.ts';
 import { startOf, validateComparison } from './runs/run-start.ts';
 import { defaultWorkload } from './runs/workload.ts';
-import type { Comparison, ComparisonSpec } from './table/comparison.ts';
+import type { ComparisonSpec, ProtocolComparison } from './table/comparison.ts';
 import { formatRedundancy } from './table/format.ts';
 import { transactionsCell } from './table/verdict-cells.ts';
 import { localWorker } from './testing/local-worker.ts';
@@ -22,8 +22,8 @@ const order: ComparisonSpec = {
   seeds: { first: 1, last: 8 },
 };
 
-const statesOf = async (workers: number): Promise<readonly Comparison[]> => {
-  const states: Comparison[] = [];
+const statesOf = async (workers: number): Promise<readonly ProtocolComparison[]> => {
+  const states: ProtocolComparison[] = [];
   const pool = Array.from({ length: workers }, localWorker);
   for await (const state of compare(order, { loadProtocol, workers: pool })) states.push(state);
   expect(pool.every(({ isStopped }) => isStopped())).toBe(true);
@@ -61,7 +61,7 @@ describe('a comparison', () => {
     }
     expect(left.isStopped()).toBe(true);
     const stop = new AbortController();
-    let last: Comparison | null = null;
+    let last: ProtocolComparison | null = null;
     for await (const state of compare(order, {
       loadProtocol,
       workers: [told],

@@ -1,17 +1,17 @@
 import { lazy } from '../kit/protocol/lazy.ts';
 import type { Pool } from '../workers/pool.ts';
-import type { CompareApi, Job } from './jobs/jobs.ts';
+import type { CompareApi, ComparisonJob } from './jobs/jobs.ts';
 import { type Plan, runPlan } from './jobs/run-plan.ts';
 import { validateComparison } from './runs/run-start.ts';
 import { setUpColumn, storyOf } from './runs/setup.ts';
 import { addRuns, noRuns } from './table/column-runs.ts';
-import type { ComparedProtocol, LoadProtocol } from './table/compared-protocol.ts';
-import type { Comparison, ComparisonSpec } from './table/comparison.ts';
+import type { ComparedProtocol, OptionalProtocolLoader } from './table/compared-protocol.ts';
+import type { ComparisonSpec, ProtocolComparison } from './table/comparison.ts';
 import { summariseColumn } from './table/summarise.ts';
 
 /** The workers and the protocol loader for a comparison or a sweep. */
 export interface CompareServices extends Pool<CompareApi> {
-  readonly loadProtocol: LoadProtocol;
+  readonly loadProtocol: OptionalProtocolLoader;
 }
 
 /** Jobs are small so that all columns fill together. */
@@ -23,7 +23,7 @@ const MOST_SATURATED = 3;
 /** A job, and the column that it belongs to. */
 interface Task {
   readonly column: number;
-  readonly job: Job;
+  readonly job: ComparisonJob;
 }
 
 const tasksOf = (order: ComparisonSpec): readonly Task[] => {
@@ -56,8 +56,8 @@ const tasksOf = (order: ComparisonSpec): readonly Task[] => {
 
 const planOf = async (
   order: ComparisonSpec,
-  loadProtocol: LoadProtocol,
-): Promise<Plan<Comparison>> => {
+  loadProtocol: OptionalProtocolLoader,
+): Promise<Plan<ProtocolComparison>> => {
   const story = storyOf(order);
   const mistake = await validateComparison(order, loadProtocol);
   if (mistake !== null || story === null)
@@ -109,4 +109,5 @@ const planOf = async (
 export const compare = (
   order: ComparisonSpec,
   means: CompareServices,
-): AsyncGenerator<Comparison, void> => runPlan(() => planOf(order, means.loadProtocol), means);
+): AsyncGenerator<ProtocolComparison, void> =>
+  runPlan(() => planOf(order, means.loadProtocol), means);

@@ -1,6 +1,6 @@
 import { isPass } from './checks/pass-mark.ts';
 import { type Item, isOwnLink, mustWin } from './items/item.ts';
-import type { Answer, ItemWork, Work } from './work.ts';
+import type { ItemWork, StudentAnswer, StudentWork } from './work.ts';
 
 /** A student's standing on one item. */
 export interface ItemProgress {
@@ -66,7 +66,7 @@ const measureItem = async (
 /** Computes the progress shown to a student. */
 export const measureProgress = async (
   items: readonly MarkableItem[],
-  work: Work,
+  work: StudentWork,
 ): Promise<Progress> => {
   const each = await Promise.all(items.map((item) => measureItem(item, work[item.key])));
   return {
@@ -76,27 +76,29 @@ export const measureProgress = async (
   };
 };
 
-const isPending = ({ answer, status }: Answer): boolean => status === 'open' && answer !== null;
+const isPending = ({ answer, status }: StudentAnswer): boolean =>
+  status === 'open' && answer !== null;
 
 /** Treats answers that could still be changed as predictions, as marking does. */
-export const withFinalAnswers = (work: Work): Work =>
+export const withFinalAnswers = (work: StudentWork): StudentWork =>
   Object.fromEntries(
     Object.entries(work).map(([key, each]) => {
       const answers = each.answers?.map(
-        (answer): Answer => (isPending(answer) ? { ...answer, status: 'predicted' } : answer),
+        (answer): StudentAnswer =>
+          isPending(answer) ? { ...answer, status: 'predicted' } : answer,
       );
       return [key, answers === undefined ? each : { answers }];
     }),
   );
 
 /** Counts the answers that have been chosen but can still be changed. */
-export const countPendingAnswers = (work: Work): number =>
+export const countPendingAnswers = (work: StudentWork): number =>
   Object.values(work)
     .flatMap(({ answers = [] }) => answers)
     .filter(isPending).length;
 
 /** Lists the labs whose code has earned nothing so far, perhaps because it was never checked. */
-export const listUnscoredLabs = (items: readonly Item[], work: Work): readonly Item[] =>
+export const listUnscoredLabs = (items: readonly Item[], work: StudentWork): readonly Item[] =>
   items.filter(({ key }) => work[key]?.code !== undefined && !work[key].score);
 
 /** Formats points with at most two decimals. */

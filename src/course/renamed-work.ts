@@ -1,5 +1,5 @@
 import { type Item, isOwnLink } from './items/item.ts';
-import type { ItemWork, Work } from './work.ts';
+import type { ItemWork, StudentWork } from './work.ts';
 
 const isOwnKeyOf = (kind: string, key: string): boolean =>
   new RegExp(`^${kind}/[\\da-f]{8}$`).test(key);
@@ -9,7 +9,10 @@ const isOwnKeyOf = (kind: string, key: string): boolean =>
  * was for: a story's by the text of its questions, a challenge's or lab's if only one can be meant, and a
  * challenge's if its moves win.
  */
-export const withRenamedWork = async (items: readonly Item[], work: Work): Promise<Work> => {
+export const withRenamedWork = async (
+  items: readonly Item[],
+  work: StudentWork,
+): Promise<StudentWork> => {
   const unclaimed = new Map(
     Object.entries(work).filter(([key]) => !items.some((item) => item.key === key)),
   );

@@ -1,7 +1,7 @@
 import { packText } from '../scenario/links/pack-text.ts';
 import { unpackText } from '../scenario/links/payload.ts';
 import { hashOf } from '../sim/run/fingerprint.ts';
-import type { Block, Course } from './course.ts';
+import type { Course, UnitBlock } from './course.ts';
 import { formatCourse } from './format-course.ts';
 import { withoutComments } from './lecture/slide-block.ts';
 
@@ -45,7 +45,7 @@ export const checksumOf = (course: Course): string => {
 /** Returns a copy of a course whose blocks have lost something. Hand-ins for the copy and for the original match both. */
 export const copyWith = (
   course: Course,
-  copyBlock: (block: Block) => Block | readonly Block[],
+  copyBlock: (block: UnitBlock) => UnitBlock | readonly UnitBlock[],
 ): Course => {
   const units = course.units.map((unit) => ({
     ...unit,

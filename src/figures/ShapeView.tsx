@@ -10,7 +10,7 @@ import {
   LINE_HEIGHT,
   type PathShape,
   type Shape,
-  type Subject,
+  type ShapeSubject,
   type TextShape,
 } from './shapes.ts';
 
@@ -29,8 +29,8 @@ const BASELINE_SHIFT = 0.34;
 
 /** Callbacks for pointing at and clicking a shape. */
 export interface SubjectHandlers {
-  readonly onHover: (subject: Subject | null) => void;
-  readonly onSelect: (subject: Subject) => void;
+  readonly onHover: (subject: ShapeSubject | null) => void;
+  readonly onSelect: (subject: ShapeSubject) => void;
 }
 
 /** The animated elements of framer-motion, which loads later than a figure. */

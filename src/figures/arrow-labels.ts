@@ -1,5 +1,5 @@
 import { clamp } from '../sim/data/arithmetic.ts';
-import type { BoxShape, Point, Subject } from './shapes.ts';
+import type { BoxShape, FigurePoint, ShapeSubject } from './shapes.ts';
 import { FONT, fitFirst, textWidth } from './text.ts';
 
 const HEIGHT = 19;
@@ -10,13 +10,13 @@ const POSITIONS = [0.5, 0.38, 0.62, 0.26, 0.74];
 
 /** An arrow of a sequence diagram after layout. */
 export interface DrawnArrow {
-  readonly from: Point;
-  readonly to: Point;
+  readonly from: FigurePoint;
+  readonly to: FigurePoint;
   readonly step: number;
   readonly text: string;
   readonly tip: string;
   readonly colour: string;
-  readonly subject: Subject;
+  readonly subject: ShapeSubject;
 }
 
 interface LabelSpace {
@@ -26,7 +26,7 @@ interface LabelSpace {
   readonly top: number;
   readonly maxWidth: number;
   /** Points of crosses and text that no label may cover. */
-  readonly marks: readonly Point[];
+  readonly marks: readonly FigurePoint[];
   /** Whether the steps are so narrow that a label over an arrowhead would hide several of them. */
   readonly isNarrow: boolean;
 }
@@ -34,7 +34,7 @@ interface LabelSpace {
 const overlap = (a: BoxShape, b: BoxShape): boolean =>
   Math.abs(a.x - b.x) < (a.width + b.width) / 2 + 2 && Math.abs(a.y - b.y) < HEIGHT + 2;
 
-const covers = (label: BoxShape, { x, y }: Point): boolean =>
+const covers = (label: BoxShape, { x, y }: FigurePoint): boolean =>
   Math.abs(label.x - x) < label.width / 2 + 3 && Math.abs(label.y - y) < HEIGHT / 2 + 4;
 
 const lengthOf = ({ from, to }: DrawnArrow): number => Math.hypot(to.x - from.x, to.y - from.y);

@@ -1,14 +1,26 @@
 import type { GraphDiagram } from '../sim/protocol/figure.ts';
 import { cssColour } from '../ui/epoch.ts';
-import { arrow, box, boxWidth, type Layout, label, type Point, type Size, SOFT } from './shapes.ts';
+import {
+  arrow,
+  box,
+  boxWidth,
+  type FigurePoint,
+  type FigureSize,
+  type LaidOutDiagram,
+  label,
+  SOFT,
+} from './shapes.ts';
 
 const BOX_HEIGHT = 26;
 /** How far an edge moves aside for the edge in the opposite direction. */
 const LANE = 5;
-const MAX_SIZE: Size = { width: 340, height: 190 };
+const MAX_SIZE: FigureSize = { width: 340, height: 190 };
 
 /** Lays out a small graph that may have cycles, with its vertices clockwise from the left. */
-export const layoutCircleGraph = ({ vertices, edges }: GraphDiagram, space: Size): Layout => {
+export const layoutCircleGraph = (
+  { vertices, edges }: GraphDiagram,
+  space: FigureSize,
+): LaidOutDiagram => {
   const count = vertices.length;
   if (count === 0) return { width: 0, height: 0, shapes: [] };
   const width = Math.max(40, ...vertices.map(boxWidth));
@@ -18,7 +30,7 @@ export const layoutCircleGraph = ({ vertices, edges }: GraphDiagram, space: Size
     x: count === 1 ? 0 : (Math.min(space.width, MAX_SIZE.width) - width) / 2 - 2,
     y: (height - BOX_HEIGHT) / 2 - 2,
   };
-  const centreOf = (id: string): Point => {
+  const centreOf = (id: string): FigurePoint => {
     const angle = (2 * Math.PI * vertices.findIndex((each) => each.id === id)) / count;
     return {
       x: space.width / 2 - radius.x * Math.cos(angle),
@@ -31,7 +43,7 @@ export const layoutCircleGraph = ({ vertices, edges }: GraphDiagram, space: Size
     const [dx, dy] = [(end.x - start.x) / length, (end.y - start.y) / length];
     const inset = 3 + Math.min(width / 2 / Math.abs(dx), BOX_HEIGHT / 2 / Math.abs(dy));
     const aside = edges.some((each) => each.from === to && each.to === from) ? LANE : 0;
-    const at = (along: number, left: number): Point => ({
+    const at = (along: number, left: number): FigurePoint => ({
       x: start.x + dx * along + dy * left,
       y: start.y + dy * along - dx * left,
     });

@@ -4,14 +4,14 @@ import { cssColour } from '../ui/epoch.ts';
 import {
   arrow,
   box,
+  type FigurePoint,
+  type FigureSize,
   heading,
   INK,
-  type Layout,
+  type LaidOutDiagram,
   label,
-  type Point,
   path,
   type Shape,
-  type Size,
   SOFT,
 } from './shapes.ts';
 import { FONT, textWidth } from './text.ts';
@@ -27,10 +27,10 @@ const BENDS = [0, 36, -36, 64, -64, 96, -96] as const;
 const widthOf = (name: string): number => Math.max(2 * RADIUS, textWidth(name, FONT.normal) + 12);
 
 /** An event's centre, and the width of its box. */
-type Centre = Point & Pick<Size, 'width'>;
+type Centre = FigurePoint & Pick<FigureSize, 'width'>;
 
 /** The geometry of an event diagram. */
-export interface EventGeometry extends Size {
+export interface EventGeometry extends FigureSize {
   /** Where the lifelines start. */
   readonly left: number;
   readonly columnWidth: number;
@@ -39,7 +39,10 @@ export interface EventGeometry extends Size {
 }
 
 /** Places the lifelines and events. The result is larger than the space if labels would otherwise overlap. */
-export const placeEvents = ({ lifelines, events }: EventDiagram, space: Size): EventGeometry => {
+export const placeEvents = (
+  { lifelines, events }: EventDiagram,
+  space: FigureSize,
+): EventGeometry => {
   const left = 12 + Math.max(24, ...lifelines.map((each) => textWidth(each.label, FONT.normal)));
   const columns = Math.max(1, ...events.map(({ column }) => column)) + 0.5;
   const narrowest = Math.max(
@@ -66,11 +69,11 @@ export const placeEvents = ({ lifelines, events }: EventDiagram, space: Size): E
 };
 
 /** Returns the distance from a point to the outline of an event. */
-const distance = (point: Point, { x, y, width }: Centre): number =>
+const distance = (point: FigurePoint, { x, y, width }: Centre): number =>
   Math.hypot(Math.max(0, Math.abs(point.x - x) - width / 2 + RADIUS), point.y - y) - RADIUS;
 
 /** Returns points along a message's route between two events, bent to avoid the others. */
-const routeOf = (from: Centre, to: Centre, events: readonly Centre[]): readonly Point[] => {
+const routeOf = (from: Centre, to: Centre, events: readonly Centre[]): readonly FigurePoint[] => {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   const steps = Math.ceil(length / 5);
   const routes = BENDS.map((bend) =>
@@ -84,13 +87,13 @@ const routeOf = (from: Centre, to: Centre, events: readonly Centre[]): readonly 
     }).filter((point) => distance(point, from) > 0 && distance(point, to) > 0),
   );
   const others = events.filter((each) => each !== from && each !== to);
-  const isClear = (route: readonly Point[]): boolean =>
+  const isClear = (route: readonly FigurePoint[]): boolean =>
     others.every((other) => route.every((point) => distance(point, other) > 4));
   return routes.find(isClear) ?? routes[0] ?? [];
 };
 
 /** Returns text on a patch of the background, so that an arrow does not strike it through. */
-const patchedLabel = (text: string, { x, y }: Point, colour: string): readonly Shape[] => {
+const patchedLabel = (text: string, { x, y }: FigurePoint, colour: string): readonly Shape[] => {
   const width = textWidth(text, FONT.small) + 2;
   return [
     path(`M${x - width / 2} ${y - 7}h${width}v14h${-width}Z`, 'var(--panel)', {
@@ -108,7 +111,7 @@ const placeStamp = (
   side: number,
   { messages }: EventDiagram,
   { centres, width }: EventGeometry,
-): Point => {
+): FigurePoint => {
   const { x, y } = centres[index] ?? { x: 0, y: 0 };
   const half = textWidth(text, FONT.small) / 2;
   const isCovered = messages.some(
@@ -136,7 +139,7 @@ const cutShape = ({ events, cut = [] }: EventDiagram, geometry: EventGeometry): 
 };
 
 /** Lays out named events on horizontal lifelines, with their timestamps, messages and cut. */
-export const layoutEvents = (diagram: EventDiagram, space: Size): Layout => {
+export const layoutEvents = (diagram: EventDiagram, space: FigureSize): LaidOutDiagram => {
   const geometry = placeEvents(diagram, space);
   const { centres, height, left, width, yOf } = geometry;
   const lifelines = diagram.lifelines.flatMap((each, index) => [

@@ -4,11 +4,11 @@ import { type FigureLayout, layoutFigure } from './layout.ts';
 import { termsWidth } from './log-cell.ts';
 import { mergeEqualRows } from './merge-rows.ts';
 import { roomySequenceHeight } from './sequence.ts';
-import type { Size } from './shapes.ts';
+import type { FigureSize } from './shapes.ts';
 import { FONT } from './text.ts';
 
 /** In a larger space the whole figure is magnified. */
-const BASE_SIZE: Size = { width: 560, height: 400 };
+const BASE_SIZE: FigureSize = { width: 560, height: 400 };
 const MAX_SCALE = 2.5;
 
 /** The scale at which the smallest type has 20 px, which the last row of a lecture hall can read. */
@@ -38,7 +38,7 @@ const ENLARGEMENTS = [1.6, 1.25] as const;
 /** The height in CSS pixels from which an enlarged timeline still has room for all its rows. */
 const TALL_SPACE = 440;
 /** A wide timeline has its legend on one line, and needs less. */
-const WIDE_SPACE: Size = { width: 680, height: 360 };
+const WIDE_SPACE: FigureSize = { width: 680, height: 360 };
 
 /** The factor by which a figure that is too large shrinks at each attempt. */
 const REDUCTION = 0.92;
@@ -75,7 +75,7 @@ export const shortenedText = ({ sections }: FigureLayout): readonly string[] =>
 const hasShortenedValue = (layout: FigureLayout): boolean => shortenedText(layout).length > 0;
 
 /** A log's terms come first, so its notes and then its legend give way to them. */
-const layoutForTerms = (figure: Figure, space: Size): FigureLayout => {
+const layoutForTerms = (figure: Figure, space: FigureSize): FigureLayout => {
   const whole = layoutFigure(figure, space);
   const [main, ...others] = figure.diagrams;
   const fits = ({ height }: FigureLayout): boolean => height <= space.height + 0.5;
@@ -87,32 +87,32 @@ const layoutForTerms = (figure: Figure, space: Size): FigureLayout => {
   return layouts.find(isRoomy) ?? layouts.find(fits) ?? bare;
 };
 
-const layoutAt = (figure: Figure, { width, height }: Size, scale: number): FittedFigure => ({
+const layoutAt = (figure: Figure, { width, height }: FigureSize, scale: number): FittedFigure => ({
   scale,
   layout: layoutForTerms(figure, { width: width / scale, height: height / scale }),
 });
 
-const fitsIn = ({ layout, scale }: FittedFigure, space: Size): boolean =>
+const fitsIn = ({ layout, scale }: FittedFigure, space: FigureSize): boolean =>
   layout.width * scale <= space.width + 1 && layout.height * scale <= space.height + 1;
 
 /** Returns whether a figure fits a space with type of 20 px, and shortens at most so many lines. */
-export const fitsInHall = (figure: Figure, space: Size, maxShortened = Infinity): boolean => {
+export const fitsInHall = (figure: Figure, space: FigureSize, maxShortened = Infinity): boolean => {
   const fitted = layoutAt(figure, space, PRESENTED_SCALE);
   return fitsIn(fitted, space) && shortenedText(fitted.layout).length <= maxShortened;
 };
 
 /** Returns the number of lines in a figure's cells with type of 20 px. Outside a log, low cells drop their details. */
-export const countCellLinesInHall = (figure: Figure, space: Size): number =>
+export const countCellLinesInHall = (figure: Figure, space: FigureSize): number =>
   layoutAt(figure, space, PRESENTED_SCALE)
     .layout.sections.flatMap(({ shapes }) => shapes)
     .flatMap((shape) => (shape.kind === 'box' ? shape.lines : [])).length;
 
 /** Returns the number of lines that a figure shortens with type of 20 px. */
-export const countShortenedInHall = (figure: Figure, space: Size): number =>
+export const countShortenedInHall = (figure: Figure, space: FigureSize): number =>
   shortenedText(layoutAt(figure, space, PRESENTED_SCALE).layout).length;
 
 /** Leaves out the messages below another diagram if a low space would squeeze them. The space-time diagram still has them. */
-const withoutSqueezedSequence = (figure: Figure, space: Size): Figure => {
+const withoutSqueezedSequence = (figure: Figure, space: FigureSize): Figure => {
   const [main, sequence, ...others] = figure.diagrams;
   if (main === undefined || sequence?.kind !== 'sequence' || others.length > 0) return figure;
   if (space.width <= LOW_ASPECT * space.height) return figure;
@@ -125,7 +125,7 @@ const withoutSqueezedSequence = (figure: Figure, space: Size): Figure => {
  * Scales a figure to a space: down until all of it fits, a little further if that shows its values in
  * full, or up as long as that costs none of its text.
  */
-export const fitFigure = (whole: Figure, space: Size, isPresented = false): FittedFigure => {
+export const fitFigure = (whole: Figure, space: FigureSize, isPresented = false): FittedFigure => {
   const figure = isPresented ? whole : withoutSqueezedSequence(whole, space);
   const at = (scale: number): FittedFigure => layoutAt(figure, space, scale);
   const fits = (fitted: FittedFigure): boolean => fitsIn(fitted, space);
@@ -178,7 +178,7 @@ export const fitFigure = (whole: Figure, space: Size, isPresented = false): Fitt
 };
 
 /** Scales a figure to a phone, where one that is only too tall scrolls rather than shrink below 11 px. */
-export const fitFigureOnPhone = (figure: Figure, space: Size): FittedFigure => {
+export const fitFigureOnPhone = (figure: Figure, space: FigureSize): FittedFigure => {
   const fitted = fitFigure(figure, space);
   if (fitted.scale >= MIN_PHONE_SCALE) return fitted;
   const scrolling = layoutAt(withoutSqueezedSequence(figure, space), space, MIN_PHONE_SCALE);

@@ -4,13 +4,13 @@ import {
   arrow,
   box,
   boxWidth,
+  type FigurePoint,
+  type FigureSize,
   INK,
-  type Layout,
+  type LaidOutDiagram,
   LINE_HEIGHT,
   label,
-  type Point,
   type Shape,
-  type Size,
   SOFT,
 } from './shapes.ts';
 import { FONT, wrapText } from './text.ts';
@@ -22,7 +22,7 @@ const EDGE_LENGTH = 18;
 const SQUEEZE = 4;
 
 /** Lays out a layered graph, centred in its space. */
-export const layoutGraph = (graph: GraphDiagram, space: Size): Layout => {
+export const layoutGraph = (graph: GraphDiagram, space: FigureSize): LaidOutDiagram => {
   const all = graph.vertices.toSorted((a, b) => a.layer - b.layer).slice(-MAX_VERTICES);
   if (all.length === 0) return { width: 0, height: 0, shapes: [] };
   const isDown = graph.direction === 'down';
@@ -41,7 +41,7 @@ export const layoutGraph = (graph: GraphDiagram, space: Size): Layout => {
   const vertices = all
     .filter(({ isCurrent, layer }) => isCurrent || layer >= firstLayer)
     .map((vertex) => ({ ...vertex, layer: Math.max(vertex.layer, firstLayer) }));
-  const cellOf = (vertex: GraphVertex): Point => {
+  const cellOf = (vertex: GraphVertex): FigurePoint => {
     const peers = vertices.filter(({ layer }) => layer === vertex.layer);
     const lane = vertex.lane ?? peers.indexOf(vertex) - (peers.length - 1) / 2;
     return isDown ? { x: lane, y: vertex.layer } : { x: vertex.layer, y: lane };
@@ -80,11 +80,11 @@ export const layoutGraph = (graph: GraphDiagram, space: Size): Layout => {
     ys.pitch - gap.y - captionHeight,
     Math.max(textHeight + 22, Math.min(textHeight + 40, 0.6 * ys.pitch)),
   );
-  const centreOf = (vertex: GraphVertex): Point => {
+  const centreOf = (vertex: GraphVertex): FigurePoint => {
     const { x, y } = cellOf(vertex);
     return { x: xs.at(x), y: ys.at(y) - captionHeight / 2 };
   };
-  const port = (own: Point, other: Point): Point =>
+  const port = (own: FigurePoint, other: FigurePoint): FigurePoint =>
     isDown
       ? {
           x: own.x + clamp((other.x - own.x) / 5, -width / 3, width / 3),

@@ -9,14 +9,14 @@ import {
   box,
   boxWidth,
   DETAILED_HEADING_HEIGHT,
+  type FigureSize,
   heading,
   headingsWidth,
-  type Layout,
+  type LaidOutDiagram,
   LINE_HEIGHT,
   label,
   path,
   type Shape,
-  type Size,
 } from './shapes.ts';
 import { FONT, textWidth, wrapText } from './text.ts';
 
@@ -161,7 +161,7 @@ export const preferredGridHeight = (grid: GridDiagram, available: number): numbe
 const callout = (
   text: string,
   x: number,
-  { width, height }: Size,
+  { width, height }: FigureSize,
   right: number,
 ): readonly Shape[] => {
   const colour = cssColour('caution');
@@ -178,7 +178,7 @@ const callout = (
 };
 
 /** Lays out a grid. */
-export const layoutGrid = (grid: GridDiagram, space: Size): Layout => {
+export const layoutGrid = (grid: GridDiagram, space: FigureSize): LaidOutDiagram => {
   const { axis } = grid;
   const rows = grid.rows.slice(0, MAX_ROWS);
   const { left, first, widths } = columnsOf(grid, space.width);

@@ -8,13 +8,13 @@ import { layoutSequence } from './sequence.ts';
 import { layoutSeries } from './series.ts';
 import {
   box,
+  type FigureSize,
   INK,
-  type Layout,
+  type LaidOutDiagram,
   LINE_HEIGHT,
   label,
   path,
   type Shape,
-  type Size,
 } from './shapes.ts';
 import { FONT, textWidth, wrapText } from './text.ts';
 import { layoutTimeline } from './timeline.ts';
@@ -26,11 +26,11 @@ const LEGEND_SLACK = 1.05;
 const LEGEND_ORDER = ['dashed', 'outlined', 'tinted', 'filled', 'marked'] as const;
 
 /** A figure after layout: its sections from top to bottom. */
-export interface FigureLayout extends Size {
-  readonly sections: readonly (Layout & { readonly top: number })[];
+export interface FigureLayout extends FigureSize {
+  readonly sections: readonly (LaidOutDiagram & { readonly top: number })[];
 }
 
-const layoutDiagram = (diagram: Diagram, space: Size): Layout => {
+const layoutDiagram = (diagram: Diagram, space: FigureSize): LaidOutDiagram => {
   switch (diagram.kind) {
     case 'sequence':
       return layoutSequence(diagram, space);
@@ -50,7 +50,7 @@ const layoutDiagram = (diagram: Diagram, space: Size): Layout => {
 };
 
 /** Puts a table on a panel of its own, so that its headings do not read as the axis of the diagram above. */
-const layoutInset = (diagram: Diagram, { width, height }: Size): Layout => {
+const layoutInset = (diagram: Diagram, { width, height }: FigureSize): LaidOutDiagram => {
   if (diagram.kind !== 'grid') return layoutDiagram(diagram, { width, height });
   const table = layoutGrid(diagram, { width, height });
   const panel = path(`M0 0H${table.width}V${table.height}H0Z`, 'var(--fill)', {
@@ -61,7 +61,7 @@ const layoutInset = (diagram: Diagram, { width, height }: Size): Layout => {
 };
 
 /** Explains the box styles that a diagram currently uses. */
-const layoutLegend = (diagram: Diagram, width: number): Layout => {
+const layoutLegend = (diagram: Diagram, width: number): LaidOutDiagram => {
   const shapes: Shape[] = [];
   if (diagram.kind !== 'grid' && diagram.kind !== 'graph') return { width, height: 0, shapes };
   const boxes =
@@ -91,7 +91,7 @@ const layoutLegend = (diagram: Diagram, width: number): Layout => {
   return { width, height: diagram.legend === undefined ? 0 : y + ROW_HEIGHT / 2, shapes };
 };
 
-const layoutNotes = (notes: readonly string[], width: number): Layout => {
+const layoutNotes = (notes: readonly string[], width: number): LaidOutDiagram => {
   const lines = notes.length === 0 ? [] : wrapText(notes.join(' '), FONT.normal, width - 4);
   return {
     width,
@@ -102,7 +102,7 @@ const layoutNotes = (notes: readonly string[], width: number): Layout => {
   };
 };
 
-const occupied = (layouts: readonly Layout[]): number =>
+const occupied = (layouts: readonly LaidOutDiagram[]): number =>
   layouts.reduce((sum, { height }) => sum + (height > 0 ? height + GAP : 0), 0);
 
 /**
@@ -111,7 +111,7 @@ const occupied = (layouts: readonly Layout[]): number =>
  */
 export const layoutFigure = (
   { diagrams: [main, ...others], notes = [] }: Figure,
-  { width, height }: Size,
+  { width, height }: FigureSize,
 ): FigureLayout => {
   const heightOf = (diagram: Diagram): number =>
     Math.min(
@@ -119,7 +119,7 @@ export const layoutFigure = (
       diagram.kind === 'grid' ? preferredGridHeight(diagram, width) : height,
     );
   const growing = others.find(({ kind }) => kind === 'sequence');
-  const below = (spareHeight: number): readonly Layout[] => [
+  const below = (spareHeight: number): readonly LaidOutDiagram[] => [
     ...(main === undefined ? [] : [layoutLegend(main, width)]),
     ...others.flatMap((each) => [
       (main?.kind === 'sequence' ? layoutInset : layoutDiagram)(each, {

@@ -6,11 +6,11 @@ import type { Protocol } from '../sim/protocol/protocol.ts';
 import type { Prediction } from '../sim/scenario/scenario.ts';
 import { type FittedFigure, fitFigure, fitFigureOnPhone, shortenedText } from './fit.ts';
 import { PAGER_PIXELS, paginateFigure } from './pages.ts';
-import type { Size } from './shapes.ts';
+import type { FigureSize } from './shapes.ts';
 import { FONT, wrapText } from './text.ts';
 
 /** The room for a figure in Present at 1366 × 768 beside the stage, in CSS pixels as Chromium lays out the page. */
-const hallSpace = ({ subtitle, controls, comparison }: Figure, ask?: Prediction): Size => {
+const hallSpace = ({ subtitle, controls, comparison }: Figure, ask?: Prediction): FigureSize => {
   const question =
     ask && 32 + 38 * ask.options.length + 26 * wrapText(ask.question, 22, 495).length;
   const below = question ?? ((controls ?? comparison) ? 64 : 0);
@@ -29,7 +29,7 @@ const phoneSpace = (
   tabHeight: number,
   { subtitle, controls, comparison }: Figure,
   ask?: Prediction,
-): Size => ({
+): FigureSize => ({
   width: 373,
   height:
     tabHeight -
@@ -63,7 +63,7 @@ export const tests: SharedTests = (protocol, runs) => {
         ].map((problem) => `${where} at ${atMicros} µs: ${problem}`);
       };
       const hall = hallSpace(figure, ask);
-      const presented = (space: Size, leastPixels: number) => {
+      const presented = (space: FigureSize, leastPixels: number) => {
         const pages = paginateFigure(figure, space);
         const page = { ...space, height: space.height - (pages.length > 1 ? PAGER_PIXELS : 0) };
         return pages.flatMap((each) =>

@@ -2,7 +2,7 @@ import type { Diagram, Figure } from '../sim/protocol/figure.ts';
 import { countCellLinesInHall, countShortenedInHall, fitsInHall, PRESENTED_SCALE } from './fit.ts';
 import { orientGrid } from './grid.ts';
 import { layoutFigure } from './layout.ts';
-import type { Size } from './shapes.ts';
+import type { FigureSize } from './shapes.ts';
 
 /** The height of the row that turns the pages, in CSS pixels. */
 export const PAGER_PIXELS = 28;
@@ -26,7 +26,7 @@ const pack = <Item>(
  * the caption states the conclusion too. Then the diagrams take turns, each of them whole. Diagrams
  * share a page only if that shortens no more of their text.
  */
-export const paginateFigure = (whole: Figure, space: Size): readonly Figure[] => {
+export const paginateFigure = (whole: Figure, space: FigureSize): readonly Figure[] => {
   const figure = {
     ...whole,
     diagrams: whole.diagrams.map((each) =>
@@ -42,7 +42,7 @@ export const paginateFigure = (whole: Figure, space: Size): readonly Figure[] =>
   if (notesCostDetails) return paginateFigure({ ...whole, notes: [] }, space);
   if (figure.diagrams.length === 0 || fitsInHall(figure, space, 0)) return [figure];
   const page = { ...space, height: space.height - PAGER_PIXELS };
-  const fits = (part: Figure, room: Size): boolean =>
+  const fits = (part: Figure, room: FigureSize): boolean =>
     fitsInHall(
       part,
       room,
@@ -57,7 +57,7 @@ export const paginateFigure = (whole: Figure, space: Size): readonly Figure[] =>
 };
 
 /** Gives a ring a page of its own if the space is too low for it and the tables below it. */
-export const paginateRing = (figure: Figure, space: Size): readonly Figure[] => {
+export const paginateRing = (figure: Figure, space: FigureSize): readonly Figure[] => {
   const [ring, ...others] = figure.diagrams;
   if (ring?.kind !== 'ring' || others.length === 0) return [figure];
   return layoutFigure(figure, space).height <= space.height + 1

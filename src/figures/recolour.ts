@@ -1,5 +1,5 @@
 import type { Diagram, Figure, FigureColour } from '../sim/protocol/figure.ts';
-import { extendPalette, type Palette } from '../ui/epoch.ts';
+import { extendPalette, type ValueHues } from '../ui/epoch.ts';
 
 type Paint = <Item extends { readonly colour?: FigureColour }>(item: Item) => Item;
 
@@ -36,7 +36,7 @@ const colouredValue = (colour: FigureColour | undefined): string | undefined =>
   typeof colour === 'object' && 'value' in colour ? colour.value : undefined;
 
 /** Gives a figure's values the hues that they have on the stage, and its other values the remaining hues. */
-export const recolourFigure = (figure: Figure, stagePalette: Palette): Figure => {
+export const recolourFigure = (figure: Figure, stagePalette: ValueHues): Figure => {
   const values = new Set<string>();
   const collect: Paint = (item) => {
     const value = colouredValue(item.colour);

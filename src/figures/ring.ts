@@ -1,7 +1,16 @@
 import { clamp } from '../sim/data/arithmetic.ts';
 import type { RingDiagram } from '../sim/protocol/figure.ts';
 import { cssColour } from '../ui/epoch.ts';
-import { arrow, box, type Layout, label, type Point, path, type Size, TRACK } from './shapes.ts';
+import {
+  arrow,
+  box,
+  type FigurePoint,
+  type FigureSize,
+  type LaidOutDiagram,
+  label,
+  path,
+  TRACK,
+} from './shapes.ts';
 import { FONT, textWidth } from './text.ts';
 
 const POINT_HEIGHT = 24;
@@ -32,7 +41,7 @@ const sharesOf = ({ points, size }: RingDiagram, minGap: number): readonly numbe
 };
 
 /** Returns the point at a distance from `from` in the direction of `to`. */
-const towards = (from: Point, to: Point, distance: number): Point => {
+const towards = (from: FigurePoint, to: FigurePoint, distance: number): FigurePoint => {
   const share = distance / (Math.hypot(to.x - from.x, to.y - from.y) || 1);
   return { x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) };
 };
@@ -44,7 +53,7 @@ interface Track {
 }
 
 /** Flattens a circle that is too high for its space, if the width allows a track that is at least as long. */
-const trackOf = (radius: number, space: Size): Track => {
+const trackOf = (radius: number, space: FigureSize): Track => {
   const flat = Math.max(MIN_FLAT_RADIUS, space.height / 2 - MARGIN);
   const straight = Math.min(space.width - 2 * (flat + SIDE_MARGIN), 2 * Math.PI * (radius - flat));
   return flat < radius && straight >= Math.PI * (radius - flat)
@@ -53,7 +62,7 @@ const trackOf = (radius: number, space: Size): Track => {
 };
 
 /** Returns the place at a share of the way round a track, clockwise from the top, and the outward direction there. */
-const stationAt = ({ radius, straight }: Track, centre: Point, share: number) => {
+const stationAt = ({ radius, straight }: Track, centre: FigurePoint, share: number) => {
   const arc = Math.PI * radius;
   // The left half is the right half, turned about the centre.
   const sign = share % 1 < 0.5 ? 1 : -1;
@@ -64,13 +73,13 @@ const stationAt = ({ radius, straight }: Track, centre: Point, share: number) =>
   return { out, place: { x: centre.x + offset + radius * out.x, y: centre.y + radius * out.y } };
 };
 
-const outlineOf = ({ radius, straight }: Track, { x, y }: Point): string => {
+const outlineOf = ({ radius, straight }: Track, { x, y }: FigurePoint): string => {
   const turn = `a${radius} ${radius} 0 0 1 0`;
   return `M${x + straight / 2} ${y - radius}${turn} ${2 * radius}h${-straight}${turn} ${-2 * radius}Z`;
 };
 
 /** Lays out a ring of identifiers. Arrows curve through its inside, so that none hides behind a point. */
-export const layoutRing = (ring: RingDiagram, space: Size): Layout => {
+export const layoutRing = (ring: RingDiagram, space: FigureSize): LaidOutDiagram => {
   const width = Math.max(28, ...ring.points.map(({ text }) => textWidth(text, FONT.normal) + 10));
   const pitch = width + 6;
   const radius = Math.max(

@@ -7,17 +7,17 @@ import {
   band,
   crossPath,
   cutPath,
+  type FigurePoint,
+  type FigureSize,
   heading,
   headingsWidth,
   INK,
-  type Layout,
+  type LaidOutDiagram,
   LINE_HEIGHT,
   label,
-  type Point,
   path,
   ringPath,
   type Shape,
-  type Size,
   SOFT,
   TRACK,
 } from './shapes.ts';
@@ -142,7 +142,9 @@ const lifelineShapes = (
   ];
 };
 
-const cutShapes = (points: readonly (Point & { readonly text: string })[]): readonly Shape[] => {
+const cutShapes = (
+  points: readonly (FigurePoint & { readonly text: string })[],
+): readonly Shape[] => {
   if (points.length === 0) return [];
   return [
     path(cutPath(points), cssColour('caution'), {
@@ -157,7 +159,7 @@ const cutShapes = (points: readonly (Point & { readonly text: string })[]): read
 };
 
 /** Lays out a sequence diagram with horizontal lifelines and one column per step. */
-export const layoutSequence = (diagram: SequenceDiagram, space: Size): Layout => {
+export const layoutSequence = (diagram: SequenceDiagram, space: FigureSize): LaidOutDiagram => {
   const { lifelines, steps } = diagram;
   const left = headingsWidth(lifelines, space.width);
   const right = space.width - 2;

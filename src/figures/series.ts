@@ -1,6 +1,14 @@
 import type { SeriesDiagram } from '../sim/protocol/figure.ts';
 import { cssColour } from '../ui/epoch.ts';
-import { type Layout, LINE_HEIGHT, label, path, type Shape, type Size, SOFT } from './shapes.ts';
+import {
+  type FigureSize,
+  type LaidOutDiagram,
+  LINE_HEIGHT,
+  label,
+  path,
+  type Shape,
+  SOFT,
+} from './shapes.ts';
 import { FONT, textWidth } from './text.ts';
 
 const MAX_POINTS = 300;
@@ -17,7 +25,10 @@ const ticksUpTo = (maximum: number, minimum = 0): readonly number[] => {
 };
 
 /** Lays out a time series as step lines, each labelled at its end with its current value. */
-export const layoutSeries = ({ x, y, series }: SeriesDiagram, space: Size): Layout => {
+export const layoutSeries = (
+  { x, y, series }: SeriesDiagram,
+  space: FigureSize,
+): LaidOutDiagram => {
   const height = Math.max(140, space.height);
   const right =
     space.width - 40 - Math.max(0, ...series.map((each) => textWidth(each.label, FONT.normal)));

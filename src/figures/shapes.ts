@@ -4,19 +4,19 @@ import { cssColour } from '../ui/epoch.ts';
 import { FONT, fitFirst, fitText, textWidth, wrapText } from './text.ts';
 
 /** A width and a height, in the figure's units. */
-export interface Size {
+export interface FigureSize {
   readonly width: number;
   readonly height: number;
 }
 
 /** A position, in the figure's units. */
-export interface Point {
+export interface FigurePoint {
   readonly x: number;
   readonly y: number;
 }
 
 /** The part of the cluster that a shape represents. */
-export interface Subject {
+export interface ShapeSubject {
   readonly nodes: readonly string[];
   readonly message?: string;
   /** The index of a log entry. */
@@ -29,12 +29,12 @@ interface ShapeBase {
   /** Identifies a shape from one moment to the next. Only shapes with an ID are animated. */
   readonly id?: string;
   readonly colour: string;
-  readonly subject?: Subject;
+  readonly subject?: ShapeSubject;
   readonly tip?: string;
 }
 
 /** One line of text, vertically centred on its position. */
-export interface TextShape extends ShapeBase, Point {
+export interface TextShape extends ShapeBase, FigurePoint {
   readonly kind: 'text';
   readonly text: string;
   readonly size: number;
@@ -52,7 +52,7 @@ export interface PathShape extends ShapeBase {
 }
 
 /** A rounded rectangle with lines of text, centred on its position. */
-export interface BoxShape extends ShapeBase, Point, Size {
+export interface BoxShape extends ShapeBase, FigurePoint, FigureSize {
   readonly kind: 'box';
   readonly style: BoxStyle;
   readonly radius: number;
@@ -70,7 +70,7 @@ export interface BoxShape extends ShapeBase, Point, Size {
 export type Shape = TextShape | PathShape | BoxShape;
 
 /** A diagram after layout. It is larger than the space offered if it would not be legible otherwise. */
-export interface Layout extends Size {
+export interface LaidOutDiagram extends FigureSize {
   readonly shapes: readonly Shape[];
   /** Set for a log whose rows are too low for a term on a line of its own. */
   readonly isCramped?: true;
@@ -108,16 +108,21 @@ export const band = (x: number, y: number, width: number, height: number): PathS
   });
 
 /** Returns the path data of a cross. */
-export const crossPath = ({ x, y }: Point): string => `M${x - 5} ${y - 5}l10 10m0 -10l-10 10`;
+export const crossPath = ({ x, y }: FigurePoint): string => `M${x - 5} ${y - 5}l10 10m0 -10l-10 10`;
 
 /** Returns the path data of a cut that passes just before the given events and overshoots the outer lifelines. */
-export const cutPath = (events: readonly Point[]): string => {
+export const cutPath = (events: readonly FigurePoint[]): string => {
   const route = events.toSorted((a, b) => a.y - b.y).map(({ x, y }) => `${x - 5} ${y}`);
   return `M${route[0]}m0 -14L${route.join('L')}v14`;
 };
 
 /** Returns a straight arrow. */
-export const arrow = (from: Point, to: Point, colour: string, strokeWidth: number): PathShape => {
+export const arrow = (
+  from: FigurePoint,
+  to: FigurePoint,
+  colour: string,
+  strokeWidth: number,
+): PathShape => {
   const angle = Math.atan2(to.y - from.y, to.x - from.x);
   const behind = (distance: number, turn: number): string =>
     `${(to.x - distance * Math.cos(angle + turn)).toFixed(1)} ${(to.y - distance * Math.sin(angle + turn)).toFixed(1)}`;
@@ -137,7 +142,7 @@ export const boxWidth = ({ text, details = [] }: FigureBox): number =>
 export const abbreviate = (detail: string): string => detail.replace(/^(\w)\w+ (\d+)$/, '$1$2');
 
 /** Returns a box with as much of its text as fits, on more lines if necessary. Its tooltip has the full text. */
-export const box = (content: FigureBox, bounds: Point & Size): BoxShape => {
+export const box = (content: FigureBox, bounds: FigurePoint & FigureSize): BoxShape => {
   const {
     text,
     details = [],
@@ -213,7 +218,7 @@ export const headingsWidth = (
 /** Returns a heading, with its detail below it if there is room. */
 export const heading = (
   content: FigureHeading,
-  { x, y, width, height }: Point & Size,
+  { x, y, width, height }: FigurePoint & FigureSize,
   anchor?: 'start',
 ): readonly Shape[] => {
   const { detail = '', colour, node } = content;
@@ -237,5 +242,5 @@ export const heading = (
 };
 
 /** Returns the path data of a small circle. */
-export const ringPath = ({ x, y }: Point): string =>
+export const ringPath = ({ x, y }: FigurePoint): string =>
   `M${x - 3.5} ${y}a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0 -7 0`;

@@ -3,14 +3,14 @@ import type { TimelineDiagram, TimelineRow, TimeSpan } from '../sim/protocol/fig
 import { cssColour } from '../ui/epoch.ts';
 import {
   box,
+  type FigureSize,
   heading,
   headingsWidth,
   INK,
-  type Layout,
+  type LaidOutDiagram,
   label,
   path,
   type Shape,
-  type Size,
   SOFT,
 } from './shapes.ts';
 import { FONT, fitText, textWidth } from './text.ts';
@@ -53,7 +53,7 @@ export const backingOf = (shape: Shape): readonly Shape[] => {
 };
 
 /** Names each kind of span that has no text of its own. */
-const layoutLegend = (rows: readonly TimelineRow[], width: number, top: number): Layout => {
+const layoutLegend = (rows: readonly TimelineRow[], width: number, top: number): LaidOutDiagram => {
   const kinds = new Map<string, TimeSpan>();
   for (const span of rows.flatMap(({ spans }) => spans))
     if (span.text === undefined && !kinds.has(span.name)) kinds.set(span.name, span);
@@ -72,7 +72,7 @@ const layoutLegend = (rows: readonly TimelineRow[], width: number, top: number):
 };
 
 /** Omits rows, lowest priority first, until the rest fit. */
-const rowsThatFit = (rows: readonly TimelineRow[], space: Size): readonly TimelineRow[] => {
+const rowsThatFit = (rows: readonly TimelineRow[], space: FigureSize): readonly TimelineRow[] => {
   const lowest = Math.min(...rows.flatMap(({ priority }) => priority ?? []));
   const frame = AXIS_HEIGHT + layoutLegend(rows, space.width, 0).height;
   if (!Number.isFinite(lowest) || heightOf(rows, TRACK_HEIGHT.least) + frame <= space.height)
@@ -159,7 +159,7 @@ const drawAxis = (
 };
 
 /** Lays out rows of spans on one time axis. A guide carries each row's mark across the other rows. */
-export const layoutTimeline = (diagram: TimelineDiagram, space: Size): Layout => {
+export const layoutTimeline = (diagram: TimelineDiagram, space: FigureSize): LaidOutDiagram => {
   const rows = rowsThatFit(diagram.rows, space);
   const { width } = space;
   const frameHeight = AXIS_HEIGHT + layoutLegend(rows, width, 0).height;

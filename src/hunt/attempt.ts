@@ -54,7 +54,7 @@ export interface HuntPlan {
 }
 
 /** The result of one random run. */
-export interface Attempt {
+export interface RandomRunResult {
   readonly seed: number;
   readonly events: number;
   readonly coverage: Coverage;
@@ -274,7 +274,7 @@ const withVariation = ({ bounds, protocol }: HuntPlan, bare: Scenario, variation
  * unfolds and recorded in its script, so the resulting scenario replays without the search. A run is
  * abandoned if an entry of the original script no longer applies. An exception in a handler is a find.
  */
-export const attempt = (plan: HuntPlan, seed: number): Attempt => {
+export const attempt = (plan: HuntPlan, seed: number): RandomRunResult => {
   const { protocol, bounds, target } = plan;
   const draws = new Draws(seed, 'hunt');
   const variation = bounds.variety && drawVariation(bounds.variety, seed);

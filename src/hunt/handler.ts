@@ -7,7 +7,7 @@ import { shrink } from './shrink.ts';
 import { targetNamed } from './target.ts';
 
 /** Loads a protocol by ID. */
-export type LoadProtocol = (id: string) => Promise<Protocol | null>;
+export type ProtocolLoader = (id: string) => Promise<Protocol | null>;
 
 /** Returns the seed of a run, counting up from the scenario's seed. */
 export const seedOf = ({ seed }: { readonly seed: number }, number: number): number =>
@@ -15,14 +15,14 @@ export const seedOf = ({ seed }: { readonly seed: number }, number: number): num
 
 /** Creates the worker side of a search. It passes over the finds that `counts` rejects. */
 export const createHuntHandlers = (
-  loadProtocol: LoadProtocol,
+  loadProtocol: ProtocolLoader,
   counts: (find: Find) => boolean = () => true,
 ): HuntApi => ({
   search: async (batch) => search(await planOf(batch, loadProtocol), batch, counts),
   shrink: async (task, report) => shrinkFind(await planOf(task, loadProtocol), task, report),
 });
 
-const planOf = async (order: HuntRequest, loadProtocol: LoadProtocol): Promise<HuntPlan> => {
+const planOf = async (order: HuntRequest, loadProtocol: ProtocolLoader): Promise<HuntPlan> => {
   const { scenario, bounds } = order;
   const protocol = await loadProtocol(scenario.protocol);
   if (protocol === null) throw new InvariantError(`There is no protocol ${scenario.protocol}.`);

@@ -8,14 +8,18 @@ import { World } from '../sim/world/world.ts';
 import { exceptionHit, type HuntTarget, type TargetHit, watchFor } from './target.ts';
 
 /** The result of replaying a scenario. */
-export type Replay =
+export type ScenarioReplayResult =
   | { readonly kind: 'shown'; readonly sighting: TargetHit; readonly events: number }
   | { readonly kind: 'not shown'; readonly events: number }
   /** The scenario cannot be run as written. */
   | { readonly kind: 'unrunnable'; readonly error: ScenarioError; readonly events: number };
 
 /** Runs a scenario until it reaches the target, a handler throws, or it ends. */
-export const replay = (protocol: Protocol, scenario: Scenario, target: HuntTarget): Replay => {
+export const replay = (
+  protocol: Protocol,
+  scenario: Scenario,
+  target: HuntTarget,
+): ScenarioReplayResult => {
   let world: World | undefined;
   try {
     // Created before the scenario is validated, because the world's constructor emits the first

@@ -4,7 +4,7 @@ import { type Micros, seconds } from '../sim/data/time.ts';
 import { COMMON_PROPERTIES, type CommonProperty } from '../sim/protocol/criteria.ts';
 import type { Monitor } from '../sim/protocol/monitor.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
-import { type Finding, monitorSetupOf } from '../sim/run/monitoring.ts';
+import { type MonitorFinding, monitorSetupOf } from '../sim/run/monitoring.ts';
 import type { EventRecord } from '../sim/run/record.ts';
 import type { ProtocolError, SourceLocation } from '../sim/scenario/errors.ts';
 import type { InterventionKind } from '../sim/scenario/intervention.ts';
@@ -122,7 +122,7 @@ export const watchFor = (
   const judge = (world: World) => (verdicts ??= observer.judge(world));
   let disturbedMicros = Number.NEGATIVE_INFINITY;
 
-  const counts = ({ assumption, atMicros, monitor, violation }: Finding): boolean => {
+  const counts = ({ assumption, atMicros, monitor, violation }: MonitorFinding): boolean => {
     if (target.kind === 'guaranteed' && (violation.assumption ?? assumption) !== null) return false;
     if (!isLiveness(monitor)) return true;
     const boundMicros = monitor.boundMicros?.(monitorSetupOf(protocol, scenario)) ?? seconds(1);

@@ -5,7 +5,7 @@ import { findBlockMistake } from '../scenario/files/markdown-blocks.ts';
 import { excerpt } from '../text/characters.ts';
 import { splitHeading } from '../text/document.ts';
 import { findDeepNesting } from '../text/nesting.ts';
-import { BLOCKS, type Block, blocksOf, isBlock, optionalBlock } from './file/blocks.ts';
+import { BLOCKS, blocksOf, isBlock, type LabFileBlock, optionalBlock } from './file/blocks.ts';
 import { readChecks, statedSizes } from './file/checks.ts';
 import { readSearch } from './file/search.ts';
 import { readServer } from './file/supplied.ts';
@@ -27,7 +27,7 @@ export const isLabFile = (text: string): boolean =>
   /^\s*#\s*Lab\s*:/i.test(text) || detectFileKind(text) === 'lab';
 
 /** Gives the Python starter a name of its own. */
-const withLanguage = (block: Block): Block =>
+const withLanguage = (block: LabFileBlock): LabFileBlock =>
   block.name === 'starter' && /^py(thon)?$/i.test(block.options)
     ? { ...block, name: 'starter python' }
     : block;
@@ -74,7 +74,7 @@ export const readLab = (markdown: string, origin: 'file' | 'link' | 'built-in' =
   if (mistake !== null) refuse(`Line ${mistake.line}: ${mistake.message}`);
   const tokens = lexer(body);
   const blocks = blocksOf(tokens).map(withLanguage);
-  const only = (kind: string): Block => {
+  const only = (kind: string): LabFileBlock => {
     const [first, second] = blocks.filter(({ name }) => name === kind);
     const line = second?.line ?? body.trimEnd().split('\n').length;
     return first !== undefined && second === undefined

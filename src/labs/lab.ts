@@ -1,5 +1,5 @@
 import type { HuntBounds } from '../hunt/bounds.ts';
-import type { Program } from '../sandbox/lab/program.ts';
+import type { SandboxedProgram } from '../sandbox/lab/program.ts';
 import type { NodeId } from '../sim/data/identifiers.ts';
 import type { Micros } from '../sim/data/time.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
@@ -22,7 +22,7 @@ export interface Complaint {
 }
 
 /** A requirement on a finished run, such as a message budget. Returns null if it is met. */
-export type Requirement = (run: Run) => Complaint | null;
+export type LabRequirement = (run: Run) => Complaint | null;
 
 /**
  * A named scenario. It fails if the code throws, a guaranteed property is violated, a property that the
@@ -41,7 +41,7 @@ export interface LabCheck {
   readonly isSuperseded?: boolean;
   /** It earns nothing where points go by check. Unlike `points: 0`, this does not give the lab partial credit. */
   readonly isUnweighted?: boolean;
-  readonly requires?: readonly Requirement[];
+  readonly requires?: readonly LabRequirement[];
   /** The story is played with this many consecutive seeds. By default, only with its own. */
   readonly seeds?: number;
   /** If a server waits before it acts on a request, the story is also played without the wait, and must stay safe. */
@@ -87,7 +87,7 @@ export interface Lab {
   /** The student's part of a Python starter. */
   readonly pythonStarter?: string;
   /** Builds the protocol with this ID around a student's program. Its first story is the playground. */
-  readonly build: (program: Program, id: string) => Protocol | Promise<Protocol>;
+  readonly build: (program: SandboxedProgram, id: string) => Protocol | Promise<Protocol>;
   readonly checks: readonly LabCheck[];
   readonly search: LabSearch;
   /** The numbers of servers in the checks and searches, in ascending order, if all are known. */

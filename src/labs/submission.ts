@@ -1,5 +1,5 @@
 import { CodeError, SandboxError } from '../sandbox/errors.ts';
-import { loadProgram, type Program, type ProgramOptions } from '../sandbox/lab/program.ts';
+import { loadProgram, type ProgramOptions, type SandboxedProgram } from '../sandbox/lab/program.ts';
 import { LIMITS } from '../sandbox/limits.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
 import { InvariantError } from '../sim/scenario/errors.ts';
@@ -28,7 +28,7 @@ export interface Submission {
 /** A submission that is ready to run. */
 export interface LoadedSubmission {
   readonly lab: Lab;
-  readonly program: Program;
+  readonly program: SandboxedProgram;
   readonly protocol: Protocol;
 }
 
@@ -38,7 +38,7 @@ export const labProtocolId = (labId: string): string => `lab-${labId}`;
 const programOf = async (
   { command, recording, source }: Submission,
   options?: ProgramOptions,
-): Promise<Program> => {
+): Promise<SandboxedProgram> => {
   if (recording !== undefined)
     return externalProgram(recordedExchange(recording), { traces: true });
   if (command !== undefined)

@@ -34,6 +34,7 @@ export {
 } from './cluster/next-operation.ts';
 export { type LifelineStatus, statusAfter } from './cluster/node-status.ts';
 export {
+  type ClusterMembers,
   type Cuts,
   connectedComponents,
   cutsOf,
@@ -42,7 +43,6 @@ export {
   linkCount,
   linkKey,
   linksOf,
-  type Members,
   membersOf,
   type NetworkComponent,
   PARTLY_CONNECTED,

@@ -7,8 +7,8 @@ export { divideAtAction, divideAtEdit, repeatLaterInSteps } from './replay/repea
 export { mergeCaptions } from './retelling/merge.ts';
 export {
   asFreePlay,
+  type ComputedNarration,
   isSameRun,
-  type Narration,
   narrate,
   playToEnding,
 } from './retelling/narrate.ts';

@@ -1,6 +1,10 @@
 /** The entry point for a run's settings, and for repeating its actions or an experiment in another setup. */
 
-export { askAgainInSteps, type Replay, withAllActions } from './experiments/ask-again.ts';
+export {
+  askAgainInSteps,
+  type ReplayInOtherSetup,
+  withAllActions,
+} from './experiments/ask-again.ts';
 export { findExperiment, loadExperiments, parseActions } from './experiments/experiment.ts';
 export { withLetteredSetup } from './experiments/lettered.ts';
 export { loadNamedSetup, type NamedSetup } from './experiments/named-setup.ts';
@@ -14,10 +18,10 @@ export {
   supportsRegionPlacement,
 } from './setup/change-placement.ts';
 export {
-  type Difference,
   differencesOf,
   formatTimeoutScale,
   type Setting,
+  type SettingDifference,
   settingsOf,
 } from './setup/differences.ts';
 export { evenRegions, MAX_REGIONS } from './setup/even-regions.ts';

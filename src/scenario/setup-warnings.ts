@@ -6,18 +6,18 @@ import type { Protocol } from '../sim/protocol/protocol.ts';
 import type { ParameterValue } from '../sim/protocol/protocol-setup.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { parametersOf } from '../sim/world/nodes.ts';
-import { type Cluster, productSettingsOf } from './real-system-settings.ts';
+import { productSettingsOf, type ReplicationSettings } from './real-system-settings.ts';
 import { type RealSystem, systemSetupOf } from './real-systems.ts';
 
 /** Returns an error if a new replication factor has taken R or W away from QUORUM. A level that the user has given is left alone. */
 export const explainLostQuorum = (
   system: RealSystem,
-  before: Cluster,
-  after: Cluster,
+  before: ReplicationSettings,
+  after: ReplicationSettings,
   isGiven: (parameter: string) => boolean,
 ): readonly string[] => {
   const lost = Object.entries(productSettingsOf(system.id)).flatMap(([name, { spell }]) => {
-    const isQuorum = (cluster: Cluster): boolean =>
+    const isQuorum = (cluster: ReplicationSettings): boolean =>
       spell?.(cluster.parameters?.[name] ?? '', cluster) === 'QUORUM';
     return isQuorum(before) && !isQuorum(after) && !isGiven(name) ? name : [];
   });

@@ -7,7 +7,11 @@ import { excerpt, foldName } from '../story/names.ts';
 import { parseTime } from '../story/parse-time.ts';
 import { StorySyntaxError } from '../story/tokens.ts';
 import { systemNotesOf } from './real-system-notes.ts';
-import { type Cluster, type ProductSetting, productSettingsOf } from './real-system-settings.ts';
+import {
+  type ProductSetting,
+  productSettingsOf,
+  type ReplicationSettings,
+} from './real-system-settings.ts';
 import { REAL_SYSTEMS } from './real-systems.ts';
 
 /** A real system's setting, with the parameter that stands for it. */
@@ -24,7 +28,7 @@ export interface SystemSetting {
 }
 
 /** A cluster in which every form of a value has a meaning. */
-const SAMPLE_CLUSTER: Cluster = { nodes: 5, parameters: { N: 5 } };
+const SAMPLE_CLUSTER: ReplicationSettings = { nodes: 5, parameters: { N: 5 } };
 
 /** Lists the settings of all the systems that a protocol models. */
 export const listSystemWords = ({ id, parameters }: Protocol): readonly SystemWord[] =>
@@ -63,7 +67,7 @@ export const textAfterName = (text: string, name: string): string | undefined =>
 
 const listValues = (
   parameter: ParameterSpecification,
-  { nodes }: Cluster,
+  { nodes }: ReplicationSettings,
 ): readonly ParameterValue[] => {
   if (parameter.kind === 'choice') return parameter.choices.map(({ value }) => value);
   if (parameter.kind === 'switch') return [true, false];
@@ -71,7 +75,10 @@ const listValues = (
 };
 
 /** Lists the spellings of each value. Where two values share one, the first counts. */
-const listSpellings = ({ name, parameter, spell, synonyms }: SystemWord, cluster: Cluster) =>
+const listSpellings = (
+  { name, parameter, spell, synonyms }: SystemWord,
+  cluster: ReplicationSettings,
+) =>
   [spell, synonyms].flatMap((write) =>
     listValues(parameter, cluster).flatMap((value) =>
       [write?.(value, cluster) ?? []]
@@ -108,7 +115,7 @@ export const findSystemSetting = (
   return undefined;
 };
 
-const describeRefusal = ({ text, word }: SystemSetting, cluster: Cluster): string => {
+const describeRefusal = ({ text, word }: SystemSetting, cluster: ReplicationSettings): string => {
   const { approximation = '', name, parameter, spell, unit } = word;
   if (unit) return `Give ${name} as a time in ${unit}.`;
   if (spell && parameter.kind === 'count' && !word.synonyms)
@@ -123,7 +130,7 @@ const describeRefusal = ({ text, word }: SystemSetting, cluster: Cluster): strin
 export const resolveSystemSetting = (
   { parameters }: Protocol,
   setting: SystemSetting,
-  given: Cluster,
+  given: ReplicationSettings,
 ): ParameterValue => {
   const defaults = Object.fromEntries(parameters.map((each) => [each.name, each.default]));
   const cluster = { ...given, parameters: { ...defaults, ...given.parameters } };
@@ -136,7 +143,11 @@ export const resolveSystemSetting = (
 };
 
 /** Throws a `StorySyntaxError` with the alternatives if a text that was not recognised starts with a system's word. */
-export const refuseSystemWord = (protocol: Protocol, text: string, cluster: Cluster): void => {
+export const refuseSystemWord = (
+  protocol: Protocol,
+  text: string,
+  cluster: ReplicationSettings,
+): void => {
   const word = listSystemWords(protocol).find(
     ({ examples = [], name, parameter }) =>
       name !== parameter.name &&

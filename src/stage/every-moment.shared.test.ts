@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { Members } from '../narration/cluster/partitions.ts';
+import type { ClusterMembers } from '../narration/cluster/partitions.ts';
 import { regressionSeedsOf } from '../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../protocols/testing/every-folder/selected.ts';
@@ -20,7 +20,7 @@ export const tests: SharedTests = (protocol) => {
       for (const seed of seeds) {
         const watcher = new StageViewBuilder();
         let layout: StageLayout | undefined;
-        let laidOut: Members | undefined;
+        let laidOut: ClusterMembers | undefined;
         tryEveryIntervention(protocol, seed, (run) => {
           const view = watcher.build(run);
           expect([...view.nodes.keys()]).toEqual(view.members.servers);

@@ -46,7 +46,7 @@ const light = <Key, Value extends Since>(known: Map<Key, Value>, key: Key, value
 };
 
 /** The parts of a run needed to compute highlights. */
-export type HighlightRun = Pick<Run, 'records' | 'eventCount'>;
+export type RunDataForStageHighlight = Pick<Run, 'records' | 'eventCount'>;
 
 /** Computes the stage's highlights incrementally as the run advances. */
 export class HighlightTracker {
@@ -61,7 +61,7 @@ export class HighlightTracker {
 
   /** Returns the current highlight. The endpoints of the selected `message` are always included. */
   highlightFor(
-    run: HighlightRun,
+    run: RunDataForStageHighlight,
     highlight: CausalHighlight,
     message: MessageId | null,
   ): StageHighlight {
@@ -104,7 +104,7 @@ export class HighlightTracker {
     this.#lightLink(ends, -1);
   }
 
-  #takeNew(run: HighlightRun, { event, direction, events }: CausalHighlight): void {
+  #takeNew(run: RunDataForStageHighlight, { event, direction, events }: CausalHighlight): void {
     switch (direction) {
       case 'past': {
         const end = Math.max(0, event - MAX_EVENTS_AWAY);
@@ -122,7 +122,7 @@ export class HighlightTracker {
     }
   }
 
-  #take({ records }: HighlightRun, index: number, selected: number): void {
+  #take({ records }: RunDataForStageHighlight, index: number, selected: number): void {
     const record = records.at(index);
     if (record === undefined) return;
     // The selected event is highlighted even before it happens.

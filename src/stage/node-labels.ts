@@ -1,10 +1,10 @@
 import { formatList } from '../kit/presentation/words.ts';
 import type { ClusterSummary } from '../session/view/cluster-summary.ts';
-import { type Cell, type Column, MAX_SLOTS } from '../session/view/columns.ts';
+import { MAX_SLOTS, type StorageCell, type StorageColumn } from '../session/view/columns.ts';
 import type { NodeId } from '../sim/data/identifiers.ts';
 import type { Copy } from '../sim/protocol/copies.ts';
 import type { Topology } from '../sim/protocol/topology.ts';
-import { cssColour, type Palette } from '../ui/epoch.ts';
+import { cssColour, type ValueHues } from '../ui/epoch.ts';
 import type { NodeAppearance } from './appearance.ts';
 import { copyText } from './chips/chip-text.ts';
 
@@ -70,7 +70,7 @@ const crowdRoleOf = (looks: readonly NodeAppearance[]): string | undefined => {
   return [...counts].find(([, count]) => count > looks.length / 2)?.[0];
 };
 
-const describeData = (id: NodeId, columns: readonly Column[]): string =>
+const describeData = (id: NodeId, columns: readonly StorageColumn[]): string =>
   columns
     .filter(({ cells }) => cells.has(id))
     .slice(0, MAX_SLOTS)
@@ -80,8 +80,8 @@ const describeData = (id: NodeId, columns: readonly Column[]): string =>
 
 const findColumn = (
   { columns }: ClusterSummary,
-  matches: (cell: Cell) => boolean,
-): Column | undefined => columns.find(({ cells }) => [...cells.values()].some(matches));
+  matches: (cell: StorageCell) => boolean,
+): StorageColumn | undefined => columns.find(({ cells }) => [...cells.values()].some(matches));
 
 const isWarning = ({ colour }: Copy): boolean => colour === 'caution' || colour === 'bad';
 
@@ -99,7 +99,7 @@ export const labelNodes = (
   looks: readonly NodeAppearance[],
   summary: ClusterSummary,
   topology: Topology | null,
-  palette: Palette,
+  palette: ValueHues,
 ): readonly (readonly [NodeId, NodeLabels])[] => {
   const isUniversal = isRoleUniversal(looks) && !summary.servers[0]?.description.stateLabel;
   const crowdRole = crowdRoleOf(looks);

@@ -1,4 +1,4 @@
-import { currentOutcome, type Proof, type Stop } from '../narration/index.ts';
+import { currentOutcome, type NarrationStop, type Proof } from '../narration/index.ts';
 import type { SessionState } from '../session/state.ts';
 import { borrowedStepOf } from '../session/story/story-state.ts';
 import { isSameValue } from '../sim/data/same-value.ts';
@@ -7,7 +7,11 @@ import { isSameValue } from '../sim/data/same-value.ts';
  * Returns the stop (a narrated moment of the run, such as a commit) that the current caption describes, or null. A
  * caption that an author wrote counts only if it is at the moment when a quorum decides, and names the deciding node.
  */
-export const describedOutcome = ({ pendingSeek, run, subject }: SessionState): Stop | null => {
+export const describedOutcome = ({
+  pendingSeek,
+  run,
+  subject,
+}: SessionState): NarrationStop | null => {
   if (run === null || pendingSeek !== null) return null;
   const step = borrowedStepOf(run);
   const outcome = step && isSameValue(subject, step.subject) ? step : currentOutcome(run);

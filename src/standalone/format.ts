@@ -44,7 +44,7 @@ export interface Manifest {
 }
 
 /** Built ES modules by file name. */
-export interface Program {
+export interface BuiltModules {
   readonly entry: string;
   readonly modules: Readonly<Record<string, string>>;
 }
@@ -52,7 +52,7 @@ export interface Program {
 /** Everything that an exported page runs and shows. */
 export interface Payload extends StandaloneStart {
   /** The scripts of the page and of its worker, by file name. Many serve both. */
-  readonly modules: Program['modules'];
+  readonly modules: BuiltModules['modules'];
   readonly pageEntry: string;
   readonly workerEntry: string;
   readonly workerModules: readonly string[];

@@ -1,13 +1,13 @@
 /* The only plain script of an exported file. Browsers load no modules from file://, so it runs them from blobs. */
 
 import { isBrowserSupported, OLD_BROWSER } from './browser-support.ts';
-import { PAYLOAD_ID, type Payload, type Program } from './format.ts';
+import { type BuiltModules, PAYLOAD_ID, type Payload } from './format.ts';
 import { createLinker, IMPORT_FUNCTION, toClassicScript } from './link-modules.ts';
 
 const scriptUrl = (code: string): string =>
   URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
 
-const run = ({ entry, modules }: Program): Promise<unknown> => {
+const run = ({ entry, modules }: BuiltModules): Promise<unknown> => {
   const link = createLinker(modules, scriptUrl);
   const load = async (name: string): Promise<unknown> => import(link(name));
   Object.assign(globalThis, { [IMPORT_FUNCTION]: load });
@@ -25,7 +25,7 @@ const readPayload = (): Promise<Payload> => {
 const runPage = async (): Promise<void> => {
   const { modules, pageEntry, workerEntry, workerModules, css, ...rest } = await readPayload();
   document.head.appendChild(document.createElement('style')).textContent = css;
-  const worker: Program = {
+  const worker: BuiltModules = {
     entry: workerEntry,
     modules: Object.fromEntries(
       Object.entries(modules).filter(([name]) => workerModules.includes(name)),

@@ -3,7 +3,7 @@ import { isTimeNext, printTime, readTime } from './time-text.ts';
 import { Reader, StorySyntaxError, tokenize } from './tokens.ts';
 
 /** The first line of a story. */
-export interface Heading {
+export interface StoryHeading {
   readonly id: string | null;
   readonly title: string | null;
   readonly opensAtMicros: Micros | null;
@@ -23,7 +23,7 @@ const isBare = (title: string): boolean =>
   !ID_AND_TITLE.test(title);
 
 /** Formats a heading. */
-export const printHeading = ({ id, title, opensAtMicros, endsAtMicros }: Heading): string => {
+export const printHeading = ({ id, title, opensAtMicros, endsAtMicros }: StoryHeading): string => {
   const times = [
     ...(opensAtMicros === null ? [] : [`opens ${printTime(opensAtMicros)}`]),
     ...(endsAtMicros === null ? [] : [`ends ${printTime(endsAtMicros)}`]),
@@ -83,7 +83,7 @@ export const idIn = (line: string): string | null =>
   ID_AND_TITLE.exec(line.replace(/^#+/, '').trim())?.[1] ?? null;
 
 /** Reads a heading, without its `#`. */
-export const readHeading = (line: string): Heading => {
+export const readHeading = (line: string): StoryHeading => {
   const times = findTimes(line);
   const { opens, ends } = readTimes(times?.[1] ?? '');
   const text = (line.slice(0, times?.index).trimEnd() + (times?.[2] ?? '')).trim();

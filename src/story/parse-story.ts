@@ -8,7 +8,7 @@ import { normalizeLineBreaks } from '../text/characters.ts';
 import { isCommentLine } from '../text/comments.ts';
 import { impliedClients } from './client-settings.ts';
 import { expectationsOf } from './expectation-text.ts';
-import { type Heading, idIn, isFullHeading, readHeading } from './heading.ts';
+import { idIn, isFullHeading, readHeading, type StoryHeading } from './heading.ts';
 import type { EmptyPart } from './settings.ts';
 import {
   libraryScenarios,
@@ -17,7 +17,13 @@ import {
   type StoryNotice,
   type StoryProblem,
 } from './story.ts';
-import { type Attempt, type Draft, emptyDraft, type Line, readLines } from './story-line.ts';
+import {
+  emptyDraft,
+  readLines,
+  type StoryParserState,
+  type StoryTextLine,
+  type TryParseLine,
+} from './story-line.ts';
 import { MissingLineError, StoryLimitError, StorySyntaxError } from './tokens.ts';
 import { type Vocabulary, vocabularyOf } from './vocabulary.ts';
 
@@ -65,16 +71,16 @@ const MAX_PROBLEMS = 100;
 
 const MISSING_HEADING = 'A story starts with a heading such as "# My story (ends 2 s)".';
 
-const linesOf = (text: string): readonly Line[] =>
+const linesOf = (text: string): readonly StoryTextLine[] =>
   normalizeLineBreaks(text)
     .split('\n')
     .map((line, place) => ({ number: place + 1, text: line.replace(/^[\s\u200b]+/, '').trimEnd() }))
     .filter((line) => line.text !== '' && !isCommentLine(line.text));
 
-const isHeading = ({ text }: Line): boolean => text.startsWith('#');
+const isHeading = ({ text }: StoryTextLine): boolean => text.startsWith('#');
 
 /** Removes the `#` lines that are comments and not headings. */
-const withoutHashComments = (lines: readonly Line[]): readonly Line[] => {
+const withoutHashComments = (lines: readonly StoryTextLine[]): readonly StoryTextLine[] => {
   const marked = lines.filter(isHeading);
   const full = marked.filter(({ text }) => isFullHeading(text));
   const headings = new Set(full.length > 0 ? full : marked.slice(0, 1));
@@ -85,14 +91,17 @@ const withoutHashComments = (lines: readonly Line[]): readonly Line[] => {
     : lines.filter((line) => !isHeading(line) || headings.has(line));
 };
 
-const expectationsIn = ({ items, rule }: Draft, vocabulary: Vocabulary): readonly Expectation[] => {
+const expectationsIn = (
+  { items, rule }: StoryParserState,
+  vocabulary: Vocabulary,
+): readonly Expectation[] => {
   const all = expectationsOf(items, vocabulary, rule?.isOff === true ? rule.breaks : null);
   return rule === null || all.some(({ verdict }) => verdict === rule.breaks)
     ? all
     : [...all, { verdict: rule.breaks, holds: !rule.isOff }];
 };
 
-const storyOf = (heading: Heading, draft: Draft, vocabulary: Vocabulary): Story => {
+const storyOf = (heading: StoryHeading, draft: StoryParserState, vocabulary: Vocabulary): Story => {
   const { id, title } = heading;
   const opensAtMicros = draft.opensAtMicros ?? heading.opensAtMicros;
   const endsAtMicros = draft.endsAtMicros ?? heading.endsAtMicros ?? MAX_RUN_MICROS;
@@ -140,12 +149,12 @@ interface ParsedParagraph {
 
 /** Parses one story and appends its errors to `problems`. Lines with errors are left out of the result. */
 const parseParagraph = (
-  lines: readonly Line[],
+  lines: readonly StoryTextLine[],
   vocabulary: Vocabulary,
   problems: StoryProblem[],
 ): ParsedParagraph | null => {
   const attemptAt =
-    ({ number }: Line, hint = ''): Attempt =>
+    ({ number }: StoryTextLine, hint = ''): TryParseLine =>
     (read) => {
       if (problems.length >= MAX_PROBLEMS) return;
       try {
@@ -168,7 +177,7 @@ const parseParagraph = (
   const draft = emptyDraft(first.number, vocabulary);
   readLines(rest, draft, vocabulary, attemptAt);
   for (const check of draft.checks) check();
-  let heading: Heading = { id: null, title: null, opensAtMicros: null, endsAtMicros: null };
+  let heading: StoryHeading = { id: null, title: null, opensAtMicros: null, endsAtMicros: null };
   attemptAt(first)(() => {
     heading = readHeading(first.text.replace(/^#+/, ''));
     if ((draft.endsAtMicros ?? heading.endsAtMicros) === null) {
@@ -198,8 +207,11 @@ const parseParagraph = (
  * Splits a text into stories at its headings. Reports text before the first heading and
  * duplicate IDs.
  */
-const paragraphsOf = (text: string, problems: StoryProblem[]): readonly (readonly Line[])[] => {
-  const paragraphs: Line[][] = [];
+const paragraphsOf = (
+  text: string,
+  problems: StoryProblem[],
+): readonly (readonly StoryTextLine[])[] => {
+  const paragraphs: StoryTextLine[][] = [];
   const ids = new Set<string>();
   for (const line of withoutHashComments(linesOf(text))) {
     if (isHeading(line)) {

@@ -1,7 +1,7 @@
 import type {
   Allowance,
   Challenge,
-  Move,
+  ChallengeMove,
   Protection,
   WinCondition,
 } from '../sim/scenario/challenge.ts';
@@ -13,7 +13,7 @@ import { printWord } from './tokens.ts';
 import { plainVocabulary, type Vocabulary } from './vocabulary.ts';
 
 /** Formats a move: `crash n1`, `wait 100 ms`. */
-export const printMove = (move: Move): string => {
+export const printMove = (move: ChallengeMove): string => {
   if (move.kind === 'step' || move.kind === 'finish') return move.kind;
   return move.kind === 'wait'
     ? `wait ${printTime(move.forMicros)}`

@@ -1,12 +1,12 @@
 import {
   type Allowance,
   type Challenge,
-  type Move,
+  type ChallengeMove,
   moveKinds,
   type Protection,
   type WinCondition,
 } from '../sim/scenario/challenge.ts';
-import { type ActionContext, readAction } from './action-words.ts';
+import { readAction, type StoryActionContext } from './action-words.ts';
 import { readExpectation } from './expectation-text.ts';
 import { isNodeNext, readNode } from './node-names.ts';
 import { readSetting } from './read-settings.ts';
@@ -15,7 +15,10 @@ import { type Reader, StorySyntaxError } from './tokens.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
 /** Reads one move, which may stand for several: `crash n1 n2`. */
-export const readMoves = (reader: Reader, context: ActionContext): readonly Move[] => {
+export const readMoves = (
+  reader: Reader,
+  context: StoryActionContext,
+): readonly ChallengeMove[] => {
   if (reader.take('step')) return [{ kind: 'step' }];
   if (reader.take('finish')) return [{ kind: 'finish' }];
   return reader.take('wait')
@@ -36,7 +39,7 @@ const readCondition = (reader: Reader, vocabulary: Vocabulary): WinCondition => 
   return { verdict: item.verdict, holds: item.holds };
 };
 
-const readAllowance = (reader: Reader, context: ActionContext): Allowance => {
+const readAllowance = (reader: Reader, context: StoryActionContext): Allowance => {
   const limit = reader.isNumberNext() && { limit: reader.whole('a limit from 1 to 500', 1, 500) };
   const moves: Allowance['moves'][number][] = [];
   do {
@@ -61,7 +64,11 @@ const readProtection = (reader: Reader, before: Protection, vocabulary: Vocabula
   return { parameters: { ...before.parameters, ...parameters } };
 };
 
-type ItemReader = (reader: Reader, before: Challenge, context: ActionContext) => Partial<Challenge>;
+type ItemReader = (
+  reader: Reader,
+  before: Challenge,
+  context: StoryActionContext,
+) => Partial<Challenge>;
 
 const readQuoted = (reader: Reader): string =>
   reader.peek()?.kind === 'text' ? reader.text('') : reader.fail('a sentence in quotes');

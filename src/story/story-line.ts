@@ -5,7 +5,7 @@ import type { Challenge } from '../sim/scenario/challenge.ts';
 import type { ScriptEntry } from '../sim/scenario/intervention.ts';
 import type { Caption, ExpectedValue } from '../sim/scenario/scenario.ts';
 import { MAX_SCRIPT_ENTRIES } from '../sim/scenario/scenario.ts';
-import { type ActionContext, actionVerbs, readAction } from './action-words.ts';
+import { actionVerbs, readAction, type StoryActionContext } from './action-words.ts';
 import { CHANGE_HINT, endsLikeProse, findChangeMistake, readChange } from './change-text.ts';
 import { type ExpectationItem, readExpectation } from './expectation-text.ts';
 import { readBoundary } from './heading.ts';
@@ -30,22 +30,22 @@ import {
   Reader,
   StoryLimitError,
   StorySyntaxError,
+  type StoryToken,
   splitAtCommas,
-  type Token,
   tokenize,
 } from './tokens.ts';
 import type { Vocabulary } from './vocabulary.ts';
 import { peekWorldRegion } from './world-settings.ts';
 
 /** A trimmed line of a story. */
-export interface Line {
+export interface StoryTextLine {
   /** Counted from 1. */
   readonly number: number;
   readonly text: string;
 }
 
 /** The parser's state for one story. */
-export interface Draft {
+export interface StoryParserState {
   readonly summary: string[];
   settings: StorySettings;
   readonly emptyParts: Set<EmptyPart>;
@@ -84,7 +84,7 @@ export interface Draft {
 }
 
 /** Creates the state for a story whose heading is on this line. */
-export const emptyDraft = (line: number, { defaultNodes = 5 }: Vocabulary): Draft => ({
+export const emptyDraft = (line: number, { defaultNodes = 5 }: Vocabulary): StoryParserState => ({
   summary: [],
   settings: { ...startingSettings, nodes: defaultNodes },
   emptyParts: new Set(),
@@ -109,29 +109,29 @@ export const emptyDraft = (line: number, { defaultNodes = 5 }: Vocabulary): Draf
 });
 
 /** Records the current line as the source of a part of the scenario. */
-const noteLine = ({ lines, line }: Draft, part: string) => {
+const noteLine = ({ lines, line }: StoryParserState, part: string) => {
   lines.settings[part] = line;
 };
 
-const keepNotices = (draft: Draft, { notices }: Reader): void => {
+const keepNotices = (draft: StoryParserState, { notices }: Reader): void => {
   for (const sentence of notices.splice(0))
     draft.notices.push({ line: draft.line, sentence, isError: true });
 };
 
 /** Calls `read` and records any syntax error against the current line. */
-export type Attempt = (read: () => void) => void;
+export type TryParseLine = (read: () => void) => void;
 
 type LineReader = (
-  tokens: readonly Token[],
-  draft: Draft,
-  attempt: Attempt,
+  tokens: readonly StoryToken[],
+  draft: StoryParserState,
+  attempt: TryParseLine,
   vocabulary: Vocabulary,
 ) => void;
 
 /** Reads every item of a list. Within a part, items are separated by "and" or by nothing. */
 const readItems = (
-  parts: readonly (readonly Token[])[],
-  attempt: Attempt,
+  parts: readonly (readonly StoryToken[])[],
+  attempt: TryParseLine,
   read: (reader: Reader) => void,
 ): void => {
   for (const part of parts) {
@@ -147,7 +147,7 @@ const readItems = (
 };
 
 /** A comma inside the keys of a workload, or the nodes of a region, does not end the setting. */
-const continuesSetting = (after: Reader, before: readonly Token[]): boolean =>
+const continuesSetting = (after: Reader, before: readonly StoryToken[]): boolean =>
   /^world$/i.test(before[0]?.text ?? '')
     ? peekWorldRegion(after) !== undefined || (isNodeNext(after) && isListedNodeNext(after))
     : /^regions?$/i.test(before[0]?.text ?? '')
@@ -157,7 +157,7 @@ const continuesSetting = (after: Reader, before: readonly Token[]): boolean =>
         !before.some(({ text }) => /^(?:every|prefers?|at)$/i.test(text));
 
 /** Nor does a comma between the servers that share a state: `disk n1, n2 {…}`. */
-const continuesDisk = (after: Reader, before: readonly Token[]): boolean =>
+const continuesDisk = (after: Reader, before: readonly StoryToken[]): boolean =>
   /^disk$/i.test(before[0]?.text ?? '') &&
   [1, 2].some((count) => peekNode(new Reader(before.slice(-count)))?.length === count) &&
   peekNode(after, after.keyword() === 'and' ? 1 : 0) !== null;
@@ -181,7 +181,7 @@ const splitSettings = (text: string, { parameters, phrases = {}, systemWords }: 
     findName(item[0]?.text ?? '', Object.keys(phrases)) ? item : normalizeSettings(item),
   );
 
-const addSettings = (draft: Draft, settings: StorySettings, line = draft.line): void => {
+const addSettings = (draft: StoryParserState, settings: StorySettings, line = draft.line): void => {
   draft.settings = mergeSettings(draft.settings, settings);
   for (const [part, values] of Object.entries(settings)) {
     draft.lines.settings[part] = line;
@@ -190,7 +190,7 @@ const addSettings = (draft: Draft, settings: StorySettings, line = draft.line): 
 };
 
 /** Adds the settings that a phrase stands for, unless the story has given one of them another value. */
-const addPhrase = (draft: Draft, settings: StorySettings, line: number): void => {
+const addPhrase = (draft: StoryParserState, settings: StorySettings, line: number): void => {
   const { nodes, disks = {} } = draft.settings;
   const twice = Object.keys(settings.disks ?? {}).find((id) => id in disks);
   if (twice !== undefined)
@@ -202,7 +202,12 @@ const addPhrase = (draft: Draft, settings: StorySettings, line: number): void =>
   addSettings(draft, settings, line);
 };
 
-const readWith = (text: string, draft: Draft, attempt: Attempt, vocabulary: Vocabulary): void =>
+const readWith = (
+  text: string,
+  draft: StoryParserState,
+  attempt: TryParseLine,
+  vocabulary: Vocabulary,
+): void =>
   readItems(splitSettings(text, vocabulary), attempt, (reader) => {
     draft.hasClientCount ||= /^clients?$/.test(reader.keyword() ?? '');
     const item = readSetting(reader, vocabulary, draft.settings);
@@ -228,7 +233,7 @@ const readWith = (text: string, draft: Draft, attempt: Attempt, vocabulary: Voca
 /** A comma continues an expected value before a number, or in a result before a word that is no property: `is A, B`. */
 const continuesValue =
   ({ properties = [] }: Vocabulary) =>
-  (after: Reader, before: readonly Token[]): boolean =>
+  (after: Reader, before: readonly StoryToken[]): boolean =>
     before.length < 200 &&
     before.slice(2, -1).some(({ text }) => text === 'is') &&
     (after.isNumberNext() ||
@@ -283,7 +288,7 @@ const readWithout: LineReader = (tokens, draft, attempt, { rules = [], propertie
     draft.rule = { id, breaks, isOff };
   });
 
-const addChange = (text: string, draft: Draft): void => {
+const addChange = (text: string, draft: StoryParserState): void => {
   const [blank, formula] = readChange(text);
   const { changes = {} } = draft.settings;
   if (Object.hasOwn(changes, blank))
@@ -311,7 +316,7 @@ const splitProtocolLine = (
 /** Adds the settings of a real system, beneath the story's own. Returns its protocol, or null for any other name. */
 const readSystem = (
   typed: string,
-  draft: Draft,
+  draft: StoryParserState,
   { protocols = [], systems = [] }: Vocabulary,
 ): string | null => {
   const system = systems.find(({ aliases = [], id, name }) =>
@@ -326,7 +331,11 @@ const readSystem = (
   return system.protocol;
 };
 
-const actionContext = (draft: Draft, vocabulary: Vocabulary, atMicros: Micros): ActionContext => {
+const actionContext = (
+  draft: StoryParserState,
+  vocabulary: Vocabulary,
+  atMicros: Micros,
+): StoryActionContext => {
   const earlier = () =>
     draft.script
       .filter((entry) => entry.atMicros <= atMicros)
@@ -352,7 +361,10 @@ const actionContext = (draft: Draft, vocabulary: Vocabulary, atMicros: Micros): 
 };
 
 /** Reads an action. If it fails at the bare name of a region, the error says how to write that. */
-const readActionIn = (reader: Reader, context: ActionContext): ReturnType<typeof readAction> => {
+const readActionIn = (
+  reader: Reader,
+  context: StoryActionContext,
+): ReturnType<typeof readAction> => {
   try {
     return readAction(reader, context);
   } catch (error) {
@@ -367,7 +379,7 @@ const readActionIn = (reader: Reader, context: ActionContext): ReturnType<typeof
 };
 
 /** Bounds what `all` and ranges expand to. */
-const checkLength = ({ script }: Draft): void => {
+const checkLength = ({ script }: StoryParserState): void => {
   if (script.length > MAX_SCRIPT_ENTRIES)
     throw new StoryLimitError(
       'With this line, the story has more than 2,000 actions. Shorten it, or split it into several.',
@@ -436,7 +448,7 @@ const readEvent: LineReader = (tokens, draft, attempt, vocabulary) => {
 
 /** Updates a stop, by default the last one. */
 const addToStop = (
-  { captions }: Draft,
+  { captions }: StoryParserState,
   update: (caption: Caption) => Partial<Caption>,
   index = captions.length - 1,
 ) => {
@@ -459,7 +471,7 @@ const readPoints: LineReader = (tokens, draft, attempt) =>
     }));
   });
 
-const readAwaits = (tokens: readonly Token[], draft: Draft) => {
+const readAwaits = (tokens: readonly StoryToken[], draft: StoryParserState) => {
   const reader = new Reader(tokens);
   const awaits = readAwaited(reader);
   reader.end('the condition');
@@ -506,7 +518,7 @@ const readAsk: LineReader = (tokens, draft, attempt, { properties = [] }) => {
   );
 };
 
-const readChoice = (tokens: readonly Token[], draft: Draft) => {
+const readChoice = (tokens: readonly StoryToken[], draft: StoryParserState) => {
   const reader = new Reader(tokens);
   const option = readOption(reader);
   reader.end('the reply');
@@ -521,7 +533,7 @@ const readChoice = (tokens: readonly Token[], draft: Draft) => {
   });
 };
 
-const readAfterwards = (tokens: readonly Token[], draft: Draft) => {
+const readAfterwards = (tokens: readonly StoryToken[], draft: StoryParserState) => {
   const reader = new Reader(tokens);
   draft.afterwards = reader.text('a sentence in quotes');
   reader.end('the sentence');
@@ -538,8 +550,8 @@ const readBoundaryLine =
 const readChallengeLine = (
   keyword: ChallengeKeyword,
   text: string,
-  draft: Draft,
-  attempt: Attempt,
+  draft: StoryParserState,
+  attempt: TryParseLine,
   vocabulary: Vocabulary,
 ): void => {
   let challenge = draft.challenge ?? { goal: '', conditions: [], allowances: [] };
@@ -580,7 +592,7 @@ const unknownLine = (text: string): StorySyntaxError => {
   return new StorySyntaxError(`Unknown keyword ${excerpt(first)}. ${hint}`);
 };
 
-const readSummary = (text: string, { summary }: Draft): void => {
+const readSummary = (text: string, { summary }: StoryParserState): void => {
   const last = summary.at(-1);
   if (text.startsWith('"')) {
     const [token, more] = tokenize(text);
@@ -611,10 +623,10 @@ const readers = {
 };
 
 const translated = (
-  tokens: readonly Token[],
-  draft: Draft,
+  tokens: readonly StoryToken[],
+  draft: StoryParserState,
   { translate }: Vocabulary,
-): readonly Token[] =>
+): readonly StoryToken[] =>
   tokens.map((token, index) => {
     if (translate === undefined || token.kind !== 'word') return token;
     const isValue = /^(?:is|lookup|=)$/i.test(tokens[index - 1]?.text ?? '');
@@ -625,9 +637,9 @@ const translated = (
 
 const readLine = (
   { kind, rest }: ClassifiedLine,
-  draft: Draft,
+  draft: StoryParserState,
   vocabulary: Vocabulary,
-  attempt: Attempt,
+  attempt: TryParseLine,
 ): void => {
   if (kind === 'unknown') throw unknownLine(rest);
   if (kind === 'description') readSummary(rest, draft);
@@ -651,16 +663,16 @@ const readLine = (
   }
 };
 
-const applyPhrases = ({ phrases }: Draft): void => {
+const applyPhrases = ({ phrases }: StoryParserState): void => {
   for (const apply of phrases.splice(0)) apply();
 };
 
 /** A sentence of the description can have the form of a change. It is one only if its blank and formula are valid. */
 const classifyChange = (
-  { number, text }: Line,
-  previous: Line | undefined,
+  { number, text }: StoryTextLine,
+  previous: StoryTextLine | undefined,
   change: ClassifiedLine,
-  draft: Draft,
+  draft: StoryParserState,
   vocabulary: Vocabulary,
 ): ClassifiedLine => {
   const continues = previous !== undefined && !endsSentence(previous.text);
@@ -678,10 +690,10 @@ const classifyChange = (
 
 /** Reads the lines after a heading into a draft. Settings go first, because `all` depends on them. */
 export const readLines = (
-  lines: readonly Line[],
-  draft: Draft,
+  lines: readonly StoryTextLine[],
+  draft: StoryParserState,
   vocabulary: Vocabulary,
-  attemptAt: (line: Line, hint?: string) => Attempt,
+  attemptAt: (line: StoryTextLine, hint?: string) => TryParseLine,
 ): void => {
   let inDescription = true;
   let inSentences = true;

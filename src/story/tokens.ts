@@ -3,7 +3,7 @@ import { NUMBER_WORDS, withDecimalPoint } from '../text/numbers.ts';
 import { findName, unknownName } from './names.ts';
 
 /** A token: a bare word, a quoted string, a JSON object or array, or a symbol. */
-export type Token =
+export type StoryToken =
   | { readonly kind: 'word'; readonly text: string }
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'json'; readonly text: string; readonly value: unknown }
@@ -91,9 +91,9 @@ const parseJson = (text: string): unknown => {
  */
 export const tokenize = (
   line: string,
-  readItem?: (item: string) => readonly Token[] | undefined,
-): readonly Token[] => {
-  const tokens: Token[] = [];
+  readItem?: (item: string) => readonly StoryToken[] | undefined,
+): readonly StoryToken[] => {
+  const tokens: StoryToken[] = [];
   let offset = 0;
   const match = (pattern: RegExp): RegExpExecArray | null => {
     pattern.lastIndex = offset;
@@ -115,7 +115,7 @@ export const tokenize = (
     }
     return text;
   };
-  const readTokens = (character: string): readonly Token[] => {
+  const readTokens = (character: string): readonly StoryToken[] => {
     if (readItem && (tokens.at(-1)?.text ?? ',') === ',') {
       const [item = ''] = line.slice(offset).split(',', 1);
       const own = readItem(item);
@@ -207,10 +207,10 @@ const normalizeKeyword = (text: string): string =>
 
 /** Splits tokens at commas, except where `continues` finds that a list goes on. Omits empty parts at the end. */
 export const splitAtCommas = (
-  tokens: readonly Token[],
-  continues: (after: Reader, before: readonly Token[]) => boolean = () => false,
-): readonly (readonly Token[])[] => {
-  const parts: Token[][] = [[]];
+  tokens: readonly StoryToken[],
+  continues: (after: Reader, before: readonly StoryToken[]) => boolean = () => false,
+): readonly (readonly StoryToken[])[] => {
+  const parts: StoryToken[][] = [[]];
   tokens.forEach((token, index) => {
     const part = parts.at(-1) ?? [];
     const isComma = token.kind === 'sign' && token.text === ',';
@@ -227,10 +227,10 @@ const NUMBER = /^-?(?:\d+(?:[.,]\d+)?|\.\d+)(?:e[+-]?\d+)?$/;
 export class Reader {
   /** Sentences about what was read in a way that the author may not have meant. */
   readonly notices: string[] = [];
-  readonly #tokens: Token[];
+  readonly #tokens: StoryToken[];
   #index = 0;
 
-  constructor(tokens: readonly Token[]) {
+  constructor(tokens: readonly StoryToken[]) {
     this.#tokens = [...tokens];
   }
 
@@ -248,7 +248,7 @@ export class Reader {
   }
 
   /** Returns the next token, or one further ahead; null at the end. */
-  peek(ahead = 0): Token | null {
+  peek(ahead = 0): StoryToken | null {
     return this.#tokens[this.#index + ahead] ?? null;
   }
 
@@ -273,7 +273,7 @@ export class Reader {
   }
 
   /** Inserts tokens to be read next. */
-  insert(tokens: readonly Token[]): void {
+  insert(tokens: readonly StoryToken[]): void {
     this.#tokens.splice(this.#index, 0, ...tokens);
   }
 
@@ -286,11 +286,15 @@ export class Reader {
   splitWord(pattern: RegExp, accepts: (first: string) => boolean = () => true): void {
     const pieces = this.keyword()?.match(pattern) ?? [];
     if (pieces.length < 2 || pieces.length > 12 || !accepts(pieces[0] ?? '')) return;
-    this.#tokens.splice(this.#index, 1, ...pieces.map((text): Token => ({ kind: 'word', text })));
+    this.#tokens.splice(
+      this.#index,
+      1,
+      ...pieces.map((text): StoryToken => ({ kind: 'word', text })),
+    );
   }
 
   /** Consumes any token. `what` describes it for the error message. */
-  next(what: string): Token {
+  next(what: string): StoryToken {
     const token = this.peek() ?? this.fail(what);
     this.#index++;
     return token;

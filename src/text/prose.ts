@@ -5,7 +5,7 @@ interface Write {
 }
 
 /** A part of a sentence: the author's words, or a user's value, which no code may change or translate. */
-export interface Segment {
+export interface ProseSegment {
   readonly text: string;
   /** Its index in the sentence. */
   readonly start: number;
@@ -24,19 +24,19 @@ const LOOKS_LIKE_PROSE = /^(?:[aAI]|no|[Yy]our(?: (?:write|read|request))?|[\d\p
  * Separates the values in a protocol's sentence from its words. Protocols return plain strings, so this is the one
  * place that finds where a value ends. A value that follows its key, as in `x=Dr. No`, includes the key.
  */
-export const segmentsOf = (text: string, writes: readonly Write[]): readonly Segment[] => {
+export const segmentsOf = (text: string, writes: readonly Write[]): readonly ProseSegment[] => {
   const forms = writes
     .filter(({ value }) => text.includes(value))
     .flatMap(({ key, value }) => [
       ...(key === '' ? [] : [`${key}=${value}`]),
       ...(LOOKS_LIKE_PROSE.test(value) ? [] : [value]),
     ]);
-  const found: Segment[] = [];
+  const found: ProseSegment[] = [];
   for (const form of new Set(forms))
     for (let start = text.indexOf(form); start >= 0; start = text.indexOf(form, start + 1))
       if (!isInsideWord(text, start) && !isInsideWord(text, start + form.length))
         found.push({ text: form, start, isValue: true });
-  const segments: Segment[] = [];
+  const segments: ProseSegment[] = [];
   let start = 0;
   for (const value of found.sort((a, b) => a.start - b.start || b.text.length - a.text.length)) {
     if (value.start < start) continue;

@@ -15,7 +15,7 @@ import { measureDiagram } from './bench/diagram.ts';
 import { measureDrag } from './bench/drag.ts';
 import { measureDrawing } from './bench/drawing.ts';
 import { figureTable } from './bench/figure-table.ts';
-import { measureFirstLoads, type Site } from './bench/first-load.ts';
+import { type BuiltSite, measureFirstLoads } from './bench/first-load.ts';
 import { measureHourPage } from './bench/hour-page.ts';
 import { measurePresented, type PresentedOptions } from './bench/presented.ts';
 import { measureRendering } from './bench/rendering.ts';
@@ -94,7 +94,7 @@ const measureInNode = (
 
 const measureSites = async (
   asked: readonly string[],
-  sites: readonly Site[],
+  sites: readonly BuiltSite[],
   presented: PresentedOptions,
 ): Promise<void> => {
   if (asked.includes('size')) print(firstLoadTable(await measureFirstLoads(sites)));
@@ -131,7 +131,7 @@ const measureSites = async (
   for (const failure of results.flatMap(({ failures }) => failures)) print(`${failure}\n`);
 };
 
-const findSite = (name: string): Site => {
+const findSite = (name: string): BuiltSite => {
   const folder = resolve(name);
   if (existsSync(join(folder, 'index.html'))) return { name, folder };
   throw new ToolingError(`${folder} is not a built site. Name a folder such as dist.`);

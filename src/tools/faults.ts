@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { Argument } from 'commander';
 import { parseScriptArguments } from '../cli/script-arguments.ts';
 import { exitOnOutputError } from '../cli/standard-output.ts';
-import type { Fault } from './faults/fault.ts';
+import type { PlantedFault } from './faults/fault.ts';
 import { faults } from './faults/list.ts';
 import { runTests } from './faults/run-tests.ts';
 import { linkPath } from './tooling/link-path.ts';
@@ -51,7 +51,7 @@ export default mergeConfig(base, { test: { setupFiles: ['./no-shrinking.ts'] } }
 );
 
 /** Returns why a fault was not caught, or null if it was. */
-const whyMissed = async (fault: Fault): Promise<string | null> => {
+const whyMissed = async (fault: PlantedFault): Promise<string | null> => {
   const { file, find, replace } = fault;
   const path = join(copy, file);
   const original = readFileSync(path, 'utf8');

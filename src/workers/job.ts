@@ -19,7 +19,7 @@ export interface JobContext<Progress> {
 }
 
 /** A long computation. */
-export type Work<Input, Progress, Result> = (
+export type LongComputation<Input, Progress, Result> = (
   input: Input,
   context: JobContext<Progress>,
 ) => Promise<Result>;
@@ -34,7 +34,7 @@ export interface JobState<Input, Progress, Result> {
 }
 
 /** Runs a computation for one input at a time. */
-export interface Job<Input, Progress, Result> {
+export interface SingleInputJob<Input, Progress, Result> {
   readonly store: StoreApi<JobState<Input, Progress, Result>>;
   /** Cancels the previous input and starts this one. Resolves when it ends, fails or is cancelled. */
   readonly start: (input: Input) => Promise<void>;
@@ -43,8 +43,8 @@ export interface Job<Input, Progress, Result> {
 
 /** Creates an idle job. */
 export const createJob = <Input, Progress, Result>(
-  work: Work<Input, Progress, Result>,
-): Job<Input, Progress, Result> => {
+  work: LongComputation<Input, Progress, Result>,
+): SingleInputJob<Input, Progress, Result> => {
   type State = JobState<Input, Progress, Result>;
   const store = createStore<State>(() => ({ status: 'idle' }));
   const owner = createOwner();

@@ -6,7 +6,7 @@ import { requirementTitle } from './requirements.ts';
 import { findStall, STALL } from './stall.ts';
 
 /** How a run breaks a changed algorithm. */
-export interface Failure {
+export interface ChangedAlgorithmFailure {
   readonly kind: 'unsafe' | 'stalled';
   /** The violated requirement, or `Stops answering`. */
   readonly title: string;
@@ -35,7 +35,7 @@ export const judgeStall = ({ nowMicros, protocol, scenario }: Run): PropertyVerd
 };
 
 /** Returns the first requirement that a changed run has violated so far, or else its stall, or null. */
-export const findFailure = (run: Run): Failure | null => {
+export const findFailure = (run: Run): ChangedAlgorithmFailure | null => {
   const { nowMicros, protocol } = run;
   const properties = [...protocol.monitors.map(({ id }) => id), 'linearizable', 'no-lost-writes'];
   const [violated] = judgeRun(run, { properties })

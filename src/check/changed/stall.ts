@@ -13,7 +13,7 @@ import { World } from '../../sim/world/world.ts';
 export const STALL = 'keeps-answering';
 
 /** A request that a changed algorithm does not serve, although the original does. */
-export interface Stall {
+export interface UnservedRequest {
   readonly request: OperationRecord;
   /** When the client gave up, was refused, or had waited for the whole deadline. */
   readonly atMicros: Micros;
@@ -120,7 +120,7 @@ const describeSilence = ({ client, operation }: OperationRecord): string =>
  * Returns the request at which a changed algorithm stops answering after the script's last action, or null.
  * It simulates both algorithms beyond the end of the scenario.
  */
-export const findStall = (protocol: Protocol, given: Scenario): Stall | null => {
+export const findStall = (protocol: Protocol, given: Scenario): UnservedRequest | null => {
   if (!isChanged(given)) return null;
   const scenario = { ...given, script: given.script.toSorted((a, b) => a.atMicros - b.atMicros) };
   const settledMicros = scenario.script.at(-1)?.atMicros ?? 0;

@@ -1,6 +1,6 @@
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { NodeState } from '../../sim/run/record.ts';
-import type { Copy, CopyReader } from './copies.ts';
+import type { CopyReader, ServerStorageSnapshot } from './copies.ts';
 
 /** A write to a register, and the state of the server that acknowledged it. */
 export interface Acknowledgement {
@@ -12,7 +12,7 @@ export interface Acknowledgement {
 interface DiscardSearch {
   /** The last two acknowledgements of each key. */
   readonly latest: readonly (readonly Acknowledgement[])[];
-  readonly survivors: readonly Copy[];
+  readonly survivors: readonly ServerStorageSnapshot[];
   readonly reader: CopyReader;
 }
 

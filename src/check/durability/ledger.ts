@@ -4,12 +4,12 @@ import { SharedMap } from '../../sim/data/shared-map.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { describeAcknowledgement, describeMicros } from '../describe.ts';
 import type { HistoryOperation } from '../history.ts';
-import type { Copy, Leader } from './copies.ts';
+import type { Leader, ServerStorageSnapshot } from './copies.ts';
 import type { Acknowledgement } from './discarded-write.ts';
 import { keyTypeOf, writtenBy } from './missing-writes.ts';
 
 /** Acknowledged writes of one key that the servers no longer reflect. */
-export interface Loss {
+export interface LostKeyWrites {
   readonly operations: readonly string[];
   readonly sentence: string;
   /** The clause of that sentence that says how the first write was lost. */
@@ -26,9 +26,9 @@ export interface Ledger {
   /** The writes that may have taken effect, without those that a checked write has replaced. */
   writes: HistoryOperation[];
   /** The last event at which the key was checked or a write of it was acknowledged. */
-  since: Moment;
+  since: EventMoment;
   /** The server that acknowledged the latest write, if its store showed that write. */
-  witness: Pick<Copy, 'id' | 'incarnation'> | null;
+  witness: Pick<ServerStorageSnapshot, 'id' | 'incarnation'> | null;
   /** The last two writes that had a witness. */
   latest: readonly Acknowledgement[];
   /** Whether a write has ever been found on a server. Otherwise the encoding may hide them. */
@@ -39,20 +39,20 @@ export interface Ledger {
   valueCounts: SharedMap<string | null, number>;
   /** A loss that is withdrawn if the writes reappear, and the writes known when it was found. */
   open: {
-    readonly loss: Loss;
+    readonly loss: LostKeyWrites;
     readonly writes: readonly HistoryOperation[];
     readonly isOverwritten: boolean;
   } | null;
-  final: readonly Loss[];
+  final: readonly LostKeyWrites[];
   uncheckedReason: string | null;
   readonly acknowledgers: Set<NodeId | null>;
 }
 
 /** An event of the run, and its time. */
-export type Moment = Pick<Loss, 'atEvent' | 'atMicros'>;
+export type EventMoment = Pick<LostKeyWrites, 'atEvent' | 'atMicros'>;
 
 /** Returns the ledger of a key that has no writes yet. */
-export const createLedger = (key: string, since: Moment): Ledger => ({
+export const createLedger = (key: string, since: EventMoment): Ledger => ({
   key,
   writes: [],
   since,
@@ -88,9 +88,9 @@ export const overdueLoss = (
   write: HistoryOperation,
   place: string,
   operations: readonly string[],
-  { atEvent, atMicros }: Moment,
+  { atEvent, atMicros }: EventMoment,
   dueAtMicros: Micros,
-): Loss => ({
+): LostKeyWrites => ({
   operations,
   sentence: `${describeAcknowledgement(write)}, but after the deadline for convergence, ${describeMicros(dueAtMicros)}, ${place}.`,
   cause: place,

@@ -5,7 +5,7 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Monitor } from '../../sim/protocol/monitor.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import type { Finding, Run } from '../../sim/run/run.ts';
+import type { MonitorFinding, Run } from '../../sim/run/run.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import { type CheckResult, toCheckResult } from '../check-result.ts';
 import { count } from '../describe.ts';
@@ -15,7 +15,7 @@ import { storeOf } from '../replicas/replica-history.ts';
 import { detectsLostWrites, guarantorOf } from '../run/guarantees.ts';
 import { clientHistoryOf } from '../run/run-history.ts';
 import { describeLeftOut } from '../verdict.ts';
-import type { Copy, CopyReader } from './copies.ts';
+import type { CopyReader, ServerStorageSnapshot } from './copies.ts';
 import { describeDiscardedWrite } from './discarded-write.ts';
 import { DurabilityWatch } from './durability-watch.ts';
 import { findLostWrites, judgeLostWrites, type ReplicaState } from './lost-writes.ts';
@@ -47,7 +47,10 @@ export const toStore = (
     : storeOf(replica, id);
 
 /** Returns a server's declared store, or null if it has none. A crashed server keeps its last one. */
-const declaredStoreOf = (protocol: Protocol, { id, state }: Copy): ReplicaState | null => {
+const declaredStoreOf = (
+  protocol: Protocol,
+  { id, state }: ServerStorageSnapshot,
+): ReplicaState | null => {
   const { replica, stores } = protocol.describeNode(state);
   if (stores === undefined && replica === undefined) return null;
   const found =
@@ -68,7 +71,7 @@ const reportedLossOf = ({
   eventCount,
   operations,
   protocol,
-}: ReadableRun): Finding | undefined => {
+}: ReadableRun): MonitorFinding | undefined => {
   const findings = broken.filter(({ atEvent }) => atEvent < eventCount);
   if (protocol.monitors.some(detectsLostWrites))
     return findings.find(({ monitor }) => detectsLostWrites(monitor));
@@ -130,7 +133,7 @@ type Violated = Extract<CheckResult, { kind: 'violated' }>;
 /** Returns the writes that a server has queued for another, or holds back, as if it had applied them. */
 const queuedIn = (
   reader: CopyReader,
-  copy: Copy,
+  copy: ServerStorageSnapshot,
   writes: readonly HistoryOperation[],
 ): readonly ReplicaState[] => {
   const running = reader.asRunning(copy) ?? copy;

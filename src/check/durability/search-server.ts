@@ -2,7 +2,7 @@ import { operationIdOf } from '../../sim/data/identifiers.ts';
 import { isObject } from '../../sim/data/type-guards.ts';
 import { SNAPSHOT_FIELDS } from '../../sim/machine/statechart.ts';
 import type { HistoryOperation } from '../history.ts';
-import type { Copy, CopyReader } from './copies.ts';
+import type { CopyReader, ServerStorageSnapshot } from './copies.ts';
 import { statedValueOf } from './held-writes.ts';
 import { valuesStoredWith } from './stored-values.ts';
 import { writtenValues } from './written-values.ts';
@@ -29,7 +29,7 @@ const requestOf = (entry: object): string | null => {
 };
 
 /** Returns a running server's variables, or a crashed one's disk. The fields are null unless that is a record. */
-const contentOf = ({ disk, state, status }: Copy) => {
+const contentOf = ({ disk, state, status }: ServerStorageSnapshot) => {
   const whole = status === 'up' ? state.context : disk;
   const fields =
     isObject(whole) && !(Symbol.iterator in whole)
@@ -40,7 +40,7 @@ const contentOf = ({ disk, state, status }: Copy) => {
 
 const searchContent = (
   { fields, whole }: ReturnType<typeof contentOf>,
-  { status }: Pick<Copy, 'status'>,
+  { status }: Pick<ServerStorageSnapshot, 'status'>,
   { isInStore, isOnlyKey, key, writes }: ServerSearch,
   excluded?: ReadonlySet<unknown>,
 ): ReadonlySet<string> => {
@@ -74,14 +74,14 @@ const searchContent = (
  * protocol that does not declare the writes that it holds.
  */
 export const searchServer = (
-  copy: Copy,
+  copy: ServerStorageSnapshot,
   search: ServerSearch,
   excluded?: ReadonlySet<unknown>,
 ): ReadonlySet<string> => searchContent(contentOf(copy), copy, search, excluded);
 
 /** Like `searchServer`, by the name of each variable. */
 export const searchEachVariable = (
-  copy: Copy,
+  copy: ServerStorageSnapshot,
   search: ServerSearch,
 ): ReadonlyMap<string, ReadonlySet<string>> =>
   new Map(
@@ -98,7 +98,7 @@ export const searchMessage = (message: object, search: ServerSearch): ReadonlySe
 /** Like `searchServer`, in only what a user's protocol declares as a running server's data. */
 export const searchDeclared = (
   reader: CopyReader,
-  running: Copy,
+  running: ServerStorageSnapshot,
   search: ServerSearch,
 ): ReadonlySet<string> =>
   searchContent({ whole: null, fields: reader.declaredVariablesOf(running) }, running, search);
@@ -110,7 +110,7 @@ export const searchDeclared = (
  */
 export const searchOtherVariables = (
   reader: CopyReader,
-  running: Copy,
+  running: ServerStorageSnapshot,
   { id, operation }: HistoryOperation,
   search: ServerSearch,
 ): ReadonlySet<string> | null => {

@@ -6,7 +6,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { type Deadline, deadlineAfter, initialDeadline } from '../replicas/deadline.ts';
-import type { Copy } from './copies.ts';
+import type { ServerStorageSnapshot } from './copies.ts';
 import { type Timers, type TrialRead, timersAfter, tryReads } from './trial-reads.ts';
 
 const NO_TIMERS: Timers = new Map();
@@ -62,7 +62,11 @@ export class UserCluster {
   }
 
   /** Returns what reads of a key would return at some running or restarted servers, on a healed network. */
-  read(running: readonly Copy[], read: TrialRead, nowMicros: Micros): readonly ListedValue[] {
+  read(
+    running: readonly ServerStorageSnapshot[],
+    read: TrialRead,
+    nowMicros: Micros,
+  ): readonly ListedValue[] {
     const name = `${read.stopsAtFirst} ${read.key}`;
     const variables = running.map(({ state }) => state.context);
     const known = this.#replies.get(name);

@@ -16,9 +16,9 @@ import {
   type HistoryOperation,
   historyUntil,
   isWrite,
+  type KeyOperationResult,
   keysOf,
   precedesInRealTime,
-  type Result,
   stillOpen,
 } from '../history.ts';
 import { isElement } from '../key-view.ts';
@@ -130,7 +130,7 @@ const byValue = (one: string, other: string): number =>
 type Kept = string | null | readonly string[];
 type Found = Kept | number;
 
-const resultOf = (found: Found): Result => {
+const resultOf = (found: Found): KeyOperationResult => {
   if (typeof found === 'number') return { kind: 'number', value: found };
   return typeof found === 'string' || found === null
     ? { kind: 'value', value: found }

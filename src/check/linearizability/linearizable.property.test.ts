@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { judgeSequential } from '../consistency/sequential.ts';
-import { type HistoryOperation, historyUntil, type Operation } from '../history.ts';
+import { type HistoryOperation, historyUntil, type KeyOperation } from '../history.ts';
 import { relaxInTime } from '../minimal.ts';
 import {
   isLinearizableByBruteForce,
@@ -14,7 +14,7 @@ import type { ModelName } from './models.ts';
 
 const RUNS = { numRuns: 1500 };
 
-const CASES: readonly (readonly [ModelName, string, readonly Operation['kind'][]])[] = [
+const CASES: readonly (readonly [ModelName, string, readonly KeyOperation['kind'][]])[] = [
   ['register', 'puts and gets', ['put', 'get']],
   ['cas-register', 'with compare-and-swap', ['put', 'get', 'get', 'cas']],
   ['key-value', 'of every kind', ['put', 'get', 'get', 'cas', 'append', 'delete']],

@@ -11,11 +11,11 @@ import {
 } from '../history.ts';
 import { firstViolationTime, relaxInTime, responseTimes, smallestSet } from '../minimal.ts';
 import type {
+  CheckerViolation,
   CriterionVerdict,
   EffectPoint,
   OrderEdge,
   UncheckedKey,
-  Violation,
 } from '../verdict.ts';
 import { type Contradiction, findContradiction } from './contradiction.ts';
 import {
@@ -77,7 +77,7 @@ export type KeyJudgement =
       readonly kind: 'violated';
       /** Returns the time of the violating response. Like the other functions here, it is lazy. */
       readonly brokenAtMicros: () => number;
-      readonly violation: () => Violation;
+      readonly violation: () => CheckerViolation;
       /**
        * Returns a witness for the history just before the violation, or null if the budget runs
        * out.
@@ -458,7 +458,7 @@ const explainKey = (
     const decision = search(before);
     return decision.kind === 'ordered' ? effectsOf(before, decision.order) : null;
   });
-  const violation = memoize((): Violation => {
+  const violation = memoize((): CheckerViolation => {
     const atMicros = brokenAtMicros();
     const onItsFace = contradiction();
     const startsSo = (start: string): boolean =>

@@ -1,5 +1,5 @@
 import { elementsOf } from '../../sim/clients/elements.ts';
-import type { HistoryOperation, Operation } from '../history.ts';
+import type { HistoryOperation, KeyOperation } from '../history.ts';
 import { type CompiledModel, isOk, numbering, observesOnly, REFUSED } from './compiled-model.ts';
 import { compileStrings, type StringEncoding } from './string-model.ts';
 
@@ -33,7 +33,7 @@ export const MODEL_NAMES: readonly ModelName[] = [
   'set',
 ];
 
-const KINDS: Readonly<Record<ModelName, readonly Operation['kind'][]>> = {
+const KINDS: Readonly<Record<ModelName, readonly KeyOperation['kind'][]>> = {
   'key-value': ['put', 'get', 'cas', 'append', 'insertAt', 'deleteAt', 'add', 'delete'],
   register: ['put', 'get', 'delete'],
   'cas-register': ['put', 'get', 'cas', 'delete'],
@@ -88,7 +88,7 @@ export const whyNotInModel = (model: ModelName, record: HistoryOperation): strin
 
 /** Infers a key's model from its operations and responses. */
 export const inferModel = (operations: readonly HistoryOperation[]): ModelName => {
-  const kinds = new Set<Operation['kind']>();
+  const kinds = new Set<KeyOperation['kind']>();
   for (const { operation } of operations) kinds.add(operation.kind);
   if (kinds.has('insert')) return 'set';
   if (kinds.has('add') && [...kinds].every((kind) => KINDS.counter.includes(kind)))
@@ -395,7 +395,7 @@ const compileSet = (operations: readonly HistoryOperation[]): CompiledModel => {
   };
   const steps = operations.map(transition);
   const everShown = new Set(reads.flatMap((list) => [...list.members]));
-  const neverShown = (operation: Operation): boolean =>
+  const neverShown = (operation: KeyOperation): boolean =>
     operation.kind === 'get' ||
     (operation.kind === 'insert' && !everShown.has(members.numberOf(operation.value)));
   const commits = operations.map(

@@ -4,7 +4,7 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { ServiceEvent } from './service-events.ts';
 
 /** A period of virtual time. */
-export interface Interval {
+export interface TimeInterval {
   readonly fromMicros: Micros;
   readonly untilMicros: Micros;
 }
@@ -14,7 +14,7 @@ export interface ClientUnavailability {
   readonly client: NodeId;
   readonly micros: Micros;
   /** In time order, and never adjacent. */
-  readonly spells: readonly Interval[];
+  readonly spells: readonly TimeInterval[];
 }
 
 /** The periods without service, per client and in total. */
@@ -29,9 +29,9 @@ export interface Unavailability {
 
 /** Tracks one client's waiting periods, which may span several operations. */
 class Waiting {
-  readonly #spells: Interval[] = [];
+  readonly #spells: TimeInterval[] = [];
   /** The periods since the last success in which an operation was pending. */
-  #waits: Interval[] = [];
+  #waits: TimeInterval[] = [];
   #openSince: Micros | null = null;
   #wasLetDown = false;
   /** Whether the pending operation is excluded from the measurement. */
@@ -81,7 +81,7 @@ class Waiting {
   }
 
   /** Returns the periods without service, assuming no further events up to a time. */
-  spellsUntil(micros: Micros): readonly Interval[] {
+  spellsUntil(micros: Micros): readonly TimeInterval[] {
     if (!this.#wasLetDown && !this.#isOverdue(micros)) return this.#spells;
     const open =
       this.#openSince === null ? [] : [{ fromMicros: this.#openSince, untilMicros: micros }];
@@ -89,12 +89,12 @@ class Waiting {
   }
 }
 
-const lengthOf = (spells: readonly Interval[]): Micros =>
+const lengthOf = (spells: readonly TimeInterval[]): Micros =>
   spells.reduce((total, { fromMicros, untilMicros }) => total + untilMicros - fromMicros, 0);
 
 /** Sorts periods by time and merges adjacent ones. */
-const joined = (spells: readonly Interval[]): readonly Interval[] => {
-  const result: Interval[] = [];
+const joined = (spells: readonly TimeInterval[]): readonly TimeInterval[] => {
+  const result: TimeInterval[] = [];
   for (const spell of [...spells].sort((one, other) => one.fromMicros - other.fromMicros)) {
     const last = result.at(-1);
     if (last === undefined || last.untilMicros < spell.fromMicros) {
@@ -110,7 +110,10 @@ const joined = (spells: readonly Interval[]): readonly Interval[] => {
 };
 
 /** Intersects two sorted lists of non-overlapping periods. */
-const common = (one: readonly Interval[], other: readonly Interval[]): readonly Interval[] =>
+const common = (
+  one: readonly TimeInterval[],
+  other: readonly TimeInterval[],
+): readonly TimeInterval[] =>
   one.flatMap((spell) =>
     other.flatMap((second) => {
       const fromMicros = Math.max(spell.fromMicros, second.fromMicros);

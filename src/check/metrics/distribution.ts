@@ -1,5 +1,5 @@
 /** A sample size and three nearest-rank statistics, each of which occurs in the sample. */
-export interface Distribution {
+export interface SampleStatistics {
   readonly count: number;
   readonly p50: number;
   readonly p95: number;
@@ -7,7 +7,7 @@ export interface Distribution {
 }
 
 /** Summarises a sample. Returns null if it is empty. */
-export const distributionOf = (values: readonly number[]): Distribution | null => {
+export const distributionOf = (values: readonly number[]): SampleStatistics | null => {
   const sorted = [...values].sort((one, other) => one - other);
   const rank = (share: number): number =>
     sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)] ?? 0;

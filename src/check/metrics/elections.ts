@@ -32,7 +32,7 @@ export interface LeaderlessPeriod {
 }
 
 /** A server becoming leader, or leader of a new epoch. */
-export interface Election {
+export interface LeaderChange {
   readonly atMicros: Micros;
   readonly atEvent: number;
   readonly leader: NodeId;
@@ -43,7 +43,7 @@ export interface Election {
 
 /** A run's elections and its periods without a leader. */
 export interface Leadership {
-  readonly elections: readonly Election[];
+  readonly elections: readonly LeaderChange[];
   readonly leaderless: readonly LeaderlessPeriod[];
 }
 
@@ -66,7 +66,7 @@ const noClaim: Claim = { leads: false, epoch: null };
  * highest epoch that any server has led, and reaches a quorum in both directions.
  */
 export class LeadershipLog {
-  readonly elections: Election[] = [];
+  readonly elections: LeaderChange[] = [];
   readonly #spells: LeaderlessPeriod[] = [];
   /** Quorums depend on membership and roles, which a head count does not show. */
   readonly #states = new Map<NodeId, NodeState>();

@@ -1,12 +1,12 @@
 import type { OperationRecord } from '../../sim/clients/operation.ts';
-import { type Distribution, distributionOf } from './distribution.ts';
+import { distributionOf, type SampleStatistics } from './distribution.ts';
 
 /** Client operations of one outcome. */
 export interface OutcomeLatency {
   readonly outcome: OperationRecord['outcome'];
   readonly count: number;
   /** From invocation to reply or abandonment. Null for pending operations, or if there are none. */
-  readonly latencyMicros: Distribution | null;
+  readonly latencyMicros: SampleStatistics | null;
 }
 
 const outcomes = ['ok', 'fail', 'unknown', 'open'] as const;

@@ -4,7 +4,7 @@ import { Cluster } from '../../sim/run/cluster.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 
 /** A connected component of servers. */
-export interface Side {
+export interface ConnectedServers {
   readonly servers: readonly NodeId[];
   /** The number of running servers. */
   readonly live: number;
@@ -16,7 +16,7 @@ export interface Partition {
   readonly fromEvent: number;
   readonly fromMicros: Micros;
   /** A fully connected cluster has one side. */
-  readonly sides: readonly Side[];
+  readonly sides: readonly ConnectedServers[];
   /** The number of members, running or not. */
   readonly total: number;
 }
@@ -30,7 +30,7 @@ export type LinksAmong = (
  * Returns the groups of servers connected by links that are open in at least one direction. Takes
  * time linear in the number of servers and disconnected pairs.
  */
-export const sidesOf = (cluster: Cluster, linksAmong?: LinksAmong): readonly Side[] => {
+export const sidesOf = (cluster: Cluster, linksAmong?: LinksAmong): readonly ConnectedServers[] => {
   const sideOf = new Map<NodeId, number>();
   let apart = cluster.servers.filter((server) => cluster.statusOf(server) !== 'removed');
   const servers = apart;
@@ -62,7 +62,10 @@ export const sidesOf = (cluster: Cluster, linksAmong?: LinksAmong): readonly Sid
   }));
 };
 
-const areSame = (sides: readonly Side[], others: readonly Side[]): boolean =>
+const areSame = (
+  sides: readonly ConnectedServers[],
+  others: readonly ConnectedServers[],
+): boolean =>
   sides.length === others.length &&
   sides.every(({ live, servers }, place) => {
     const other = others[place];

@@ -3,7 +3,7 @@ import { BadInput } from '../recorded/located.ts';
 import type { Scan, TypedOperation } from './operations.ts';
 
 /** The first and last column of a bar. The last is infinite if the bar trails off. */
-export type Span = readonly [start: number, end: number];
+export type BarColumnSpan = readonly [start: number, end: number];
 
 const OPENING = '[|[({<⟨├⊢←]';
 const CLOSING = '[|\\])}>⟩┤⊣→]';
@@ -23,11 +23,11 @@ export const hasDashes = (text: string): boolean => text.search(DASHES) >= 0;
 /** Returns whether a text has something that could be the end of a bar. */
 export const hasMarks = (text: string): boolean => text.search(MARK) >= 0;
 
-const spansOf = (text: string, pattern: RegExp): readonly Span[] =>
+const spansOf = (text: string, pattern: RegExp): readonly BarColumnSpan[] =>
   [...text.matchAll(pattern)].map((match) => [match.index, match.index + match[0].length - 1]);
 
 /** Reads bars that are drawn apart from their operations. Null unless there are exactly `count`. */
-export const readEmptyBars = (text: string, count: number): readonly Span[] | null => {
+export const readEmptyBars = (text: string, count: number): readonly BarColumnSpan[] | null => {
   const marks = spansOf(text, MARK).map(([column]) => column);
   const bars = spansOf(text, marks.length === 0 ? DASHES : EMPTY_BAR);
   if (bars.length === count && !hasMarks(text.replace(EMPTY_BAR, ''))) return bars;
@@ -61,7 +61,7 @@ const readBar = (
   operation: TypedOperation,
   index: number,
   line: number,
-): Span | null => {
+): BarColumnSpan | null => {
   const { from, kind, text, to } = operation;
   const [before, after] = sidesOf(scan, index);
   const left = distanceTo(OPENING, reversed(before), index > 0);
@@ -90,12 +90,12 @@ const isList = ({ operations, rest }: Scan): boolean =>
  * Finds the bar or brackets of each operation in a row, or null for one without.
  * @throws BadInput if a bar has only one end, or no operation
  */
-export const readBars = (scan: Scan, line: number): readonly (Span | null)[] => {
+export const readBars = (scan: Scan, line: number): readonly (BarColumnSpan | null)[] => {
   const { operations, rest } = scan;
   if (!hasMarks(rest) || isSeparatedByPipes(scan) || isList(scan))
     return operations.map(() => null);
   const beside = readEmptyBars(rest, operations.length);
-  const encloses = ([start, end]: Span, index: number): boolean =>
+  const encloses = ([start, end]: BarColumnSpan, index: number): boolean =>
     start < (operations[index]?.from ?? 0) && end > (operations[index]?.to ?? 0);
   if (beside !== null && !beside.some(encloses)) return beside;
   const bars = operations.map((each, index) => readBar(scan, each, index, line));
@@ -109,10 +109,10 @@ export const readBars = (scan: Scan, line: number): readonly (Span | null)[] => 
 };
 
 /** Reads bars without ends, as in `--W(x)1--`. Null unless every operation has dashes of its own. */
-export const readDashes = (scan: Scan): readonly Span[] | null => {
+export const readDashes = (scan: Scan): readonly BarColumnSpan[] | null => {
   const reach = (side: string): number =>
     new RegExp(`^ ?${DASH}+[>→]?`).exec(side)?.[0].length ?? 0;
-  const spans = scan.operations.map(({ from, to }, index): Span => {
+  const spans = scan.operations.map(({ from, to }, index): BarColumnSpan => {
     const [before, after] = sidesOf(scan, index);
     const left = reach(reversed(before));
     // In `W(x)1 --> R(x)1`, the arrow only joins two operations.

@@ -4,21 +4,21 @@ import { BadInput } from '../recorded/located.ts';
 import { createCell } from '../tables/cell.ts';
 import { createTimeReader, type Period, rankPeriods } from '../tables/times.ts';
 import {
+  type BarColumnSpan,
   hasDashes,
   hasMarks,
   NOT_DRAWING,
   readBars,
   readDashes,
   readEmptyBars,
-  type Span,
 } from './bars.ts';
-import type { Interval, Layout, Timing } from './layout.ts';
+import type { OperationInterval, ParsedHistoryLayout, RealTimeSource } from './layout.ts';
 import {
   blankBullet,
   expandTabs,
+  type HistoryTextLine,
   isDashes,
   isProcessName,
-  type Line,
   normalizeProcess,
   splitLabel,
 } from './lines.ts';
@@ -28,12 +28,12 @@ import { describeStray, type Scan, scanOperations } from './operations.ts';
 
 /** A line, or one process's part of it. */
 interface Row extends Scan {
-  readonly line: Line;
+  readonly line: HistoryTextLine;
   readonly client: string | null;
   /** The times that are stated for its operations. */
   readonly times: readonly (readonly [start: string, end: string])[];
   /** Bars that are drawn on the line above or below. */
-  readonly bars?: readonly Span[];
+  readonly bars?: readonly BarColumnSpan[];
 }
 
 const TIME = String.raw`(?:t ?=? ?)?(\d{1,20}(?:\.\d{1,9})?(?: ?(?:[nµμum]?s|min)\b)?)`;
@@ -49,7 +49,7 @@ const STARTS_WITH_CALL = /^[\s|[({<├─=_.-]*[\p{L}_.]+[\d₀-₉]*[([]/u;
 const TITLE = /^\s*(?:#|(?:history|execution|example|question|exercise|figure)\b)|\?\s*$/i;
 const ROW_EXAMPLE = '"P1: W(x)1 R(y)0"';
 
-const scanRow = (line: Line, client: string | null, body: string): Row => {
+const scanRow = (line: HistoryTextLine, client: string | null, body: string): Row => {
   const { operations, rest } = scanOperations(body);
   const times = [...rest.matchAll(TIMES)].map((match) => {
     const [start = '', end = start] = match.slice(1).filter(Boolean);
@@ -74,7 +74,7 @@ const isRow = (row: Row, hasColon: boolean): boolean => {
 };
 
 /** Reads a line as the rows of one or more processes. Returns none for prose. */
-const rowsOf = (line: Line): readonly Row[] => {
+const rowsOf = (line: HistoryTextLine): readonly Row[] => {
   const expanded = blankBullet(expandTabs(line.text));
   const [stamp = '', time] = LEADING_TIME.exec(expanded) ?? [];
   const stamped = `${expanded.slice(stamp.length)} @${time}`;
@@ -170,13 +170,13 @@ const statedTimes = (rows: readonly Row[]): readonly (readonly Period[])[] => {
   });
 };
 
-type Spans = readonly (readonly (Span | null)[])[];
+type Spans = readonly (readonly (BarColumnSpan | null)[])[];
 
 /** Decides what gives real time, and finds each operation's span in it. Null stands for its text. */
 const measure = (
   rows: readonly Row[],
   periods: readonly (readonly Period[])[],
-): readonly [Timing, Spans] => {
+): readonly [RealTimeSource, Spans] => {
   const rank = rankPeriods(periods.flat());
   if (periods.length > 0) return ['times', periods.map((row) => row.map(rank))];
   const bars = rows.map((row) => row.bars ?? readBars(row, row.line.number));
@@ -214,7 +214,7 @@ const STACKED_NOTE =
  * Reads lines of operations, with their bars or times.
  * @throws BadInput with line and reason
  */
-export const readDrawing = (lines: readonly Line[]): Layout => {
+export const readDrawing = (lines: readonly HistoryTextLine[]): ParsedHistoryLayout => {
   const read = lines.map((line) => [line, rowsOf(line)] as const);
   const found = read.flatMap(([, each]) => each);
   found.forEach(checkStray);
@@ -230,7 +230,7 @@ export const readDrawing = (lines: readonly Line[]): Layout => {
     .flatMap((row, rowIndex) =>
       row.operations.map((operation, index) => ({ row, rowIndex, operation, index })),
     )
-    .map(({ row, rowIndex, operation, index }, position): Interval => {
+    .map(({ row, rowIndex, operation, index }, position): OperationInterval => {
       const { from, subscript, text, to } = operation;
       const own = subscript && /^\d/.test(subscript) ? `P${subscript}` : subscript;
       const client = row.client ?? own ?? (isNameless ? `P${rowIndex + 1}` : undefined);

@@ -1,7 +1,7 @@
 import { excerpt } from '../../text/characters.ts';
 import { BadInput } from '../recorded/located.ts';
-import type { Interval, Layout } from './layout.ts';
-import { blankBullet, type Line, normalizeProcess } from './lines.ts';
+import type { OperationInterval, ParsedHistoryLayout } from './layout.ts';
+import { blankBullet, type HistoryTextLine, normalizeProcess } from './lines.ts';
 import {
   describeStray,
   isAcknowledgement,
@@ -26,19 +26,19 @@ const RESPONSE = new RegExp(
 );
 
 interface Invocation {
-  readonly line: Line;
+  readonly line: HistoryTextLine;
   readonly client: string;
   readonly call: string;
 }
 
 interface Response {
-  readonly line: Line;
+  readonly line: HistoryTextLine;
   readonly client: string;
   readonly object: string | undefined;
   readonly result: string;
 }
 
-const readEvent = (line: Line): Invocation | Response | null => {
+const readEvent = (line: HistoryTextLine): Invocation | Response | null => {
   const text = blankBullet(line.text).trim().replace(/\s+/g, ' ');
   const groups = (INVOCATION.exec(text) ?? RESPONSE.exec(text))?.groups;
   if (groups === undefined) return null;
@@ -47,7 +47,7 @@ const readEvent = (line: Line): Invocation | Response | null => {
   return call === undefined ? { ...event, object, result } : { ...event, call };
 };
 
-const findEvents = (lines: readonly Line[]): readonly (Invocation | Response)[] => {
+const findEvents = (lines: readonly HistoryTextLine[]): readonly (Invocation | Response)[] => {
   const read = lines.map(readEvent);
   const clients = new Set(read.flatMap((each) => (each && 'call' in each ? each.client : [])));
   // A title such as `Exercise 3` has the form of a response.
@@ -55,7 +55,7 @@ const findEvents = (lines: readonly Line[]): readonly (Invocation | Response)[] 
 };
 
 /** Returns whether some lines have a response, and a call that reads or writes a register. */
-export const hasEvents = (lines: readonly Line[]): boolean => {
+export const hasEvents = (lines: readonly HistoryTextLine[]): boolean => {
   const events = findEvents(lines);
   return (
     events.some((event) => 'result' in event) &&
@@ -90,7 +90,10 @@ const readInvocation = ({ call, line }: Invocation): TypedOperation => {
   );
 };
 
-const completedInterval = (invocation: Invocation | undefined, response: Response): Interval => {
+const completedInterval = (
+  invocation: Invocation | undefined,
+  response: Response,
+): OperationInterval => {
   const { client, line, object, result } = response;
   const typed = excerpt(line.text.trim());
   if (invocation === undefined)
@@ -113,14 +116,14 @@ const completedInterval = (invocation: Invocation | undefined, response: Respons
  * Reads a list of invocations and responses. Returns null if the lines have another layout.
  * @throws BadInput with line and reason
  */
-export const readEvents = (lines: readonly Line[]): Layout | null => {
+export const readEvents = (lines: readonly HistoryTextLine[]): ParsedHistoryLayout | null => {
   const events = findEvents(lines);
   if (events.every((event) => 'call' in event)) return null;
   const eventLines = new Set(events.map(({ line }) => line));
   const prose = lines.filter((line) => !eventLines.has(line));
   if (prose.some(({ text }) => scanOperations(text).operations.length > 0)) return null;
   const open = new Map<string, Invocation>();
-  const intervals: Interval[] = [];
+  const intervals: OperationInterval[] = [];
   for (const event of events) {
     const earlier = open.get(event.client);
     if (!('call' in event)) {

@@ -1,5 +1,5 @@
 import type { HistoryOperation } from '../history.ts';
-import type { Span } from './bars.ts';
+import type { BarColumnSpan } from './bars.ts';
 import type { WrittenHistory } from './read-notation.ts';
 
 /** The width of a bar without its label: `|-` and `-|`. */
@@ -9,14 +9,14 @@ const ENDS = 4;
 export const layOutIntervals = (
   history: readonly HistoryOperation[],
   labels: readonly string[],
-): readonly Span[] => {
+): readonly BarColumnSpan[] => {
   const moments = history
     .flatMap(({ completedAtMicros, invokedAtMicros }, index) => [
       { index, isEnd: false, time: invokedAtMicros },
       { index, isEnd: true, time: completedAtMicros ?? Number.MAX_SAFE_INTEGER },
     ])
     .sort((a, b) => a.time - b.time);
-  const spans: Span[] = history.map(() => [0, 0]);
+  const spans: BarColumnSpan[] = history.map(() => [0, 0]);
   let [lastStart, lastEnd] = [0, -2];
   for (const { index, isEnd } of moments) {
     if (!isEnd) lastStart = lastEnd + 2;

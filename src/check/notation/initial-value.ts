@@ -1,6 +1,6 @@
 import { excerpt } from '../../text/characters.ts';
 import { BadInput } from '../recorded/located.ts';
-import { blankBullet, type Line } from './lines.ts';
+import { blankBullet, type HistoryTextLine } from './lines.ts';
 import { readValue, scanOperations, VALUE } from './operations.ts';
 
 const KEYWORD =
@@ -22,14 +22,14 @@ const CHAIN = new RegExp(
 export type InitialValues = ReadonlyMap<string, string | null>;
 
 /** Returns whether a line states the initial value, as `initially 0` and `x = y = 0` do. */
-export const statesInitialValue = ({ text }: Line): boolean =>
+export const statesInitialValue = ({ text }: HistoryTextLine): boolean =>
   text.length < 500 &&
   !/^\s*#/.test(text) &&
   (KEYWORD.test(text) || EQUATIONS.test(text)) &&
   !TABLE_ROW.test(text) &&
   !scanOperations(text).operations.some((operation) => /[([]|^[rw]\p{L}\d/iu.test(operation.text));
 
-const valuesIn = ({ number, text: typed }: Line): readonly (string | null)[] => {
+const valuesIn = ({ number, text: typed }: HistoryTextLine): readonly (string | null)[] => {
   const text = blankBullet(typed)
     .replace(/\s+/g, ' ')
     .replace(/[,; ]+$/, '')
@@ -44,7 +44,10 @@ const valuesIn = ({ number, text: typed }: Line): readonly (string | null)[] => 
 };
 
 /** Returns the registers to which a statement of one initial value is limited; none if it is about all. */
-const namedKeys = (lines: readonly Line[], keys: ReadonlySet<string>): readonly string[] => {
+const namedKeys = (
+  lines: readonly HistoryTextLine[],
+  keys: ReadonlySet<string>,
+): readonly string[] => {
   const text = lines.map((line) => blankBullet(line.text)).join(' ');
   if (keys.has('') || /\b(?:all|every\w*|each|both|others?)\b/i.test(text)) return [];
   return [...text.matchAll(/\b(?!a (?:value|default))\p{L}[\p{L}\p{N}_]*(?=( ?:?=)?)/gu)].flatMap(
@@ -59,7 +62,7 @@ const namedKeys = (lines: readonly Line[], keys: ReadonlySet<string>): readonly 
  * @throws BadInput if the lines contradict each other
  */
 export const readInitialValue = (
-  lines: readonly Line[],
+  lines: readonly HistoryTextLine[],
   keys: ReadonlySet<string>,
 ): InitialValues | string | null | undefined => {
   const stated = lines.flatMap((line) => valuesIn(line).map((value) => ({ line, value })));

@@ -1,20 +1,26 @@
 import { restoreTabs } from '../tables/collapsed.ts';
 import { isListHeading } from '../tables/headings.ts';
 import { hasEvents } from './events.ts';
-import { blankBullet, isProcessName, type Line, splitLabel, splitLines } from './lines.ts';
+import {
+  blankBullet,
+  type HistoryTextLine,
+  isProcessName,
+  splitLabel,
+  splitLines,
+} from './lines.ts';
 import { scanOperations } from './operations.ts';
 
 const RECORDING = /:invoke\b|"invoke"|^\s*[[(]?\s*(?:#[\w.$/-]+ ?)?\{\s*[:"]/m;
 const VERB =
   /^[":]*(?:\w+\.)?(?:[rw]|rd|wr|reads?|writes?|get|put|set|load|store|cas)(?:"?$|\d* ?[([]| \w\b)/i;
 
-const wordsOf = ({ text }: Line): readonly string[] =>
+const wordsOf = ({ text }: HistoryTextLine): readonly string[] =>
   text
     .split(/[,;&|\t]| {2}/)
     .map((cell) => cell.trim())
     .filter(Boolean);
 
-const startsLikeRow = (line: Line): boolean => {
+const startsLikeRow = (line: HistoryTextLine): boolean => {
   const text = blankBullet(line.text);
   const label = splitLabel(text);
   const body = label?.body ?? text;

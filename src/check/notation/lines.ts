@@ -11,7 +11,7 @@ import { blankFrontMatter, isFence } from '../../text/document.ts';
 import { spaces } from '../../text/spaces.ts';
 
 /** A line of a typed history, without its markup. Its characters keep their columns. */
-export interface Line {
+export interface HistoryTextLine {
   readonly number: number;
   readonly text: string;
 }
@@ -76,7 +76,7 @@ const withoutMarkup = (text: string, keepsDollars: boolean): string =>
 export const isDashes = (text: string): boolean => /^[-_=─\s]+$/.test(text);
 
 /** Splits a text into lines, without front matter, fences, comments and blank lines. */
-export const splitLines = (raw: string, keepsPrices = false): readonly Line[] => {
+export const splitLines = (raw: string, keepsPrices = false): readonly HistoryTextLine[] => {
   const hasSemicolonHeading = /^[^;\n()]{0,40}(?:;[^;\s()][^;\n()]{0,40}){1,100}$/m.test(
     raw
       .slice(0, 10_000)
@@ -103,7 +103,10 @@ export const splitLines = (raw: string, keepsPrices = false): readonly Line[] =>
 };
 
 /** Returns a clause for each comment and each line of front matter, which `splitLines` leaves out. */
-export const describeComments = (raw: string, lines: readonly Line[]): readonly string[] => {
+export const describeComments = (
+  raw: string,
+  lines: readonly HistoryTextLine[],
+): readonly string[] => {
   const kept = new Set(lines.map(({ number }) => number));
   return normalizeSpaces(normalizeLineBreaks(raw))
     .split('\n')

@@ -4,12 +4,12 @@ import { withEmptyStart } from '../initial-value.ts';
 import { createIgnoredLines, type IgnoredLines } from '../recorded/event.ts';
 import { BadInput } from '../recorded/located.ts';
 import { findTable } from '../tables/find-table.ts';
-import type { Table, TableCorrections } from '../tables/table.ts';
+import type { TableCorrections, TypedTable } from '../tables/table.ts';
 import { readDrawing } from './drawing.ts';
 import { hasEvents, readEvents } from './events.ts';
 import { statesInitialValue } from './initial-value.ts';
-import type { Interval, Layout, Timing } from './layout.ts';
-import { describeComments, type Line, splitLines } from './lines.ts';
+import type { OperationInterval, ParsedHistoryLayout, RealTimeSource } from './layout.ts';
+import { describeComments, type HistoryTextLine, splitLines } from './lines.ts';
 import { formatOperation, type TypedOperation } from './operations.ts';
 import { findStarts, type Starts } from './starts.ts';
 import { readTable } from './table.ts';
@@ -25,19 +25,19 @@ export interface WrittenHistory {
   readonly lines: readonly (readonly number[])[];
   /** The value with which every register starts; null for none. */
   readonly initial: string | null;
-  readonly timing: Timing;
+  readonly timing: RealTimeSource;
   /** Decisions that the history's author might not expect. */
   readonly notes: readonly string[];
   /** A clause for each comment, column or operation that is left out. */
   readonly ignored: readonly string[];
   /** Each operation as it was typed. */
-  readonly intervals: readonly Interval[];
+  readonly intervals: readonly OperationInterval[];
   /** Titles and other prose. */
   readonly notRead: readonly IgnoredLines[];
 }
 
 /** For each layout, a clause that says how real time was read from it. */
-export const timingClauses: Readonly<Record<Timing, string>> = {
+export const timingClauses: Readonly<Record<RealTimeSource, string>> = {
   columns: 'real time is taken from the columns: operations overlap where their text does',
   bars: 'real time is taken from the bars: an operation lasts from one end of its bar to the other',
   lines: 'real time is taken from the lines: operations happen one at a time, in reading order',
@@ -52,10 +52,10 @@ const MAX_QUOTED = 5;
 const MAX_CHARACTERS = 10_000_000;
 const HEADING = /^\s*#+ ?(?:history|execution|example|case|\(?[a-z]\))/i;
 
-const isComment = ({ text }: Line): boolean => /^\s*#/.test(text);
+const isComment = ({ text }: HistoryTextLine): boolean => /^\s*#/.test(text);
 
 /** Reports the prose around a history. Prose inside it may hide an operation or start a second history. */
-const reportProse = ({ intervals, prose }: Layout): readonly IgnoredLines[] => {
+const reportProse = ({ intervals, prose }: ParsedHistoryLayout): readonly IgnoredLines[] => {
   const [first = 0, last = 0] = [intervals[0]?.line, intervals.at(-1)?.line];
   const ignored = createIgnoredLines();
   const lines = prose.filter(({ text }) => !/^\s*#/.test(text) || HEADING.test(text));
@@ -75,11 +75,12 @@ const reportProse = ({ intervals, prose }: Layout): readonly IgnoredLines[] => {
   return ignored.all();
 };
 
-const nameOf = ({ operation, client }: Interval): string => `${client}’s ${operation.text}`;
+const nameOf = ({ operation, client }: OperationInterval): string =>
+  `${client}’s ${operation.text}`;
 
 /** An invocation or response. Those at the same time are ordered by `turn`. */
 interface Moment {
-  readonly interval: Interval;
+  readonly interval: OperationInterval;
   readonly isEnd: boolean;
   readonly time: number;
   readonly turn: number;
@@ -89,7 +90,7 @@ interface Moment {
  * Orders the invocations and responses. At one time, invocations come first, so that the operations
  * overlap, except that a process waits for its own response.
  */
-const orderMoments = (intervals: readonly Interval[]): readonly Moment[] => {
+const orderMoments = (intervals: readonly OperationInterval[]): readonly Moment[] => {
   const latest = new Map<string, Moment>();
   const moments = intervals
     .toSorted((a, b) => a.start - b.start)
@@ -131,7 +132,7 @@ const touchNotes = (moments: readonly Moment[]): readonly string[] =>
     })
     .slice(0, MAX_QUOTED);
 
-const subscriptNotes = (intervals: readonly Interval[]): readonly string[] =>
+const subscriptNotes = (intervals: readonly OperationInterval[]): readonly string[] =>
   intervals
     .filter(({ operation: { subscript }, client }) => subscript && !client.endsWith(subscript))
     .slice(0, 1)
@@ -143,7 +144,7 @@ const caseNotes = (operations: readonly TypedOperation[]): readonly string[] => 
   return twin === undefined ? [] : [`${twin} and ${twin.toLowerCase()} are different registers`];
 };
 
-const checkKeys = (intervals: readonly Interval[]): void => {
+const checkKeys = (intervals: readonly OperationInterval[]): void => {
   const unnamed = intervals.find(({ operation }) => operation.key === '');
   const named = intervals.find(({ operation }) => operation.key !== '');
   if (unnamed === undefined || named === undefined) return;
@@ -171,11 +172,11 @@ const requestAndResult = (
 };
 
 const historyOf = (
-  intervals: readonly Interval[],
+  intervals: readonly OperationInterval[],
   moments: readonly Moment[],
   { byKey, nilIsZero }: Starts,
 ): readonly HistoryOperation[] => {
-  const ranks = (isEnd: boolean): ReadonlyMap<Interval, number> =>
+  const ranks = (isEnd: boolean): ReadonlyMap<OperationInterval, number> =>
     new Map(moments.flatMap((each, rank) => (each.isEnd === isEnd ? [[each.interval, rank]] : [])));
   const [starts, ends] = [ranks(false), ranks(true)];
   const counts = new Map<string, number>();
@@ -204,12 +205,18 @@ const historyOf = (
 };
 
 /** Returns the table that `readNotation` would read, even if its cells have mistakes. */
-export const findHistoryTable = (text: string, corrections: TableCorrections): Table | null => {
+export const findHistoryTable = (
+  text: string,
+  corrections: TableCorrections,
+): TypedTable | null => {
   const lines = splitLines(text, true).filter((line) => !statesInitialValue(line));
   return hasEvents(lines) ? null : findTable(lines, historyDialect(lines), corrections);
 };
 
-const readLayout = (lines: readonly Line[], corrections: TableCorrections): Layout => {
+const readLayout = (
+  lines: readonly HistoryTextLine[],
+  corrections: TableCorrections,
+): ParsedHistoryLayout => {
   const events = readEvents(lines);
   const dialect = historyDialect(lines);
   const table = findTable(events === null ? lines : [], dialect, corrections);

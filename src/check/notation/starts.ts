@@ -3,8 +3,8 @@ import { BadInput } from '../recorded/located.ts';
 import { BadCell } from '../tables/cell.ts';
 import { isFailureWord } from '../tables/extra-columns.ts';
 import { type InitialValues, readInitialValue } from './initial-value.ts';
-import type { Interval } from './layout.ts';
-import type { Line } from './lines.ts';
+import type { OperationInterval } from './layout.ts';
+import type { HistoryTextLine } from './lines.ts';
 import type { TypedOperation } from './operations.ts';
 
 /** The values with which a typed history's registers start. */
@@ -24,7 +24,7 @@ const observedBy = (operation: TypedOperation): string | null | undefined => {
 };
 
 /** Returns the operations that found a value which nothing writes to their register. */
-const findUnexplained = (intervals: readonly Interval[]): readonly Interval[] => {
+const findUnexplained = (intervals: readonly OperationInterval[]): readonly OperationInterval[] => {
   const written = new Set(
     intervals.flatMap(({ operation: { key, kind, value } }) =>
       kind === 'read' ? [] : JSON.stringify([key, value]),
@@ -36,7 +36,7 @@ const findUnexplained = (intervals: readonly Interval[]): readonly Interval[] =>
   });
 };
 
-const refuse = ({ cell, line }: Interval, reason: string): never => {
+const refuse = ({ cell, line }: OperationInterval, reason: string): never => {
   throw cell ? new BadCell(cell, reason) : new BadInput(line, reason);
 };
 
@@ -44,7 +44,10 @@ const refuse = ({ cell, line }: Interval, reason: string): never => {
  * Decides how each register starts: as these lines state, or else at 0 if a 0 is read but never written.
  * @throws BadInput if a value that is never written has two readings
  */
-export const findStarts = (lines: readonly Line[], intervals: readonly Interval[]): Starts => {
+export const findStarts = (
+  lines: readonly HistoryTextLine[],
+  intervals: readonly OperationInterval[],
+): Starts => {
   const keys = new Set(intervals.map(({ operation }) => operation.key));
   const stated = readInitialValue(lines, keys);
   const named = typeof stated === 'object' ? stated : null;

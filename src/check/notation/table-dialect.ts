@@ -1,8 +1,8 @@
 import { isFilled } from '../tables/cell.ts';
-import type { Row } from '../tables/split-cells.ts';
-import type { Dialect } from '../tables/table.ts';
+import type { TypedTableRow } from '../tables/split-cells.ts';
+import type { TableDialect } from '../tables/table.ts';
 import { hasDashes, hasMarks, isSeparatedByPipes } from './bars.ts';
-import { blankBullet, isProcessName, type Line, splitLabel } from './lines.ts';
+import { blankBullet, type HistoryTextLine, isProcessName, splitLabel } from './lines.ts';
 import { isVerb, scanOperations } from './operations.ts';
 
 const MARKDOWN_RULE = /^\|? ?:?-+:? ?(?:\| ?:?-+:? ?)+\|?$/;
@@ -12,10 +12,14 @@ const SHORT_BAR = /\|[<←]?[-–—─=_~][^|]*\p{L}/u;
 const LONE_BAR = /^\s*\|[^\p{L}\p{N}|]*\|\s*$/u;
 
 /** Returns whether the pipes in these lines are the borders of cells, and not the ends of bars. */
-const hasBorders = (lines: readonly Line[], all: readonly Line[]): boolean => {
+const hasBorders = (
+  lines: readonly HistoryTextLine[],
+  all: readonly HistoryTextLine[],
+): boolean => {
   const pipes = lines.map(({ text }) => [...text.matchAll(/\|/g)].map(({ index }) => index));
   const areAligned = new Set(pipes.map(String)).size === 1;
-  const isLoneBar = ({ text }: Line): boolean => LONE_BAR.test(scanOperations(text).rest);
+  const isLoneBar = ({ text }: HistoryTextLine): boolean =>
+    LONE_BAR.test(scanOperations(text).rest);
   if (!areAligned && all.filter(({ text }) => text.includes('|')).every(isLoneBar)) return false;
   if (lines.every(({ text }) => /^\s*\|/.test(text) && !hasDashes(text) && !SHORT_BAR.test(text)))
     return true;
@@ -34,7 +38,7 @@ const hasBorders = (lines: readonly Line[], all: readonly Line[]): boolean => {
 };
 
 /** Returns whether tabs or spaces separate cells, and do not merely indent a drawing. */
-const hasTabbedCells = (rows: readonly Row[]): boolean =>
+const hasTabbedCells = (rows: readonly TypedTableRow[]): boolean =>
   rows.every(({ cells }) =>
     cells.every((cell, index) => {
       const { rest } = scanOperations(cell.text);
@@ -46,11 +50,11 @@ const hasTabbedCells = (rows: readonly Row[]): boolean =>
     }),
   );
 
-const isOneNamelessLine = (lines: readonly Line[]): boolean =>
+const isOneNamelessLine = (lines: readonly HistoryTextLine[]): boolean =>
   lines.length === 1 && lines.every(({ text }) => !/[\p{L}\p{N}]/u.test(scanOperations(text).rest));
 
 /** Returns how to recognise the table of a history among these lines. */
-export const historyDialect = (lines: readonly Line[]): Dialect => ({
+export const historyDialect = (lines: readonly HistoryTextLine[]): TableDialect => ({
   isOperation: (text) =>
     /^(?!time)[\p{L}_.]{1,40}[\d₀-₉]*[([]/iu.test(text) ||
     (text.length > 2 && isVerb(text)) ||

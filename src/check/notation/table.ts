@@ -1,12 +1,17 @@
 import { excerpt } from '../../text/characters.ts';
 import { BadInput } from '../recorded/located.ts';
-import { BadCell, type Cell, isFilled } from '../tables/cell.ts';
-import { columnWith, describeIgnored, type Entry, readEntries } from '../tables/entries.ts';
+import { BadCell, isFilled, type TypedTableCell } from '../tables/cell.ts';
+import {
+  columnWith,
+  describeIgnored,
+  type OperationsCellEntry,
+  readEntries,
+} from '../tables/entries.ts';
 import { parseStatus } from '../tables/roles.ts';
-import type { Dialect, Table } from '../tables/table.ts';
+import type { TableDialect, TypedTable } from '../tables/table.ts';
 import { hasDashes, hasMarks } from './bars.ts';
 import { readDrawing } from './drawing.ts';
-import type { Interval, Layout } from './layout.ts';
+import type { OperationInterval, ParsedHistoryLayout } from './layout.ts';
 import { normalizeProcess } from './lines.ts';
 import {
   describeStray,
@@ -21,7 +26,7 @@ const CONTINUATION = /^(?:\.{2,}|…|-*[>→])$/;
 const READ = /^:?(?:\w+\.)?(?:r|get|load)(?![\w]*\.)/i;
 const SWAP = /^:?(?:\w+\.)?c(?:as|ompare)/i;
 
-const operationsIn = (text: string, cell: Cell): readonly TypedOperation[] => {
+const operationsIn = (text: string, cell: TypedTableCell): readonly TypedOperation[] => {
   if (CONTINUATION.test(text))
     throw new BadCell(
       cell,
@@ -34,7 +39,7 @@ const operationsIn = (text: string, cell: Cell): readonly TypedOperation[] => {
 };
 
 /** Returns the outcome that a result states. A read may return `true`, and a compare-and-swap `fail`. */
-const statusInResult = ({ fields: { result, value }, operation }: Entry) => {
+const statusInResult = ({ fields: { result, value }, operation }: OperationsCellEntry) => {
   const status = result && parseStatus(result.text);
   if (SWAP.test(operation.text) && status !== 'unknown') return undefined;
   const lacksValue =
@@ -45,7 +50,7 @@ const statusInResult = ({ fields: { result, value }, operation }: Entry) => {
   return lacksValue && !/^ok$/i.test(`${result?.text}`) ? undefined : status;
 };
 
-const statusOf = (entry: Entry) => {
+const statusOf = (entry: OperationsCellEntry) => {
   const { end, fields, operation } = entry;
   const [stated, implied] = [
     fields.status && parseStatus(fields.status.text),
@@ -67,7 +72,9 @@ const statusOf = (entry: Entry) => {
 };
 
 /** Quotes a read's result such as `pending` if some write has that value, so that it is no status. */
-const withWrittenWords = (entries: readonly Entry[]): readonly Entry[] => {
+const withWrittenWords = (
+  entries: readonly OperationsCellEntry[],
+): readonly OperationsCellEntry[] => {
   const written = new Set(
     entries.flatMap(({ fields, operation }) =>
       READ.test(operation.text) ? [] : (fields.value ?? operation).text.split(/\W+/),
@@ -88,7 +95,7 @@ const withWrittenWords = (entries: readonly Entry[]): readonly Entry[] => {
 };
 
 /** A process may have a second row or column only to continue the first. Otherwise a second history may start there. */
-const checkRepeatedNames = ({ columns }: Table): void => {
+const checkRepeatedNames = ({ columns }: TypedTable): void => {
   const lastSlots = new Map<string, number>();
   for (const { cells, heading, role } of columns) {
     if (role !== 'steps' || !cells.some(isFilled)) continue;
@@ -102,11 +109,11 @@ const checkRepeatedNames = ({ columns }: Table): void => {
 };
 
 /** Joins each row with the status `invoke` to the next row of its process, which completes it. */
-const joinEvents = (entries: readonly Entry[]): readonly Entry[] => {
-  const isCall = ({ fields }: Entry): boolean =>
+const joinEvents = (entries: readonly OperationsCellEntry[]): readonly OperationsCellEntry[] => {
+  const isCall = ({ fields }: OperationsCellEntry): boolean =>
     fields.status !== undefined && parseStatus(fields.status.text) === 'invoke';
   if (!entries.some(isCall)) return entries;
-  const open = new Map<string, Entry>();
+  const open = new Map<string, OperationsCellEntry>();
   const joined = entries
     .toSorted((a, b) => a.start - b.start)
     .flatMap((entry) => {
@@ -137,7 +144,7 @@ const joinEvents = (entries: readonly Entry[]): readonly Entry[] => {
 const WORD = new RegExp(`^${VALUE}$`, 'u');
 
 /** Returns the contents of the writes' value cells. */
-const listWritten = (entries: readonly Entry[]): ReadonlySet<string> =>
+const listWritten = (entries: readonly OperationsCellEntry[]): ReadonlySet<string> =>
   new Set(
     entries.flatMap(({ fields: { value }, operation }) =>
       value && !READ.test(operation.text) ? value.text : [],
@@ -145,7 +152,10 @@ const listWritten = (entries: readonly Entry[]): ReadonlySet<string> =>
   );
 
 /** Puts an operation together from the cells of its row. */
-const readOperations = (entry: Entry, written: ReadonlySet<string>): readonly TypedOperation[] => {
+const readOperations = (
+  entry: OperationsCellEntry,
+  written: ReadonlySet<string>,
+): readonly TypedOperation[] => {
   const { key, result, status, value } = entry.fields;
   const text = entry.operation.text.replace(/^:/, '');
   const isSwap = SWAP.test(text);
@@ -193,7 +203,10 @@ const readOperations = (entry: Entry, written: ReadonlySet<string>): readonly Ty
   });
 };
 
-const intervalsOf = (entry: Entry, written: ReadonlySet<string>): readonly Interval[] => {
+const intervalsOf = (
+  entry: OperationsCellEntry,
+  written: ReadonlySet<string>,
+): readonly OperationInterval[] => {
   const { end, fields, operation: cell, owner, period, start } = entry;
   const status = statusOf(entry);
   if (status === 'fail' || (status !== 'ok' && READ.test(cell.text))) return [];
@@ -218,7 +231,7 @@ const intervalsOf = (entry: Entry, written: ReadonlySet<string>): readonly Inter
 };
 
 /** With one cell for each process, the positions within the cells are all that shows time. */
-const readAsDrawing = (entries: readonly Entry[]): Layout => {
+const readAsDrawing = (entries: readonly OperationsCellEntry[]): ParsedHistoryLayout => {
   const layout = readDrawing(
     entries.map(({ operation, owner }) => ({
       number: operation.line,
@@ -230,7 +243,7 @@ const readAsDrawing = (entries: readonly Entry[]): Layout => {
   throw new BadInput(unread.number, describeStray(unread.text.replace(/^[^:]*:\s*/, '')));
 };
 
-const isDrawn = ({ operation }: Entry): boolean => {
+const isDrawn = ({ operation }: OperationsCellEntry): boolean => {
   const { operations, rest } = scanOperations(operation.text);
   return (
     operations.length > 1 ||
@@ -242,7 +255,7 @@ const isDrawn = ({ operation }: Entry): boolean => {
  * Reads the history in a table.
  * @throws BadInput with line and reason
  */
-export const readTable = (table: Table, dialect: Dialect): Layout => {
+export const readTable = (table: TypedTable, dialect: TableDialect): ParsedHistoryLayout => {
   const { columns, isTransposed, prose } = table;
   const outside = prose.find(
     ({ text }) =>

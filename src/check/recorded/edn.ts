@@ -1,4 +1,4 @@
-import { type Cursor, cursorOver, MAX_NESTING } from './located.ts';
+import { cursorOver, MAX_NESTING, type TextCursor } from './located.ts';
 
 /** A value of Clojure's Extensible Data Notation, with the line it starts on. */
 export type Edn = { readonly line: number } & (
@@ -41,7 +41,7 @@ const COMMENT = /;[^\n]*/y;
 const PLAIN_TEXT = /[^"\\]+/y;
 
 /** Parses the next form, or returns null at a closing bracket or the end. */
-const readForm = (cursor: Cursor, depth: number): Edn | null => {
+const readForm = (cursor: TextCursor, depth: number): Edn | null => {
   for (;;) {
     const form = readFormOrDiscard(cursor, depth);
     if (form !== DISCARDED) return form;
@@ -51,7 +51,7 @@ const readForm = (cursor: Cursor, depth: number): Edn | null => {
 /** The result of parsing `#_` and the form after it. */
 const DISCARDED = 'discarded';
 
-const readFormOrDiscard = (cursor: Cursor, depth: number): Edn | null | typeof DISCARDED => {
+const readFormOrDiscard = (cursor: TextCursor, depth: number): Edn | null | typeof DISCARDED => {
   if (depth > MAX_NESTING) cursor.fail('brackets are nested too deeply');
   skipBlanks(cursor);
   const line = cursor.line();
@@ -79,12 +79,12 @@ const readFormOrDiscard = (cursor: Cursor, depth: number): Edn | null | typeof D
   }
 };
 
-const skipBlanks = (cursor: Cursor): void => {
+const skipBlanks = (cursor: TextCursor): void => {
   do cursor.skip(BLANKS);
   while (cursor.peek() === ';' && cursor.skip(COMMENT));
 };
 
-const readItems = (cursor: Cursor, closer: string, depth: number): readonly Edn[] => {
+const readItems = (cursor: TextCursor, closer: string, depth: number): readonly Edn[] => {
   const opened = cursor.line();
   cursor.take();
   const items: Edn[] = [];
@@ -104,7 +104,7 @@ const readItems = (cursor: Cursor, closer: string, depth: number): readonly Edn[
   }
 };
 
-const readEntries = (cursor: Cursor, depth: number): readonly (readonly [Edn, Edn])[] => {
+const readEntries = (cursor: TextCursor, depth: number): readonly (readonly [Edn, Edn])[] => {
   const items = readItems(cursor, '}', depth);
   const entries: (readonly [Edn, Edn])[] = [];
   for (let index = 0; index < items.length; index += 2) {
@@ -126,7 +126,7 @@ const ESCAPES: ReadonlyMap<string, string> = new Map([
   ['\\', '\\'],
 ]);
 
-const readString = (cursor: Cursor): string => {
+const readString = (cursor: TextCursor): string => {
   cursor.take();
   let text = '';
   for (;;) {
@@ -147,12 +147,12 @@ const readString = (cursor: Cursor): string => {
   }
 };
 
-const readToken = (cursor: Cursor): string => cursor.takeMatch(TOKEN);
+const readToken = (cursor: TextCursor): string => cursor.takeMatch(TOKEN);
 
 /** Symbolic numbers, without their first `#`. */
 const SYMBOLIC: ReadonlySet<string> = new Set(['#Inf', '#-Inf', '#NaN']);
 
-const readDispatch = (cursor: Cursor, line: number, depth: number): Edn | typeof DISCARDED => {
+const readDispatch = (cursor: TextCursor, line: number, depth: number): Edn | typeof DISCARDED => {
   cursor.take();
   if (cursor.peek() === '{') return { line, kind: 'set', items: readItems(cursor, '}', depth) };
   if (cursor.peek() === '_') {
@@ -171,7 +171,7 @@ const readDispatch = (cursor: Cursor, line: number, depth: number): Edn | typeof
 
 const NUMBER = /^[+-]?\d+(\.\d*)?([eE][+-]?\d+)?[MN]?$/;
 
-const readAtom = (cursor: Cursor, line: number): Edn => {
+const readAtom = (cursor: TextCursor, line: number): Edn => {
   const token = readToken(cursor);
   if (token.startsWith(':')) {
     if (token === ':') cursor.fail('a keyword has no name');

@@ -1,12 +1,23 @@
 import { numberText } from '../../text/numbers.ts';
-import type { HistoryOperation, HistoryOutcome, Operation, Result } from '../history.ts';
+import type {
+  HistoryOperation,
+  HistoryOutcome,
+  KeyOperation,
+  KeyOperationResult,
+} from '../history.ts';
 import { type ModelName, whyNotInModel } from '../linearizability/models.ts';
 import type { Edn } from './edn.ts';
 import type { RecordedEvent } from './event.ts';
 import { untag } from './event-maps.ts';
 import { BadInput, readNamed } from './located.ts';
 import { valueText } from './value-text.ts';
-import { type Call, inferRecordedModel, kindOf, refuse, singleOperation } from './workload.ts';
+import {
+  inferRecordedModel,
+  kindOf,
+  type RecordedCall,
+  refuse,
+  singleOperation,
+} from './workload.ts';
 
 /** A recorded history, converted for the checkers. */
 export interface RecordedHistory {
@@ -81,7 +92,7 @@ const modelsOf = (
   keyed: readonly KeyedCall[],
   model: ModelName | null,
 ): ReadonlyMap<string, ModelName> => {
-  const callsOf = new Map<string, Call[]>();
+  const callsOf = new Map<string, RecordedCall[]>();
   for (const { key, call } of keyed) {
     const calls = callsOf.get(key);
     if (calls === undefined) callsOf.set(key, [call]);
@@ -117,7 +128,7 @@ const modelsOf = (
 /** The models whose keys may really be strings, if another key is one. */
 const TEXTS: ReadonlySet<ModelName> = new Set(['register', 'cas-register', 'append-list']);
 
-const readsList = ({ answer }: Call): boolean =>
+const readsList = ({ answer }: RecordedCall): boolean =>
   answer !== null && itemsOf(answer.value).length > 0;
 
 const UNSURE =
@@ -192,7 +203,7 @@ const after = (micros: number): number => {
 
 interface KeyedCall {
   readonly key: string;
-  readonly call: Call;
+  readonly call: RecordedCall;
 }
 
 /** The key of an unnamed object. */
@@ -251,7 +262,11 @@ const keyedCalls = (pairs: readonly Pair[]): readonly KeyedCall[] => {
 };
 
 /** Returns the value in the completion of a `:txn`, which must repeat the invocation's function and key. */
-const transactionAnswer = ({ line, value }: RecordedEvent, f: string, key: Edn): Call['answer'] => {
+const transactionAnswer = (
+  { line, value }: RecordedEvent,
+  f: string,
+  key: Edn,
+): RecordedCall['answer'] => {
   const [endF, endKey, result] = singleOperation(value, line);
   if (kindOf(endF, line) !== kindOf(f, line) || valueText(endKey) !== valueText(key))
     throw new BadInput(
@@ -262,7 +277,7 @@ const transactionAnswer = ({ line, value }: RecordedEvent, f: string, key: Edn):
 };
 
 /** Builds a call from its invocation and completion. */
-const callOf = (invocation: RecordedEvent, told: RecordedEvent | null): Call => ({
+const callOf = (invocation: RecordedEvent, told: RecordedEvent | null): RecordedCall => ({
   line: invocation.line,
   f: invocation.f,
   asked: invocation.value,
@@ -359,10 +374,10 @@ const mustAgree = (
 };
 
 const operationOf = (
-  { f, line, asked, answer }: Call,
+  { f, line, asked, answer }: RecordedCall,
   key: string,
   model: ModelName,
-): Operation => {
+): KeyOperation => {
   const kind = kindOf(f, line);
   switch (kind) {
     case 'get':
@@ -418,10 +433,10 @@ const operationOf = (
 };
 
 const resultOf = (
-  operation: Operation,
+  operation: KeyOperation,
   { value, line }: { readonly value: Edn; readonly line: number },
   model: ModelName,
-): Result => {
+): KeyOperationResult => {
   if (operation.kind === 'cas') return { kind: 'swapped', swapped: true };
   if (operation.kind !== 'get') return { kind: 'done' };
   switch (model) {

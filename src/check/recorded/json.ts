@@ -2,13 +2,13 @@ import { printParseErrorCode, visit } from 'jsonc-parser';
 import { BadInput, MAX_NESTING } from './located.ts';
 
 /** A JSON value with its starting line, for error messages. */
-export type Json = { readonly line: number } & (
+export type LocatedJson = { readonly line: number } & (
   | { readonly kind: 'null' }
   | { readonly kind: 'boolean'; readonly value: boolean }
   | { readonly kind: 'number'; readonly value: number; readonly text: string }
   | { readonly kind: 'string'; readonly value: string }
-  | { readonly kind: 'array'; readonly items: readonly Json[] }
-  | { readonly kind: 'object'; readonly fields: ReadonlyMap<string, Json> }
+  | { readonly kind: 'array'; readonly items: readonly LocatedJson[] }
+  | { readonly kind: 'object'; readonly fields: ReadonlyMap<string, LocatedJson> }
 );
 
 /**
@@ -16,7 +16,7 @@ export type Json = { readonly line: number } & (
  *
  * @throws BadInput with the line
  */
-export function* valuesOfJson(text: string): Generator<Json, void> {
+export function* valuesOfJson(text: string): Generator<LocatedJson, void> {
   let rest = text.trim() === '' ? '' : text;
   let line = 1;
   while (rest !== '') {
@@ -41,7 +41,7 @@ const SYNTAX_ERRORS: Partial<Record<ReturnType<typeof printParseErrorCode>, stri
 
 const MAX_QUOTED_LENGTH = 40;
 
-const literal = (value: unknown, text: string, line: number): Json => {
+const literal = (value: unknown, text: string, line: number): LocatedJson => {
   if (typeof value === 'string') return { line, kind: 'string', value };
   if (typeof value === 'number') return { line, kind: 'number', value, text };
   return typeof value === 'boolean' ? { line, kind: 'boolean', value } : { line, kind: 'null' };
@@ -51,12 +51,16 @@ const literal = (value: unknown, text: string, line: number): Json => {
 const parseFirstValue = (
   text: string,
   firstLine: number,
-): { readonly values: readonly Json[]; readonly nextOffset: number; readonly nextLine: number } => {
-  const values: Json[] = [];
-  const containers: (Json[] | Map<string, Json>)[] = [];
+): {
+  readonly values: readonly LocatedJson[];
+  readonly nextOffset: number;
+  readonly nextLine: number;
+} => {
+  const values: LocatedJson[] = [];
+  const containers: (LocatedJson[] | Map<string, LocatedJson>)[] = [];
   const next = { nextOffset: text.length, nextLine: firstLine };
   let field = '';
-  const add = (value: Json, children?: Json[] | Map<string, Json>): void => {
+  const add = (value: LocatedJson, children?: LocatedJson[] | Map<string, LocatedJson>): void => {
     if (containers.length > MAX_NESTING)
       throw new BadInput(value.line, 'brackets are nested too deeply');
     const parent = containers.at(-1) ?? values;
@@ -68,11 +72,11 @@ const parseFirstValue = (
     text,
     {
       onObjectBegin: (_offset, _length, line) => {
-        const fields = new Map<string, Json>();
+        const fields = new Map<string, LocatedJson>();
         add({ line: firstLine + line, kind: 'object', fields }, fields);
       },
       onArrayBegin: (_offset, _length, line) => {
-        const items: Json[] = [];
+        const items: LocatedJson[] = [];
         add({ line: firstLine + line, kind: 'array', items }, items);
       },
       onObjectEnd: () => containers.pop(),

@@ -52,7 +52,7 @@ export const readNamed = <Value>(name: string | null, read: () => Value): Value 
 };
 
 /** A position in a text, which tracks its line number. */
-export interface Cursor {
+export interface TextCursor {
   /** The next character, or an empty string at the end. */
   readonly peek: () => string;
   readonly take: () => string;
@@ -64,7 +64,7 @@ export interface Cursor {
   readonly fail: (reason: string) => never;
 }
 
-export const cursorOver = (text: string): Cursor => {
+export const cursorOver = (text: string): TextCursor => {
   let index = 0;
   let passed = 0;
   let nextBreak = text.indexOf('\n');

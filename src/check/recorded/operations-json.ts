@@ -1,11 +1,11 @@
 import {
   type HistoryOperation,
   type HistoryOutcome,
-  type Operation,
-  type Result,
+  type KeyOperation,
+  type KeyOperationResult,
   readOfAll,
 } from '../history.ts';
-import type { Json } from './json.ts';
+import type { LocatedJson } from './json.ts';
 import { BadInput, readNamed, withNames } from './located.ts';
 
 /**
@@ -14,7 +14,7 @@ import { BadInput, readNamed, withNames } from './located.ts';
  *
  * @throws BadInput with line and reason
  */
-export const operationsOfJson = (items: Iterable<Json>): readonly HistoryOperation[] => {
+export const operationsOfJson = (items: Iterable<LocatedJson>): readonly HistoryOperation[] => {
   const ids = new Set<string>();
   const history: HistoryOperation[] = [];
   for (const [item, name] of withNames(items, 'operation'))
@@ -27,9 +27,9 @@ export const operationsOfJson = (items: Iterable<Json>): readonly HistoryOperati
   return history;
 };
 
-type Fields = ReadonlyMap<string, Json>;
+type Fields = ReadonlyMap<string, LocatedJson>;
 
-const fieldsOf = (json: Json | undefined, line: number, what: string): Fields => {
+const fieldsOf = (json: LocatedJson | undefined, line: number, what: string): Fields => {
   if (json?.kind !== 'object') throw new BadInput(json?.line ?? line, `${what} must be an object`);
   return json.fields;
 };
@@ -47,14 +47,14 @@ const finite = (fields: Fields, name: string, line: number): number => {
   return json.value;
 };
 
-const items = (fields: Fields, name: string, line: number): readonly Json[] => {
+const items = (fields: Fields, name: string, line: number): readonly LocatedJson[] => {
   const json = fields.get(name);
   if (json?.kind !== 'array')
     throw new BadInput(json?.line ?? line, `${name} must be an array of strings`);
   return json.items;
 };
 
-const textIn = (item: Json, name: string): string => {
+const textIn = (item: LocatedJson, name: string): string => {
   if (item.kind !== 'string') throw new BadInput(item.line, `${name} must hold strings`);
   return item.value;
 };
@@ -72,9 +72,10 @@ const place = (fields: Fields, line: number): number => {
 const textOrNull = (fields: Fields, name: string, line: number): string | null =>
   fields.get(name)?.kind === 'null' ? null : text(fields, name, line);
 
-const isAbsent = (json: Json | undefined): boolean => json === undefined || json.kind === 'null';
+const isAbsent = (json: LocatedJson | undefined): boolean =>
+  json === undefined || json.kind === 'null';
 
-const readRecord = (json: Json, index: number): HistoryOperation => {
+const readRecord = (json: LocatedJson, index: number): HistoryOperation => {
   const { line } = json;
   const fields = fieldsOf(json, line, 'an operation');
   const client = text(fields, 'client', line);
@@ -106,7 +107,7 @@ const readOutcome = (fields: Fields, line: number): HistoryOutcome => {
   throw new BadInput(line, `outcome must be ok, fail or unknown, not ${outcome}`);
 };
 
-const readOperation = (record: Fields, line: number): Operation => {
+const readOperation = (record: Fields, line: number): KeyOperation => {
   const fields = fieldsOf(record.get('operation'), line, 'operation');
   const kind = text(fields, 'kind', line);
   if (kind === 'getAll') return readOfAll(texts(fields, 'keys', line));
@@ -140,7 +141,7 @@ const readOperation = (record: Fields, line: number): Operation => {
   }
 };
 
-const readResult = (record: Fields, line: number): Result => {
+const readResult = (record: Fields, line: number): KeyOperationResult => {
   const fields = fieldsOf(record.get('result'), line, 'result');
   const kind = text(fields, 'kind', line);
   switch (kind) {

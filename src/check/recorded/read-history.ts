@@ -11,7 +11,7 @@ import type { IgnoredLines, RecordedEvents } from './event.ts';
 import { eventsOfLines, hasEvents } from './event-lines.ts';
 import { ednOfValues, eventsOfMaps, untag, withoutBystanders } from './event-maps.ts';
 import { historyOfEvents } from './history-of-events.ts';
-import { type Json, valuesOfJson } from './json.ts';
+import { type LocatedJson, valuesOfJson } from './json.ts';
 import { BadInput } from './located.ts';
 import { operationsOfJson } from './operations-json.ts';
 
@@ -88,7 +88,7 @@ export const impliedInitial = ({ implied }: HistoryRead): Initial =>
   implied?.initial ? { kind: 'value', value: implied.initial } : { kind: 'empty' };
 
 const readJsonHistory = (text: string, model: ModelName | null, keyField?: string): HistoryRead => {
-  const make = (items: Iterable<Json>, isOwn: boolean): HistoryRead =>
+  const make = (items: Iterable<LocatedJson>, isOwn: boolean): HistoryRead =>
     isOwn
       ? { history: operationsOfJson(items), model, lines: [], notRead: [], isTimed: true }
       : fromEvents(eventsOfMaps(ednOfValues(items), keyField), model);
@@ -159,7 +159,7 @@ const historyIn = ({ entries }: Extract<Edn, { kind: 'map' }>): Edn | undefined 
 };
 
 /** Returns the operations from an array, an object's `history` field, or consecutive values. */
-const itemsOfJson = (values: readonly Json[]): readonly Json[] => {
+const itemsOfJson = (values: readonly LocatedJson[]): readonly LocatedJson[] => {
   const [first, ...others] = values;
   if (first === undefined || others.length > 0) return values;
   const list = first.kind === 'object' ? (first.fields.get('history') ?? first) : first;
@@ -170,5 +170,5 @@ const itemsOfJson = (values: readonly Json[]): readonly Json[] => {
   return values;
 };
 
-const isOwnOperation = (json: Json): boolean =>
+const isOwnOperation = (json: LocatedJson): boolean =>
   json.kind === 'object' && !json.fields.has('process') && json.fields.has('operation');

@@ -1,11 +1,11 @@
-import type { Operation } from '../history.ts';
+import type { KeyOperation } from '../history.ts';
 import type { ModelName } from '../linearizability/models.ts';
 import type { Edn } from './edn.ts';
 import { BadInput } from './located.ts';
 import { valueText } from './value-text.ts';
 
 /** A call as it was recorded, with its key taken out of the value. */
-export interface Call {
+export interface RecordedCall {
   readonly line: number;
   readonly f: string;
   /** The invocation's value; nil for a read. */
@@ -14,7 +14,7 @@ export interface Call {
   readonly answer: { readonly value: Edn; readonly line: number } | null;
 }
 
-const FUNCTIONS: ReadonlyMap<string, Operation['kind'] | 'increment' | 'decrement'> = new Map([
+const FUNCTIONS: ReadonlyMap<string, KeyOperation['kind'] | 'increment' | 'decrement'> = new Map([
   ['read', 'get'],
   ['r', 'get'],
   ['get', 'get'],
@@ -99,8 +99,8 @@ export const refuse = (form: Edn, line: number, model: ModelName, advice = ''): 
  *
  * @throws BadInput if the operations imply more than one model
  */
-export const inferRecordedModel = (calls: readonly Call[]): ModelName | null => {
-  const firstOf = new Map<string, Call>();
+export const inferRecordedModel = (calls: readonly RecordedCall[]): ModelName | null => {
+  const firstOf = new Map<string, RecordedCall>();
   for (const call of calls) {
     const kind = kindOf(call.f, call.line);
     if (!firstOf.has(kind)) firstOf.set(kind, call);
@@ -136,10 +136,10 @@ export const inferRecordedModel = (calls: readonly Call[]): ModelName | null => 
 /**
  * Whether a get returned the empty string, as porcupine's key-value stores do for an absent key.
  */
-const getsEmptyText = ({ f, answer }: Call): boolean =>
+const getsEmptyText = ({ f, answer }: RecordedCall): boolean =>
   f === 'get' && answer?.value.kind === 'string' && answer.value.text === '';
 
-const isOfTexts = ({ asked, answer }: Call): boolean =>
+const isOfTexts = ({ asked, answer }: RecordedCall): boolean =>
   [asked, answer?.value].every(
     (value) => value === undefined || value.kind === 'string' || value.kind === 'nil',
   );

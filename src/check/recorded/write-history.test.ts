@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { byKey, type HistoryOperation, type Operation } from '../history.ts';
+import { byKey, type HistoryOperation, type KeyOperation } from '../history.ts';
 import { judgeLinearizable } from '../linearizability/linearizable.ts';
 import { inferModel, type ModelName } from '../linearizability/models.ts';
 import { getAll, put, smallHistories } from '../testing/histories.ts';
 import { readHistory } from './read-history.ts';
 import { historyAsEdn, historyAsJsonLines, representableIn } from './write-history.ts';
 
-const KINDS: readonly (readonly [ModelName, readonly Operation['kind'][]])[] = [
+const KINDS: readonly (readonly [ModelName, readonly KeyOperation['kind'][]])[] = [
   ['cas-register', ['put', 'get', 'get', 'cas', 'delete']],
   ['counter', ['add', 'get']],
   ['set', ['insert', 'get']],

@@ -3,8 +3,8 @@ import {
   byKey,
   type HistoryOperation,
   inInvocationOrder,
-  type Operation,
-  type Result,
+  type KeyOperation,
+  type KeyOperationResult,
 } from '../history.ts';
 import { asModelled, inferModel, type ModelName } from '../linearizability/models.ts';
 import { ednOfText } from './value-text.ts';
@@ -24,7 +24,7 @@ export const representableIn = (
 
 /** Returns a key's model in a Jepsen recording, or null if Jepsen has no such object. */
 const recordedModel = (operations: readonly HistoryOperation[]): ModelName | null => {
-  const isOnly = (...kinds: readonly Operation['kind'][]): boolean =>
+  const isOnly = (...kinds: readonly KeyOperation['kind'][]): boolean =>
     operations.every(({ operation }) => kinds.includes(operation.kind));
   if (isOnly('put', 'get', 'cas', 'delete')) return inferModel(operations);
   if (isOnly('append', 'get', 'delete')) return 'append-list';
@@ -132,7 +132,7 @@ const processOf = (client: string): string => {
   return number ?? (/^:[^\s"[\](){},;]+$/.test(client) ? client : JSON.stringify(client));
 };
 
-const functionOf = ({ kind }: Operation): string => {
+const functionOf = ({ kind }: KeyOperation): string => {
   switch (kind) {
     case 'get':
       return 'read';
@@ -147,7 +147,7 @@ const functionOf = ({ kind }: Operation): string => {
 
 const ednOrNil = (text: string | null): string => (text === null ? 'nil' : ednOfText(text));
 
-const askedValue = (operation: Operation): string => {
+const askedValue = (operation: KeyOperation): string => {
   switch (operation.kind) {
     case 'put':
     case 'append':
@@ -165,7 +165,7 @@ const askedValue = (operation: Operation): string => {
 const toldValue = ({ operation, result }: HistoryOperation, model: ModelName): string =>
   operation.kind === 'get' ? resultValue(result, model) : askedValue(operation);
 
-const resultValue = (result: Result | null, model: ModelName): string => {
+const resultValue = (result: KeyOperationResult | null, model: ModelName): string => {
   switch (result?.kind) {
     case 'number':
       return String(result.value);

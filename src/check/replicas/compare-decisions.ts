@@ -1,14 +1,16 @@
 import type { ReplicaDecisions } from '../../sim/protocol/replica-data.ts';
-import { type Difference, groupBy, type Held, idsOf } from './difference.ts';
+import { groupBy, type Held, idsOf, type ReplicaDifference } from './difference.ts';
 
 /** Compares the decisions of the latest round that has any, and returns those on which servers differ. */
-export const compareDecisions = (servers: readonly Held<ReplicaDecisions>[]): Difference[] => {
+export const compareDecisions = (
+  servers: readonly Held<ReplicaDecisions>[],
+): ReplicaDifference[] => {
   const deciders = servers.filter(({ data }) => data.decisions.size > 0);
   const round = Math.max(0, ...deciders.map(({ data }) => data.round ?? 0));
   const names = new Set(
     deciders.flatMap(({ data }) => ((data.round ?? 0) === round ? [...data.decisions.keys()] : [])),
   );
-  return [...names].flatMap((name): Difference[] => {
+  return [...names].flatMap((name): ReplicaDifference[] => {
     const valueAt = ({ data }: Held<ReplicaDecisions>): string | null =>
       (data.round ?? 0) === round ? (data.decisions.get(name) ?? null) : null;
     const concerned = servers.filter(

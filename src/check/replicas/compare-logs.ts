@@ -1,7 +1,13 @@
 import { isRead } from '../../sim/clients/operation.ts';
 import { operationIdOf } from '../../sim/data/identifiers.ts';
 import type { ReplicaEntry, ReplicaLog } from '../../sim/protocol/replica-data.ts';
-import { type Difference, groupBy, type Held, idsOf, type Position } from './difference.ts';
+import {
+  groupBy,
+  type Held,
+  idsOf,
+  type ReplicaDifference,
+  type ReplicaDifferencePosition,
+} from './difference.ts';
 
 /** Two logs are compared in this many of the last positions that both have. */
 export const COMPARED_ENTRIES = 1_000;
@@ -13,7 +19,10 @@ export const describeEntryAt = (log: ReplicaLog, index: number): ReplicaEntry | 
 };
 
 /** Returns the position of an index in a log. */
-export const positionIn = ({ axis, kind, name = '' }: ReplicaLog, index: number): Position => ({
+export const positionIn = (
+  { axis, kind, name = '' }: ReplicaLog,
+  index: number,
+): ReplicaDifferencePosition => ({
   kind,
   name,
   axis: axis ?? (kind === 'chain' ? 'height' : 'index'),
@@ -50,7 +59,7 @@ const missingIndex = (log: ReplicaLog, other: ReplicaLog): number => {
 };
 
 /** Compares the copies of one log or chain. */
-export const compareLogs = (logs: readonly Held<ReplicaLog>[]): Difference => {
+export const compareLogs = (logs: readonly Held<ReplicaLog>[]): ReplicaDifference => {
   const pairs = logs.flatMap((one, first) =>
     logs.slice(first + 1).flatMap((other) => {
       const index = firstConflict(one.data, other.data);

@@ -1,5 +1,11 @@
 import type { ReplicaVersion, ReplicaVersions } from '../../sim/protocol/replica-data.ts';
-import { type Difference, groupBy, type Held, idsOf, type Side } from './difference.ts';
+import {
+  type AgreeingReplicas,
+  groupBy,
+  type Held,
+  idsOf,
+  type ReplicaDifference,
+} from './difference.ts';
 
 type Store = Held<ReplicaVersions>;
 
@@ -12,7 +18,7 @@ export const replicasOf = (stores: readonly Store[], key: string): readonly Stor
   stores.filter(({ data }) => data.isReplicaOf?.(key) ?? true);
 
 /** Returns the versions that a group of equal replicas stores. */
-export const sideOf = (group: readonly Store[], key: string): Side => {
+export const sideOf = (group: readonly Store[], key: string): AgreeingReplicas => {
   const versions =
     group.map(({ data }) => describeVersions(data, key)).find(({ length }) => length > 0) ?? [];
   return {
@@ -23,7 +29,7 @@ export const sideOf = (group: readonly Store[], key: string): Side => {
 };
 
 /** Compares the replicas of one key. */
-export const compareVersions = (stores: readonly Store[], key: string): Difference => {
+export const compareVersions = (stores: readonly Store[], key: string): ReplicaDifference => {
   const groups = groupBy(replicasOf(stores, key), ({ data }) =>
     describeVersions(data, key)
       .flatMap(({ id, isDeletion }) => (isDeletion ? [] : id))

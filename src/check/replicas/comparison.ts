@@ -6,12 +6,12 @@ import { compareDecisions } from './compare-decisions.ts';
 import { compareLogs } from './compare-logs.ts';
 import { compareVersions, replicasOf, sideOf } from './compare-versions.ts';
 import {
-  type Conflict,
-  type Difference,
   groupBy,
   type Held,
   idsOf,
   type Lag,
+  type ReplicaConflict,
+  type ReplicaDifference,
 } from './difference.ts';
 
 /** What a comparison needs to know about a server. */
@@ -32,14 +32,17 @@ export interface Agreement {
 }
 
 /** The gravest difference between the replicas. A conflict also lists the servers that are only behind. */
-export type ReplicaClaim = Agreement | Lag | (Conflict & { readonly behind: readonly NodeId[] });
+export type ReplicaClaim =
+  | Agreement
+  | Lag
+  | (ReplicaConflict & { readonly behind: readonly NodeId[] });
 
 /** How the running replicas relate to each other. */
 export interface ReplicaComparison {
   readonly statuses: ReadonlyMap<NodeId, ReplicaStatus>;
   readonly claim: ReplicaClaim;
   /** Every conflict, one for each log, key or decision. */
-  readonly conflicts: readonly Conflict[];
+  readonly conflicts: readonly ReplicaConflict[];
   /** The replicas that are behind only in knowing what is committed. */
   readonly uninformed: readonly NodeId[];
 }
@@ -106,7 +109,7 @@ export const compareReplicas = (
   if (nodes.length < 2) return null;
   const stores = ofKind(all, 'versions');
   const keys = new Set([key ?? [], ...stores.map(({ data }) => [...data.versions.keys()])].flat());
-  const differences: readonly Difference[] = [
+  const differences: readonly ReplicaDifference[] = [
     ...groupBy(ofKind(all, 'log', 'chain'), ({ data }) => data.name ?? '').map(compareLogs),
     ...[...keys].map((each) => compareVersions(stores, each)),
     ...compareDecisions(ofKind(all, 'decisions')),

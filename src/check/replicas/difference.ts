@@ -7,7 +7,7 @@ export interface Held<Data> {
 }
 
 /** Where replicas differ. `name` is that of the log, the key or the decision. */
-export type Position =
+export type ReplicaDifferencePosition =
   | {
       readonly kind: 'log' | 'chain';
       readonly name: string;
@@ -18,7 +18,7 @@ export type Position =
   | { readonly kind: 'decisions'; readonly name: string; readonly verb: string };
 
 /** Servers that hold the same items at a position. */
-export interface Side {
+export interface AgreeingReplicas {
   readonly nodes: readonly NodeId[];
   readonly labels: readonly string[];
   /** The ID of the log entry or block. */
@@ -27,24 +27,24 @@ export interface Side {
 }
 
 /** Servers that hold incompatible items. In a log, the position is the first such index. */
-export interface Conflict {
+export interface ReplicaConflict {
   readonly kind: 'conflict';
-  readonly position: Position;
-  readonly sides: readonly Side[];
+  readonly position: ReplicaDifferencePosition;
+  readonly sides: readonly AgreeingReplicas[];
 }
 
 /** Servers that lack an item which others have, or only the news that it is committed. */
 export interface Lag {
   readonly kind: 'behind';
-  readonly position: Position;
+  readonly position: ReplicaDifferencePosition;
   readonly nodes: readonly NodeId[];
   readonly lacks: 'item' | 'uncommitted item' | 'commit';
   readonly labels: readonly string[];
 }
 
 /** The differences in one log, key or decision, and all the servers that they put in conflict or behind. */
-export interface Difference {
-  readonly conflict: Conflict | null;
+export interface ReplicaDifference {
+  readonly conflict: ReplicaConflict | null;
   readonly lag: Lag | null;
   readonly conflicting: readonly NodeId[];
   readonly behind: readonly NodeId[];

@@ -1,7 +1,7 @@
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { OperationsLog } from '../../sim/clients/operations-log.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import { type Finding, Monitoring } from '../../sim/run/monitoring.ts';
+import { type MonitorFinding, Monitoring } from '../../sim/run/monitoring.ts';
 import type { EventRecord, InterventionRecord } from '../../sim/run/record.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
@@ -53,7 +53,7 @@ export class RunObserver {
   };
 
   /** The findings of the requested monitors so far, in order. */
-  get findings(): readonly Finding[] {
+  get findings(): readonly MonitorFinding[] {
     const { found } = this.#monitoring;
     return found.length === 0
       ? found

@@ -1,15 +1,15 @@
 import { excerpt } from '../../text/characters.ts';
-import { blankBullet, expandTabs, type Line } from '../notation/lines.ts';
+import { blankBullet, expandTabs, type HistoryTextLine } from '../notation/lines.ts';
 import { BadInput } from '../recorded/located.ts';
 import { findTable } from '../tables/find-table.ts';
 import type { TableCorrections } from '../tables/table.ts';
 import { scanSteps, type TypedStep } from './scan-steps.ts';
 import { formatStep, isAccess } from './schedule.ts';
-import { readTable, SCHEDULE_DIALECT, type Slot } from './table.ts';
+import { readTable, SCHEDULE_DIALECT, type SimultaneousSteps } from './table.ts';
 
 /** The steps of a text in order, and clauses about how they were read. */
-export interface Layout {
-  readonly slots: readonly Slot[];
+export interface ParsedScheduleLayout {
+  readonly slots: readonly SimultaneousSteps[];
   readonly notes: readonly string[];
   readonly ignored: readonly string[];
   readonly renamed?: readonly string[];
@@ -23,7 +23,7 @@ const HAS_STEP =
   /(?<!\p{L})(?:[rw](?:ead|rite)?(?:_item)?[_ ]?T?_?\d* ?[([]|[abc]_?\d+(?![\p{L}:]))|^\W*(?:T_?\d+\W+(?:[rwca]\b|read|write)|(?:T_?\d+\W+)?(?:commit|abort|roll ?back|begin|start)s?\W*(?:T?_?\d+\W*)?$)|(?:commit|abort|rollback)[ _(]?T?_?\d|^\W*\p{L}+_?\d+[([]/iu;
 
 /** Returns whether a line has a step, or an attempt at one. */
-export const hasStep = ({ text }: Line): boolean => {
+export const hasStep = ({ text }: HistoryTextLine): boolean => {
   const start = blankBullet(text.slice(0, 500));
   if (/^\s*#/.test(start)) return false;
   return (
@@ -34,11 +34,11 @@ export const hasStep = ({ text }: Line): boolean => {
   );
 };
 
-const remarks = (lines: readonly Line[]): readonly string[] =>
+const remarks = (lines: readonly HistoryTextLine[]): readonly string[] =>
   lines.map(({ number, text }) => `line ${number}, ${excerpt(text.trim())}, is taken as a remark`);
 
 /** Reads a row for each transaction, in which time runs to the right. Null for any other layout. */
-const readRows = (lines: readonly Line[]): Layout | null => {
+const readRows = (lines: readonly HistoryTextLine[]): ParsedScheduleLayout | null => {
   const labels = lines.map(({ text }) => ROW_LABEL.exec(text)?.[1]);
   if (lines.length < 2 || labels.includes(undefined)) return null;
   if (lines.some(({ text }) => (text.match(/\bT_?\d/gi) ?? []).length > 1)) return null;
@@ -65,7 +65,7 @@ const readRows = (lines: readonly Line[]): Layout | null => {
   return { slots: [[steps]], notes: ['time runs to the right'], ignored: [] };
 };
 
-type ScannedLine = Line & { readonly steps: readonly TypedStep[] };
+type ScannedLine = HistoryTextLine & { readonly steps: readonly TypedStep[] };
 
 const accessesIn = (lines: readonly ScannedLine[]): readonly string[] =>
   lines
@@ -117,7 +117,7 @@ const findPrograms = (lines: readonly ScannedLine[]): readonly ScannedLine[] => 
 };
 
 /** Reads steps in reading order. The schedule may come with the transactions' own programs. */
-const readList = (lines: readonly Line[]): Layout => {
+const readList = (lines: readonly HistoryTextLine[]): ParsedScheduleLayout => {
   const numbers = lines.map(({ text }) =>
     Number(/^\s*(?:step |time |t ?= ?)?(\d+)/i.exec(text)?.[1]),
   );
@@ -159,7 +159,10 @@ const readList = (lines: readonly Line[]): Layout => {
  * Puts the steps of a list or a table in order. Prose above and below them is reported.
  * @throws BadInput with line and reason
  */
-export const readLayout = (all: readonly Line[], corrections: TableCorrections): Layout => {
+export const readLayout = (
+  all: readonly HistoryTextLine[],
+  corrections: TableCorrections,
+): ParsedScheduleLayout => {
   const table = findTable(all, SCHEDULE_DIALECT, corrections);
   if (table !== null) {
     const outside = table.prose.find(
@@ -177,7 +180,7 @@ export const readLayout = (all: readonly Line[], corrections: TableCorrections):
     return { ...layout, ignored: [...layout.ignored, ...remarks(table.prose)] };
   }
   const lines = all.filter(({ text }) => !/^\s*#/.test(text));
-  const isListed = (line: Line): boolean =>
+  const isListed = (line: HistoryTextLine): boolean =>
     HAS_STEP.test(blankBullet(line.text.slice(0, 500))) ||
     (hasStep(line) && !/\?\s*$/.test(line.text)) ||
     (/^\W*(?:then )?T_?\d+\W+\w+(?: \w)?\W*$/i.test(line.text) && !/T_?\d+\W*$/i.test(line.text));

@@ -1,17 +1,17 @@
 import { excerpt, normalizeLetters } from '../../text/characters.ts';
 import { isNotation } from '../notation/is-notation.ts';
-import { describeComments, isDashes, type Line, splitLines } from '../notation/lines.ts';
+import { describeComments, type HistoryTextLine, isDashes, splitLines } from '../notation/lines.ts';
 import { attempt, BadInput } from '../recorded/located.ts';
 import { readHistory } from '../recorded/read-history.ts';
 import { findTable } from '../tables/find-table.ts';
-import type { Table, TableCorrections } from '../tables/table.ts';
+import type { TableCorrections, TypedTable } from '../tables/table.ts';
 import { readLayout } from './layouts.ts';
 import { resemblesSchedule } from './resembles-schedule.ts';
 import type { TypedStep } from './scan-steps.ts';
 import { isAccess, isEnd, type Schedule, type ScheduleStep, transactionsOf } from './schedule.ts';
 import { isSite, type Section, splitSections } from './sections.ts';
 import { SCHEDULE_DIALECT } from './table.ts';
-import { type Alternative, alternativesOf } from './ties.ts';
+import { type AlternativeStepOrder, alternativesOf } from './ties.ts';
 
 /** A typed schedule, and clauses about anything in its reading that its author might not expect. */
 export interface ScheduleRead {
@@ -20,7 +20,7 @@ export interface ScheduleRead {
   readonly schedule: Schedule;
   /** Its steps as they were typed, with the locks. */
   readonly steps: readonly TypedStep[];
-  readonly alternatives: readonly Alternative[];
+  readonly alternatives: readonly AlternativeStepOrder[];
   readonly notes: readonly string[];
   /** A clause for each piece of its text that has no effect on the verdicts. */
   readonly ignored: readonly string[];
@@ -33,7 +33,7 @@ const MAX_SCHEDULES = 50;
 /** The kind of a text that is too long for a schedule is decided from this many characters. */
 const SAMPLE_CHARACTERS = 5_000;
 
-const linesOf = (text: string): readonly Line[] =>
+const linesOf = (text: string): readonly HistoryTextLine[] =>
   splitLines(text.replace(/[₀-₉]/g, (digit) => digit.normalize('NFKC'))).filter(
     (line) => !isDashes(line.text.replace(/[|:+]/g, '-')),
   );
@@ -178,7 +178,10 @@ export const readSchedule = (text: string): ScheduleRead =>
   readSection({ label: '', lines: linesOf(text) }, {});
 
 /** Returns the tables that `readSchedules` would read, even if their cells have mistakes. */
-export const findScheduleTables = (text: string, corrections: TableCorrections): readonly Table[] =>
+export const findScheduleTables = (
+  text: string,
+  corrections: TableCorrections,
+): readonly TypedTable[] =>
   splitSections(linesOf(text)).flatMap(
     ({ lines }) => findTable(lines, SCHEDULE_DIALECT, corrections) ?? [],
   );

@@ -1,11 +1,11 @@
-import { blankBullet, type Line } from '../notation/lines.ts';
+import { blankBullet, type HistoryTextLine } from '../notation/lines.ts';
 import { BadInput } from '../recorded/located.ts';
 import { hasStep, NAME, ROW_LABEL } from './layouts.ts';
 
 /** The lines of one of a text's schedules. */
 export interface Section {
   readonly label: string;
-  readonly lines: readonly Line[];
+  readonly lines: readonly HistoryTextLine[];
 }
 
 const TITLE =
@@ -23,13 +23,13 @@ const MOMENT = /^\s*(?:step|time|t ?=|then|next|later|\d)/i;
 const HEADING =
   /(?:\bT|Transaction |Txn ?|Session )_?\d+:?[\s|&,;"]+(?:T|Transaction |Txn ?|Session )_?\d/;
 
-const stepsIn = ({ text }: Line): readonly string[] =>
+const stepsIn = ({ text }: HistoryTextLine): readonly string[] =>
   text.match(/\b[rw]\p{L}{0,4}_?\d+ ?[([]\w+|\bT_?\d+ ?: ?[rw]\w* ?\(\w+/giu) ?? [];
-const isInterleaved = (line: Line): boolean =>
+const isInterleaved = (line: HistoryTextLine): boolean =>
   new Set(stepsIn(line).map((step) => /\d+/.exec(step)?.[0])).size > 1;
 
 /** Returns the label of a line that starts a list of steps, as in `S1: r1(x)` or `(a) r1(x) w2(x)`. */
-const labelOf = (line: Line, areItemsSchedules: boolean): string | undefined => {
+const labelOf = (line: HistoryTextLine, areItemsSchedules: boolean): string | undefined => {
   const text = blankBullet(line.text);
   const name = NAME.exec(text)?.[0];
   const isName =
@@ -49,7 +49,7 @@ const checkJoined = ({ lines }: Section): void => {
   );
   if (first === undefined || second === undefined) return;
   const [a, b] = [stepsIn(first), stepsIn(second)];
-  const isMarked = ({ text }: Line): boolean => blankBullet(text) !== text;
+  const isMarked = ({ text }: HistoryTextLine): boolean => blankBullet(text) !== text;
   const isApart =
     second.number > (lines[lines.indexOf(second) - 1]?.number ?? 0) + 1 ||
     (isMarked(first) && isMarked(second));
@@ -65,7 +65,7 @@ const checkJoined = ({ lines }: Section): void => {
  * Splits a text at its labels and at further tables' headings.
  * @throws BadInput if it is unclear whether a second schedule starts
  */
-export const splitSections = (lines: readonly Line[]): readonly Section[] => {
+export const splitSections = (lines: readonly HistoryTextLine[]): readonly Section[] => {
   const items = lines.filter((line) => MARKER.test(line.text) && hasStep(line));
   const steps = items.flatMap((line) => [...new Set(stepsIn(line))]);
   const areItemsSchedules =
@@ -75,7 +75,7 @@ export const splitSections = (lines: readonly Line[]): readonly Section[] => {
   const lastStep = lines.findLastIndex(hasStep);
   let current = {
     label: '',
-    lines: [] as Line[],
+    lines: [] as HistoryTextLine[],
     hasSteps: false,
     hasHeading: false,
     arePrograms: true,

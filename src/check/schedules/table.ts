@@ -2,15 +2,20 @@ import { ASSIGNMENT, excerpt } from '../../text/characters.ts';
 import { blankBullet } from '../notation/lines.ts';
 import { BadInput } from '../recorded/located.ts';
 import { BadCell, isFilled } from '../tables/cell.ts';
-import { columnWith, describeIgnored, type Entry, readEntries } from '../tables/entries.ts';
+import {
+  columnWith,
+  describeIgnored,
+  type OperationsCellEntry,
+  readEntries,
+} from '../tables/entries.ts';
 import { parseStatus } from '../tables/roles.ts';
-import type { Dialect, Table } from '../tables/table.ts';
+import type { TableDialect, TypedTable } from '../tables/table.ts';
 import { scanSteps, startsWithStep, type TypedStep } from './scan-steps.ts';
 import { isAccess } from './schedule.ts';
 import { createSqlTranslator, SQL } from './sql.ts';
 
 /** The steps that share a time: a sequence for each transaction. */
-export type Slot = readonly (readonly TypedStep[])[];
+export type SimultaneousSteps = readonly (readonly TypedStep[])[];
 
 const TRANSACTION =
   /^(?:(?:transaction|trans|txn?|xact|session) ?#?T?|T) ?_?(\d{1,4}) ?(?::|\([^()]*\)|[:–-] [\p{L} ]+)?$/iu;
@@ -43,7 +48,7 @@ const withStandardVerb = (text: string): string =>
 const isOwner = (text: string): boolean => TRANSACTION.test(text) || LETTERED.test(text);
 
 /** How to recognise the table of a schedule. */
-export const SCHEDULE_DIALECT: Dialect = {
+export const SCHEDULE_DIALECT: TableDialect = {
   isOwner,
   isOperation: (text) =>
     !isOwner(text) &&
@@ -88,7 +93,7 @@ const numberOwners = (
   );
 };
 
-const checkColumns = (table: Table, numbers: ReadonlyMap<string, number>): void => {
+const checkColumns = (table: TypedTable, numbers: ReadonlyMap<string, number>): void => {
   const lasting = columnWith(table, 'end') ?? columnWith(table, 'duration');
   if (lasting)
     throw new BadCell(
@@ -113,7 +118,7 @@ const checkColumns = (table: Table, numbers: ReadonlyMap<string, number>): void 
 };
 
 /** Puts a step together from the cells of its row. */
-const textOf = ({ fields: { key, status, result }, operation }: Entry): string => {
+const textOf = ({ fields: { key, status, result }, operation }: OperationsCellEntry): string => {
   const outcome =
     status && parseStatus(status.text) !== 'ok'
       ? status
@@ -129,10 +134,10 @@ const textOf = ({ fields: { key, status, result }, operation }: Entry): string =
   return key === undefined || text.includes(`(${key.text})`) ? text : `${text}(${key.text})`;
 };
 
-type ReadEntry = Entry & { readonly steps: readonly TypedStep[] };
+type ReadEntry = OperationsCellEntry & { readonly steps: readonly TypedStep[] };
 
 /** Returns the variables to which a cell assigns something other than the result of a read. */
-const assignedIn = ({ operation: { text } }: Entry): readonly string[] =>
+const assignedIn = ({ operation: { text } }: OperationsCellEntry): readonly string[] =>
   SQL.test(text)
     ? []
     : [...text.matchAll(COMPUTATION)].flatMap(({ 0: found, index }) =>
@@ -179,9 +184,9 @@ const checkAssignments = (entries: readonly ReadEntry[]): void => {
  * @throws BadInput with line and reason
  */
 export const readTable = (
-  table: Table,
+  table: TypedTable,
 ): {
-  readonly slots: readonly Slot[];
+  readonly slots: readonly SimultaneousSteps[];
   readonly notes: readonly string[];
   readonly ignored: readonly string[];
   readonly renamed: readonly string[];
@@ -203,7 +208,7 @@ export const readTable = (
   checkColumns(table, numbers);
   const translate = createSqlTranslator();
   const latest = new Map<string, TypedStep | undefined>();
-  const readCell = (entry: Entry): readonly TypedStep[] => {
+  const readCell = (entry: OperationsCellEntry): readonly TypedStep[] => {
     const { end, operation: cell, owner, start } = entry;
     if (end !== start) throw new BadCell(cell, `${excerpt(cell.text)} needs a single time`);
     if (WAIT.test(cell.text) && latest.get(owner)?.lock) {

@@ -3,10 +3,10 @@ import { BadInput } from '../recorded/located.ts';
 import { conflicts } from './precedence-graph.ts';
 import type { TypedStep } from './scan-steps.ts';
 import { isAccess, isEnd } from './schedule.ts';
-import type { Slot } from './table.ts';
+import type { SimultaneousSteps } from './table.ts';
 
 /** Another order in which the steps that share a time could have run. */
-export interface Alternative {
+export interface AlternativeStepOrder {
   readonly steps: readonly TypedStep[];
   /** Names two steps that it swaps. */
   readonly problem: BadInput;
@@ -24,7 +24,7 @@ const interact = (a: TypedStep, b: TypedStep): boolean => {
   return 'key' in first && 'key' in second && first.key === second.key;
 };
 
-const findTie = (slot: Slot): BadInput | null => {
+const findTie = (slot: SimultaneousSteps): BadInput | null => {
   for (const [index, steps] of slot.entries())
     for (const b of slot.slice(index + 1).flat()) {
       const a = steps.find((each) => interact(each, b));
@@ -37,7 +37,7 @@ const findTie = (slot: Slot): BadInput | null => {
   return null;
 };
 
-function* interleave(slot: Slot): Generator<readonly TypedStep[]> {
+function* interleave(slot: SimultaneousSteps): Generator<readonly TypedStep[]> {
   if (slot.filter(({ length }) => length > 0).length < 2) return yield slot.flat();
   for (const [index, [first, ...rest]] of slot.entries())
     if (first !== undefined)
@@ -48,9 +48,11 @@ function* interleave(slot: Slot): Generator<readonly TypedStep[]> {
  * Returns the orders other than the typed one that could get a different verdict.
  * @throws BadInput if there are too many to try
  */
-export const alternativesOf = (slots: readonly Slot[]): readonly Alternative[] => {
+export const alternativesOf = (
+  slots: readonly SimultaneousSteps[],
+): readonly AlternativeStepOrder[] => {
   const typed = slots.flat(2);
-  const found: Alternative[] = [];
+  const found: AlternativeStepOrder[] = [];
   let offset = 0;
   for (const slot of slots) {
     const [problem, own] = [findTie(slot), slot.flat()];

@@ -1,7 +1,7 @@
 import { BadInput } from '../recorded/located.ts';
 
 /** A cell of a table, and where it was typed. */
-export interface Cell {
+export interface TypedTableCell {
   /** Its content, which is empty for a placeholder such as a dash. */
   readonly text: string;
   /** Its content with the spaces around it. */
@@ -16,16 +16,16 @@ export interface Cell {
 }
 
 /** Rows of equal length. */
-export type Grid = readonly (readonly Cell[])[];
+export type Grid = readonly (readonly TypedTableCell[])[];
 
 /** Creates a cell. */
-export const createCell = (raw: string, line: number, column = 0): Cell => {
+export const createCell = (raw: string, line: number, column = 0): TypedTableCell => {
   const text = raw.trim();
   return { text: /^(?:[\s–—-]*|[.·↓⋮])$/.test(text) ? '' : text, raw, line, column, span: 1 };
 };
 
 /** Returns whether there is a cell, and it has content. */
-export const isFilled = (cell: Cell | undefined): cell is Cell =>
+export const isFilled = (cell: TypedTableCell | undefined): cell is TypedTableCell =>
   cell !== undefined && cell.text !== '';
 
 /** Swaps rows and columns. */
@@ -38,7 +38,7 @@ export class BadCell extends BadInput {
   /** The options of `check` that can settle it. The page has its grid instead. */
   readonly options: string | undefined;
 
-  constructor({ column, line }: Cell, reason: string, options?: string) {
+  constructor({ column, line }: TypedTableCell, reason: string, options?: string) {
     super(
       line,
       column === 0 ? reason : reason.replace(/^(?:"[^"]*"|[^;])*/, `$& (column ${column})`),

@@ -1,18 +1,18 @@
 import { excerpt } from '../../text/characters.ts';
-import { BadCell, type Cell, isFilled } from './cell.ts';
+import { BadCell, isFilled, type TypedTableCell } from './cell.ts';
 import { findOutcome } from './extra-columns.ts';
-import { parseHeading, type Role } from './headings.ts';
+import { type HeadingRole, parseHeading } from './headings.ts';
 import { parseStatus } from './roles.ts';
-import type { Column, Dialect, Table } from './table.ts';
+import type { TableDialect, TypedTable, TypedTableColumn } from './table.ts';
 import { createTimeReader, type Period, rankPeriods } from './times.ts';
 
 /** A cell of operations, with everything else that its table says about them. */
-export interface Entry {
-  readonly operation: Cell;
+export interface OperationsCellEntry {
+  readonly operation: TypedTableCell;
   /** The name of its process or transaction, which may be empty. */
   readonly owner: string;
   /** The filled cells of its row, by role. */
-  readonly fields: Partial<Record<Role, Cell>>;
+  readonly fields: Partial<Record<HeadingRole, TypedTableCell>>;
   /** The ranks of its times. The end is infinite if none is given. */
   readonly start: number;
   readonly end: number;
@@ -24,22 +24,24 @@ const INTERVAL =
   /^[[(] ?([^,;]+)[,;] ?(.+?) ?[\])]$|^[[(]?([^–-]+?) ?(?:[–-]|\.\.|to) ?(?<!e-)([^–-]+?)[\])]?$/i;
 
 /** Returns the column that has a role. */
-export const columnWith = ({ columns }: Table, role: Role): Column | undefined =>
-  columns.find((each) => each.role === role);
+export const columnWith = (
+  { columns }: TypedTable,
+  role: HeadingRole,
+): TypedTableColumn | undefined => columns.find((each) => each.role === role);
 
-const describeColumn = ({ isTransposed }: Table, { heading }: Column): string => {
+const describeColumn = ({ isTransposed }: TypedTable, { heading }: TypedTableColumn): string => {
   const noun = isTransposed ? 'row' : 'column';
   return isFilled(heading) ? `the ${noun} ${excerpt(heading.text)}` : `a ${noun} without a heading`;
 };
 
 /** Returns a clause for each column of notes. */
-export const describeIgnored = (table: Table): readonly string[] =>
+export const describeIgnored = (table: TypedTable): readonly string[] =>
   table.columns
     .filter(({ cells, role }) => role === 'note' && cells.some(isFilled))
     .map((column) => `${describeColumn(table, column)} is ignored`);
 
 /** Requires every filled cell to have a role that the reading uses. */
-const checkRoles = (table: Table): void => {
+const checkRoles = (table: TypedTable): void => {
   const isList = columnWith(table, 'steps') === undefined;
   for (const column of table.columns) {
     const { cells, heading, role } = column;
@@ -97,7 +99,7 @@ const checkRoles = (table: Table): void => {
 };
 
 /** Reads the times of some rows. Returns null if their order is all that the table gives. */
-const readPeriods = (table: Table, rows: readonly number[]): readonly Period[] | null => {
+const readPeriods = (table: TypedTable, rows: readonly number[]): readonly Period[] | null => {
   const starts = columnWith(table, 'start') ?? columnWith(table, 'time');
   if (starts === undefined) return null;
   const ends = columnWith(table, 'end') ?? columnWith(table, 'duration');
@@ -151,7 +153,10 @@ const readPeriods = (table: Table, rows: readonly number[]): readonly Period[] |
  * Returns a table's operations, row by row, after accounting for all its other cells.
  * @throws BadCell for a cell that has no role or does not fit it
  */
-export const readEntries = (table: Table, { isOperation }: Dialect): readonly Entry[] => {
+export const readEntries = (
+  table: TypedTable,
+  { isOperation }: TableDialect,
+): readonly OperationsCellEntry[] => {
   checkRoles(table);
   const sources = table.columns.filter(({ role }) => role === 'steps' || role === 'operation');
   const others = table.columns.filter(({ role }) => role !== 'steps' && role !== 'operation');
@@ -180,7 +185,7 @@ export const readEntries = (table: Table, { isOperation }: Dialect): readonly En
   const periods = readPeriods(table, rows);
   const ranks = periods?.map(rankPeriods(periods));
   return rows.flatMap((row, index) => {
-    const fields: Entry['fields'] = {};
+    const fields: OperationsCellEntry['fields'] = {};
     for (const { cells, role } of others) {
       const cell = cells[row];
       if (role !== null && isFilled(cell)) fields[role] = cell;

@@ -1,7 +1,7 @@
-import { type Cell, isFilled } from './cell.ts';
-import { parseHeading, type Role, roleOfHeading } from './headings.ts';
+import { isFilled, type TypedTableCell } from './cell.ts';
+import { type HeadingRole, parseHeading, roleOfHeading } from './headings.ts';
 import { parseStatus } from './roles.ts';
-import type { Column, Dialect } from './table.ts';
+import type { TableDialect, TypedTableColumn } from './table.ts';
 import { isTime } from './times.ts';
 
 /** Headings that say where or how an operation ran. */
@@ -21,10 +21,13 @@ const UNFINISHED =
 const LOCK_OR_ABORT = /lock|abort|roll|^(?:a\d*$|(?:[rwsx]?l|[sx])\d* ?[([])/i;
 
 /** Returns a column's first cell that says that the operation in its row may not have completed. */
-export const findOutcome = ({ cells }: Column, columns: readonly Column[]): Cell | undefined =>
+export const findOutcome = (
+  { cells }: TypedTableColumn,
+  columns: readonly TypedTableColumn[],
+): TypedTableCell | undefined =>
   cells.find(({ text }, row) => {
     if (!UNFINISHED.test(text)) return false;
-    const textsUnder = (...roles: readonly (Role | null)[]): readonly string[] =>
+    const textsUnder = (...roles: readonly (HeadingRole | null)[]): readonly string[] =>
       columns.flatMap((each) => (roles.includes(each.role) && each.cells[row]?.text) || []);
     return (
       textsUnder('steps', 'operation').some((step) => !LOCK_OR_ABORT.test(step)) &&
@@ -33,7 +36,7 @@ export const findOutcome = ({ cells }: Column, columns: readonly Column[]): Cell
   });
 
 /** Takes its role from each column of notes that states an outcome, so that the user has to choose one. */
-export const questionNotes = (columns: readonly Column[]): readonly Column[] =>
+export const questionNotes = (columns: readonly TypedTableColumn[]): readonly TypedTableColumn[] =>
   columns.map((column) =>
     column.role === 'note' && findOutcome(column, columns) ? { ...column, role: null } : column,
   );
@@ -45,15 +48,15 @@ export const isFailureWord = (word: string): boolean =>
   /^err$|error|exception|timed?_?out|refused/i.test(word);
 
 /** Returns whether rows that agree in the first column also agree in the second. */
-const determines = (first: Column | undefined, second: Column): boolean => {
+const determines = (first: TypedTableColumn | undefined, second: TypedTableColumn): boolean => {
   const texts = new Map(second.cells.map(({ text }, row) => [first?.cells[row]?.text, text]));
   return second.cells.every(({ text }, row) => texts.get(first?.cells[row]?.text) === text);
 };
 
 const couldAffectVerdict = (
-  column: Column,
-  byRole: ReadonlyMap<Role | null, Column>,
-  { isOperation }: Dialect,
+  column: TypedTableColumn,
+  byRole: ReadonlyMap<HeadingRole | null, TypedTableColumn>,
+  { isOperation }: TableDialect,
 ): boolean => {
   const { name } = parseHeading(column.heading.text);
   const usual = roleOfHeading(column.heading.text);
@@ -100,9 +103,9 @@ const couldAffectVerdict = (
 
 /** Makes notes of the columns without a role, except those that could hold a step, time, key, result or outcome. */
 export const ignoreExtraColumns = (
-  columns: readonly Column[],
-  dialect: Dialect,
-): readonly Column[] => {
+  columns: readonly TypedTableColumn[],
+  dialect: TableDialect,
+): readonly TypedTableColumn[] => {
   const byRole = new Map(columns.map((column) => [column.role, column]));
   return columns.map((column) =>
     column.role !== null ||

@@ -1,4 +1,4 @@
-import { blankBullet, type Line, splitLabel } from '../notation/lines.ts';
+import { blankBullet, type HistoryTextLine, splitLabel } from '../notation/lines.ts';
 import { createCell, type Grid, isFilled, transpose } from './cell.ts';
 import { restoreTabs } from './collapsed.ts';
 import { ignoreExtraColumns, questionNotes } from './extra-columns.ts';
@@ -7,18 +7,18 @@ import { findDirection, separateNames } from './orientation.ts';
 import { assignListRoles, assignStepRoles, correctRoles } from './roles.ts';
 import {
   alignRow,
-  type Row,
   SEPARATORS,
   type Separator,
   splitRows,
+  type TypedTableRow,
   toGrid,
 } from './split-cells.ts';
 import {
-  type Column,
-  type Dialect,
   refuseCorrections,
-  type Table,
   type TableCorrections,
+  type TableDialect,
+  type TypedTable,
+  type TypedTableColumn,
 } from './table.ts';
 import { isTime } from './times.ts';
 
@@ -34,15 +34,15 @@ const MISTYPED_STEP = /^\s|\w ?[([]|=|\bT\d| \w\W*$|^[rw]\w* \w+\W*$|^(?:[rwc]|a
 const MAX_PREAMBLE = 200;
 const MAX_ALIGNED_COLUMNS = 200;
 
-const textsOf = ({ cells }: Row): readonly string[] =>
+const textsOf = ({ cells }: TypedTableRow): readonly string[] =>
   cells.filter(isFilled).map(({ text }) => text);
 const afterLabel = (text: string): string => splitLabel(blankBullet(text))?.body.trim() ?? '';
 
-const hasOperation = (row: Row, { isOperation }: Dialect): boolean =>
+const hasOperation = (row: TypedTableRow, { isOperation }: TableDialect): boolean =>
   textsOf(row).some((text) => isOperation(text) || isOperation(afterLabel(text)));
 
 /** Returns whether a line is a title, question or sentence, and so cannot be a mistyped row. */
-const isRemark = (row: Row, separator: Separator, dialect: Dialect): boolean => {
+const isRemark = (row: TypedTableRow, separator: Separator, dialect: TableDialect): boolean => {
   const [first = '', ...others] = textsOf(row);
   const text = [first, ...others].join(' ');
   if (row.cells.length > 1 && '|&'.includes(separator)) return false;
@@ -64,15 +64,19 @@ const isRemark = (row: Row, separator: Separator, dialect: Dialect): boolean => 
 
 /** The rows of a table, and whether the first of them is a heading. */
 interface Extent {
-  readonly rows: readonly Row[];
+  readonly rows: readonly TypedTableRow[];
   readonly hasHeading: boolean;
 }
 
-const findExtent = (all: readonly Row[], separator: Separator, dialect: Dialect): Extent | null => {
-  const isData = (row: Row): boolean => !isRemark(row, separator, dialect);
+const findExtent = (
+  all: readonly TypedTableRow[],
+  separator: Separator,
+  dialect: TableDialect,
+): Extent | null => {
+  const isData = (row: TypedTableRow): boolean => !isRemark(row, separator, dialect);
   const top = all.slice(0, MAX_PREAMBLE);
   const first = top.findIndex((row) => hasOperation(row, dialect) && isData(row));
-  const isHeading = (row: Row): boolean => {
+  const isHeading = (row: TypedTableRow): boolean => {
     const texts = textsOf(row);
     if (isListHeading(texts)) return true;
     const isField = roleOfHeading(texts[0] ?? '') === 'process';
@@ -101,7 +105,7 @@ const findExtent = (all: readonly Row[], separator: Separator, dialect: Dialect)
     labels.length + 1 < (top[first]?.cells.length ?? 0) - 1;
   let start = heading < 0 || (isTitle && !isRow) ? first : heading;
   const hasHeading = start === heading && !isRow;
-  const isField = (row: Row | undefined): boolean =>
+  const isField = (row: TypedTableRow | undefined): boolean =>
     row !== undefined &&
     textsOf(row).length > 1 &&
     (roleOfHeading(textsOf(row)[0] ?? '') !== undefined ||
@@ -118,7 +122,10 @@ const findExtent = (all: readonly Row[], separator: Separator, dialect: Dialect)
 };
 
 /** Returns whether tabs line the text up on screen, so that counting them would give the wrong column. */
-const isAlignedByEye = ([heading, ...body]: readonly Row[], { isOperation }: Dialect): boolean =>
+const isAlignedByEye = (
+  [heading, ...body]: readonly TypedTableRow[],
+  { isOperation }: TableDialect,
+): boolean =>
   body.some(({ cells }) =>
     cells.some(
       ({ raw, text }, index) =>
@@ -130,7 +137,7 @@ const isAlignedByEye = ([heading, ...body]: readonly Row[], { isOperation }: Dia
     ),
   );
 
-const columnsOf = (grid: Grid): readonly Column[] =>
+const columnsOf = (grid: Grid): readonly TypedTableColumn[] =>
   grid.flatMap(([heading, ...cells]) => (heading ? { heading, cells, role: null } : []));
 
 /** Supplies the heading of rows such as `P1,W(x)1,0,10` or `T1,read,A`. */
@@ -152,7 +159,7 @@ const withImpliedHeading = (grid: Grid): Grid | null => {
 };
 
 /** Returns whether aligned rows have each cell under one heading of a time axis. Otherwise they are a drawing. */
-const fitsAxis = (body: readonly Row[], headings: Row['cells']): boolean =>
+const fitsAxis = (body: readonly TypedTableRow[], headings: TypedTableRow['cells']): boolean =>
   roleOfHeading(headings[0]?.text ?? '') === 'time' &&
   body.every(({ cells }) =>
     cells.every(
@@ -162,11 +169,11 @@ const fitsAxis = (body: readonly Row[], headings: Row['cells']): boolean =>
   );
 
 const readWith = (
-  lines: readonly Line[],
+  lines: readonly HistoryTextLine[],
   separator: Separator,
-  dialect: Dialect,
+  dialect: TableDialect,
   corrections: TableCorrections,
-): Table | null => {
+): TypedTable | null => {
   const content = lines.filter(({ text }) => !COMMENT.test(text));
   const marks = separator === ' ' ? [' ', '\t'] : [separator];
   if (!content.slice(0, MAX_PREAMBLE).some(({ text }) => marks.some((mark) => text.includes(mark))))
@@ -250,12 +257,12 @@ const readWith = (
  * @throws BadInput if the table is too large, or a correction does not fit it
  */
 export const findTable = (
-  lines: readonly Line[],
-  dialect: Dialect,
+  lines: readonly HistoryTextLine[],
+  dialect: TableDialect,
   corrections: TableCorrections = {},
-): Table | null => {
+): TypedTable | null => {
   const content = restoreTabs(lines.filter(({ text }) => !RULE.test(text)));
-  const table = SEPARATORS.reduce<Table | null>(
+  const table = SEPARATORS.reduce<TypedTable | null>(
     (found, separator) => found ?? readWith(content, separator, dialect, corrections),
     null,
   );

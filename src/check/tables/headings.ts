@@ -15,13 +15,13 @@ export const ROLES = [
   'duration',
   'note',
 ] as const;
-export type Role = (typeof ROLES)[number];
+export type HeadingRole = (typeof ROLES)[number];
 
 /** The heading of a column that numbers the rows. */
 export const COUNTER =
   /^(?:#|steps?|slot|(?:s|sl|sr|step|serial) ?(?:no|number|#)|no|nr|n|order|seq|sequence|line|row)$/;
 
-const HEADINGS: readonly (readonly [Role, RegExp])[] = [
+const HEADINGS: readonly (readonly [HeadingRole, RegExp])[] = [
   [
     'process',
     /^(?:process(?:or|es)?|proc|p(?=id)|t(?=id)|clients?|thread|node|session|who|user|actor|transactions?|trans|txn?|xact)(?: ?(?:id|name|no))?$/,
@@ -72,7 +72,7 @@ export const parseHeading = (heading: string): { readonly name: string; readonly
 };
 
 /** Returns the role that a heading usually names, if any. */
-export const roleOfHeading = (heading: string): Role | undefined => {
+export const roleOfHeading = (heading: string): HeadingRole | undefined => {
   const { name } = parseHeading(heading);
   return HEADINGS.find(([, pattern]) => pattern.test(name))?.[0];
 };

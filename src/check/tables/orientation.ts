@@ -1,11 +1,11 @@
 import { blankBullet, splitLabel } from '../notation/lines.ts';
-import { type Cell, createCell, type Grid, isFilled, transpose } from './cell.ts';
+import { createCell, type Grid, isFilled, type TypedTableCell, transpose } from './cell.ts';
 import { roleOfHeading } from './headings.ts';
-import type { Dialect } from './table.ts';
+import type { TableDialect } from './table.ts';
 import { isTime } from './times.ts';
 
 /** Ranks labels by how surely they name processes or transactions, and not times. */
-const rankLabels = (labels: readonly string[], { isOperation, isOwner }: Dialect): number => {
+const rankLabels = (labels: readonly string[], { isOperation, isOwner }: TableDialect): number => {
   const named = labels.filter((label) => label !== '');
   if (named.length === 0 || named.some(isOperation)) return -1;
   if (named.every((label) => /^T_?[\d₀-₉]+:?$/.test(label))) return isOwner('P1') ? 2 : 4;
@@ -16,9 +16,9 @@ const rankLabels = (labels: readonly string[], { isOperation, isOwner }: Dialect
 /** Decides from the labels above and beside the operations which way time runs in a grid with a heading. */
 export const findDirection = (
   [heading = [], ...body]: Grid,
-  dialect: Dialect,
+  dialect: TableDialect,
 ): 'down' | 'right' | 'either' => {
-  const countSteps = (cells: readonly Cell[]): number =>
+  const countSteps = (cells: readonly TypedTableCell[]): number =>
     cells.filter(({ text }) => dialect.isOperation(text)).length;
   const corner = heading[0]?.text ?? '';
   if (dialect.isOwner(corner)) return 'down';
@@ -41,7 +41,7 @@ export const findDirection = (
 };
 
 /** Gives each row's name a cell of its own, without a spreadsheet's row number before it or an operation after it. */
-export const separateNames = (grid: Grid, { isOperation, isOwner }: Dialect): Grid => {
+export const separateNames = (grid: Grid, { isOperation, isOwner }: TableDialect): Grid => {
   const body = grid.filter((row) => row.some(({ text }) => isOperation(text)));
   const isNumbered =
     body.length > 0 &&

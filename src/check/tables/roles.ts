@@ -1,8 +1,8 @@
 import { excerpt } from '../../text/characters.ts';
 import { BadInput } from '../recorded/located.ts';
 import { isFilled } from './cell.ts';
-import { COUNTER, parseHeading, type Role, roleOfHeading } from './headings.ts';
-import type { Column, Dialect, TableCorrections } from './table.ts';
+import { COUNTER, type HeadingRole, parseHeading, roleOfHeading } from './headings.ts';
+import type { TableCorrections, TableDialect, TypedTableColumn } from './table.ts';
 import { isTime } from './times.ts';
 
 const STATUSES = [
@@ -22,22 +22,22 @@ const STATUSES = [
 export const parseStatus = (text: string): (typeof STATUSES)[number][0] | undefined =>
   STATUSES.find(([, pattern]) => pattern.test(text))?.[0];
 
-const textsOf = ({ cells }: Column): readonly string[] =>
+const textsOf = ({ cells }: TypedTableColumn): readonly string[] =>
   cells.filter(isFilled).map(({ text }) => text);
-const nameOf = ({ heading }: Column): string => parseHeading(heading.text).name;
+const nameOf = ({ heading }: TypedTableColumn): string => parseHeading(heading.text).name;
 
 /** Returns whether a column has a heading and sentences, and nothing that another role could use. */
-const isProse = (column: Column, { isOperation }: Dialect): boolean =>
+const isProse = (column: TypedTableColumn, { isOperation }: TableDialect): boolean =>
   isFilled(column.heading) &&
   textsOf(column).some((text) => /\p{L}{2} \p{L}{2}/u.test(text)) &&
   !textsOf(column).some((text) => isOperation(text) || isTime(text) || parseStatus(text));
 
 /** Of the columns with one role, keeps the first. Row numbers give way to times. */
-const withoutRivals = (columns: readonly Column[]): readonly Column[] => {
-  const has = (role: Role): boolean =>
+const withoutRivals = (columns: readonly TypedTableColumn[]): readonly TypedTableColumn[] => {
+  const has = (role: HeadingRole): boolean =>
     columns.some((each) => each.role === role && !COUNTER.test(nameOf(each)));
   const [hasTime, hasStart, hasEnd] = [has('time'), has('start'), has('end')];
-  const taken = new Set<Role | null>();
+  const taken = new Set<HeadingRole | null>();
   return columns.map((column) => {
     const { role } = column;
     if (role === 'steps' || role === 'note') return column;
@@ -54,11 +54,11 @@ const withoutRivals = (columns: readonly Column[]): readonly Column[] => {
 
 /** Assigns the roles in a table with one operation in each row. The cells decide where a heading has two meanings. */
 export const assignListRoles = (
-  columns: readonly Column[],
-  dialect: Dialect,
-): readonly Column[] => {
+  columns: readonly TypedTableColumn[],
+  dialect: TableDialect,
+): readonly TypedTableColumn[] => {
   const usual = columns.map(({ heading }) => roleOfHeading(heading.text));
-  const isReply = (column: Column): boolean =>
+  const isReply = (column: TypedTableColumn): boolean =>
     /^(?:ret|returns?|returned|resp?|response|reply)$/.test(nameOf(column));
   const start = columns.find(
     (each, index) =>
@@ -69,7 +69,7 @@ export const assignListRoles = (
   const reply =
     columns.find((each, index) => isReply(each) && usual[index] === 'end') ??
     (start && /^(?:call|request|inv|sent)/.test(nameOf(start)) ? columns.find(isReply) : undefined);
-  const roleOf = (column: Column, role: Role | undefined): Role | null => {
+  const roleOf = (column: TypedTableColumn, role: HeadingRole | undefined): HeadingRole | null => {
     const texts = textsOf(column);
     if (texts.length === 0) return role ?? 'note';
     if (column === start) return 'start';
@@ -110,9 +110,9 @@ export const assignListRoles = (
 
 /** Assigns the roles in a table with a column for each process or transaction. */
 export const assignStepRoles = (
-  columns: readonly Column[],
-  dialect: Dialect,
-): readonly Column[] => {
+  columns: readonly TypedTableColumn[],
+  dialect: TableDialect,
+): readonly TypedTableColumn[] => {
   const wordsOf = (text: string): readonly string[] => text.match(/\p{L}[\p{L}\p{N}_]*/gu) ?? [];
   const items = new Set(
     columns
@@ -120,7 +120,7 @@ export const assignStepRoles = (
       .filter(dialect.isOperation)
       .flatMap((text) => wordsOf(text).slice(1)),
   );
-  const roleOf = (column: Column, index: number): Role | null => {
+  const roleOf = (column: TypedTableColumn, index: number): HeadingRole | null => {
     const [texts, heading] = [textsOf(column), column.heading.text];
     const usual = roleOfHeading(heading);
     if (dialect.isOwner(heading)) return 'steps';
@@ -158,9 +158,9 @@ export const assignStepRoles = (
  * @throws BadInput if there is no such column
  */
 export const correctRoles = (
-  columns: readonly Column[],
+  columns: readonly TypedTableColumn[],
   { roles = [] }: TableCorrections,
-): readonly Column[] =>
+): readonly TypedTableColumn[] =>
   roles.reduce((done, [name, role]) => {
     const index = /^\d+$/.test(name)
       ? Number(name) - 1

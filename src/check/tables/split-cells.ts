@@ -1,16 +1,16 @@
 import Papa from 'papaparse';
-import { expandTabs, type Line } from '../notation/lines.ts';
+import { expandTabs, type HistoryTextLine } from '../notation/lines.ts';
 import { BadInput } from '../recorded/located.ts';
-import { type Cell, createCell, type Grid, isFilled } from './cell.ts';
+import { createCell, type Grid, isFilled, type TypedTableCell } from './cell.ts';
 
 /** In the order in which they are tried. A space stands for aligned text. */
 export const SEPARATORS = ['&', '|', '\t', ',', ';', ' '] as const;
 export type Separator = (typeof SEPARATORS)[number];
 
 /** A line and its cells. In aligned text, their columns count characters until `alignRow` assigns them. */
-export interface Row {
-  readonly line: Line;
-  readonly cells: readonly Cell[];
+export interface TypedTableRow {
+  readonly line: HistoryTextLine;
+  readonly cells: readonly TypedTableCell[];
 }
 
 const MAX_CELLS = 5_000_000;
@@ -19,7 +19,7 @@ const BRACKETS = /\([^()]{0,500}\)|\[[^[\]]{0,500}\]/g;
 const MASK = '\ue000';
 const NAMES = /^\s*(?:(?:time|step|t|#)\s+)?(?:(?:\p{L}_?\d+|\p{L}):?(?:\s+|$)){2,}$/iu;
 
-const cellsOf = (field: string, line: number): readonly Cell[] => {
+const cellsOf = (field: string, line: number): readonly TypedTableCell[] => {
   const [, columns, content = ''] =
     /\\multicolumn\{([1-9]\d?)\}\{[^{}]*\}\{(.*)\}/.exec(field.slice(0, 500)) ?? [];
   if (columns === undefined) return [createCell(field, line)];
@@ -27,20 +27,23 @@ const cellsOf = (field: string, line: number): readonly Cell[] => {
   return [{ ...createCell(content, line), span: Number(columns) }, ...covered];
 };
 
-const splitAligned = (line: Line): Row => {
+const splitAligned = (line: HistoryTextLine): TypedTableRow => {
   const text = expandTabs(line.text).replaceAll('|', ' ');
   const parts = text.matchAll(NAMES.test(text.slice(0, 300)) ? /\S+/g : /\S+(?: \S+)*/g);
   return { line, cells: [...parts].map((part) => createCell(part[0], line.number, part.index)) };
 };
 
-const maskBrackets = ({ text }: Line, delimiter: string): string =>
+const maskBrackets = ({ text }: HistoryTextLine, delimiter: string): string =>
   text
     .replace(/ $/, '')
     .replace(BRACKETS, (part) => part.replaceAll(delimiter, MASK))
     .replaceAll(`${delimiter} "`, `${delimiter}"`);
 
 /** Splits lines into cells. A quoted cell may go on for several lines, which become its statements. */
-export const splitRows = (lines: readonly Line[], separator: Separator): readonly Row[] => {
+export const splitRows = (
+  lines: readonly HistoryTextLine[],
+  separator: Separator,
+): readonly TypedTableRow[] => {
   if (separator === ' ') return lines.map(splitAligned);
   const text = lines.map((line) => maskBrackets(line, separator)).join('\n');
   const { data, errors } = Papa.parse<string[]>(text, { delimiter: separator, newline: '\n' });
@@ -63,8 +66,8 @@ export const splitRows = (lines: readonly Line[], separator: Separator): readonl
 
 /** Returns the index of the heading above a cell, and whether another heading is about as near. */
 const findColumn = (
-  { column, raw }: Cell,
-  headings: readonly Cell[],
+  { column, raw }: TypedTableCell,
+  headings: readonly TypedTableCell[],
 ): readonly [number, boolean] => {
   const near = headings
     .map((each, index) => ({
@@ -82,10 +85,10 @@ const findColumn = (
 
 /** Puts each part of a line of aligned text under its heading. The first column is the margin. */
 export const alignRow = (
-  { cells, line }: Row,
-  headings: readonly Cell[],
+  { cells, line }: TypedTableRow,
+  headings: readonly TypedTableCell[],
   isOperation: (text: string) => boolean,
-): Row => {
+): TypedTableRow => {
   const aligned = [null, ...headings].map(() => createCell('', line.number));
   // A single space separates two cells if the second starts under its heading.
   const parts = cells.filter(isFilled).flatMap((cell) => {
@@ -119,7 +122,7 @@ export const alignRow = (
  * Pads rows to one length, removes the empty columns at both sides and numbers the others.
  * @throws BadInput if there are too many cells
  */
-export const toGrid = (rows: readonly Row[]): Grid => {
+export const toGrid = (rows: readonly TypedTableRow[]): Grid => {
   let [first, last] = [Number.POSITIVE_INFINITY, 0];
   for (const { cells } of rows.filter((row) => row.cells.some(isFilled))) {
     first = Math.min(first, cells.findIndex(isFilled));

@@ -1,7 +1,7 @@
 import { excerpt } from '../../text/characters.ts';
 import { withDecimalPoint } from '../../text/numbers.ts';
 import { type ExactTime, parseExactTime } from '../../text/time.ts';
-import { BadCell, type Cell } from './cell.ts';
+import { BadCell, type TypedTableCell } from './cell.ts';
 
 /** A start, and an end unless the operation never returns, and how both were typed. */
 export type Period = readonly [
@@ -24,7 +24,7 @@ export const isTime = (text: string): boolean =>
   parseLabel(text) !== null || /^\d+,\d+$/.test(text);
 
 /** Returns a reader for the times of one text, which throws a BadCell unless all can be compared. */
-export const createTimeReader = (): ((cell: Cell, unit?: string) => ExactTime) => {
+export const createTimeReader = (): ((cell: TypedTableCell, unit?: string) => ExactTime) => {
   let first: readonly [string, ExactTime] | undefined;
   return (cell, unit) => {
     const { text } = cell;

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import {
   type HistoryOperation,
   type HistoryOutcome,
+  type KeyOperation,
+  type KeyOperationResult,
   keysOf,
-  type Operation,
-  type Result,
   readOfAll,
 } from '../history.ts';
 import type { SearchedOperation } from '../linearizability/linear-search.ts';
@@ -16,8 +16,8 @@ let serial = 0;
 
 const record = (
   client: string,
-  operation: Operation,
-  result: Result | null,
+  operation: KeyOperation,
+  result: KeyOperationResult | null,
   [from, to]: readonly [number, number | null],
   outcome: HistoryOutcome,
 ): HistoryOperation => {
@@ -164,9 +164,13 @@ const initialOf = (model: ModelName): Value => {
 };
 
 /** Applies an operation, and returns the new value and the result. */
-const perform = (model: ModelName, value: Value, operation: Operation): [Value, Result] => {
+const perform = (
+  model: ModelName,
+  value: Value,
+  operation: KeyOperation,
+): [Value, KeyOperationResult] => {
   const list = Array.isArray(value) ? (value as readonly string[]) : [];
-  const done: Result = { kind: 'done' };
+  const done: KeyOperationResult = { kind: 'done' };
   switch (operation.kind) {
     case 'put':
       return [operation.value, done];
@@ -187,7 +191,7 @@ const perform = (model: ModelName, value: Value, operation: Operation): [Value, 
       const given = operation.kind === 'insertAt' ? [operation.value] : [];
       const rest = [...elements.slice(0, index), ...given];
       rest.push(...elements.slice(index + 1 - given.length));
-      const told: Result = { kind: 'value', value: elements[index] ?? null };
+      const told: KeyOperationResult = { kind: 'value', value: elements[index] ?? null };
       return [rest.length === 0 ? null : rest.join(','), given.length === 0 ? told : done];
     }
     case 'insert':
@@ -204,7 +208,7 @@ const perform = (model: ModelName, value: Value, operation: Operation): [Value, 
   }
 };
 
-const answer = (model: ModelName, result: Result | null): string => {
+const answer = (model: ModelName, result: KeyOperationResult | null): string => {
   if (result?.kind === 'list' && model === 'set') return JSON.stringify([...result.values].sort());
   return JSON.stringify(result);
 };
@@ -275,7 +279,7 @@ export const isSequentialByBruteForce = (
 
 interface Draw {
   readonly client: number;
-  readonly kind: Operation['kind'];
+  readonly kind: KeyOperation['kind'];
   readonly key: string;
   readonly value: string;
   readonly expected: string | null;
@@ -286,7 +290,7 @@ interface Draw {
   readonly guess: number;
 }
 
-const toOperation = ({ kind, key, value, expected }: Draw): Operation => {
+const toOperation = ({ kind, key, value, expected }: Draw): KeyOperation => {
   switch (kind) {
     case 'get':
     case 'delete':
@@ -322,7 +326,7 @@ export const smallHistories = (
     isDistinct = false,
     unheard = true,
   }: {
-    kinds: readonly Operation['kind'][];
+    kinds: readonly KeyOperation['kind'][];
     lies: boolean;
     maxLength?: number;
     keys?: readonly string[];
@@ -360,8 +364,8 @@ export const smallHistories = (
         return { draw: { ...draw, value }, from, to, at: from + late + index / 100, index };
       });
       const store = new Map<string, Value>();
-      const answers = new Map<number, Result>();
-      const given = new Map<string, Result[]>();
+      const answers = new Map<number, KeyOperationResult>();
+      const given = new Map<string, KeyOperationResult[]>();
       for (const { draw, index } of [...planned].sort((a, b) => a.at - b.at)) {
         if (draw.outcome === 'fail' || (draw.outcome === 'unknown' && draw.guess % 2 === 0))
           continue;

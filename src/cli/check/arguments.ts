@@ -12,7 +12,7 @@ import { BadInput } from '../../check/recorded/located.ts';
 import { valueText } from '../../check/recorded/value-text.ts';
 import type { CheckRequest } from '../../check/report.ts';
 import { CHECKED_CRITERIA, SCHEDULE_CRITERIA } from '../../check/schedules/criteria.ts';
-import { ROLES, type Role } from '../../check/tables/headings.ts';
+import { type HeadingRole, ROLES } from '../../check/tables/headings.ts';
 import { parseArguments, UsageError } from '../command.ts';
 
 type Options = {
@@ -93,7 +93,7 @@ const parseCriteria = (list: string | undefined): Criteria => {
   return { criteria, scheduleCriteria };
 };
 
-const parseRole = (text: string): readonly [string, Role] => {
+const parseRole = (text: string): readonly [string, HeadingRole] => {
   const [, column, name] = /^(.+)=(.*)$/.exec(text) ?? [];
   const role = ROLES.find(
     (each) => each === name?.trim().toLowerCase().replace('transaction', 'process'),

@@ -23,13 +23,13 @@ import {
 
 /** The output formats other than plain text. */
 const forms = ['json', 'csv', 'markdown'] as const;
-export type TableFormat = (typeof forms)[number] | 'text';
+export type ComparisonOutputFormat = (typeof forms)[number] | 'text';
 
 /** The validated arguments of `compare`. */
 export interface CompareArguments {
   readonly customCode: string | undefined;
   readonly order: ComparisonSpec;
-  readonly form: TableFormat;
+  readonly form: ComparisonOutputFormat;
   /** The number of threads; null for one per core. */
   readonly workers: number | null;
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { compare } from '../../compare/compare.ts';
-import type { Comparison } from '../../compare/table/comparison.ts';
+import type { ProtocolComparison } from '../../compare/table/comparison.ts';
 import { localWorker } from '../../compare/testing/local-worker.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
@@ -30,7 +30,7 @@ const words = ['--story', 'leader-cut-off', '--protocols', 'raft,multi-master', 
 describe('the compare command', () => {
   it('gives the numbers that the page’s function gives, and links to their runs', async () => {
     const asked = await parseCompareArguments(words);
-    let last: Comparison | null = null;
+    let last: ProtocolComparison | null = null;
     for await (const state of compare(asked.order, { loadProtocol, workers: [localWorker()] }))
       last = state;
     const { output, status } = await command(...words, '--json');

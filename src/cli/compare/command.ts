@@ -2,7 +2,11 @@ import { compare } from '../../compare/compare.ts';
 import type { CompareApi } from '../../compare/jobs/jobs.ts';
 import { startOf, validateComparison } from '../../compare/runs/run-start.ts';
 import { setUpColumn } from '../../compare/runs/setup.ts';
-import type { Cell, Comparison, RunReference } from '../../compare/table/comparison.ts';
+import type {
+  ComparisonCell,
+  ProtocolComparison,
+  RunReference,
+} from '../../compare/table/comparison.ts';
 import { differencesOf, legend, tableOf } from '../../compare/table/format.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { csvTable } from '../../scenario/csv.ts';
@@ -12,9 +16,9 @@ import { escapeMarkdown, markdownTable, textTable } from '../../scenario/table.t
 import { wrapWords } from '../../text/text-width.ts';
 import { defineCommand, UsageError } from '../command.ts';
 import { startThreads } from '../threads/start.ts';
-import { parseCompareArguments, type TableFormat } from './arguments.ts';
+import { type ComparisonOutputFormat, parseCompareArguments } from './arguments.ts';
 
-const shownIn = (cell: Cell): readonly RunReference[] => {
+const shownIn = (cell: ComparisonCell): readonly RunReference[] => {
   switch (cell.kind) {
     case 'number':
       return [cell.median, cell.worst];
@@ -31,7 +35,7 @@ const shownIn = (cell: Cell): readonly RunReference[] => {
 const linksOf = async ({
   columns,
   order,
-}: Comparison): Promise<readonly Record<string, string>[]> =>
+}: ProtocolComparison): Promise<readonly Record<string, string>[]> =>
   Promise.all(
     columns.map(async (column) => {
       const links: Record<string, string> = {};
@@ -66,7 +70,10 @@ const wrapRow = (row: readonly string[]): readonly (readonly string[])[] => {
   return Array.from({ length: height }, (_, line) => cells.map((lines) => lines[line] ?? ''));
 };
 
-const textOf = async (comparison: Comparison, form: TableFormat): Promise<string> => {
+const textOf = async (
+  comparison: ProtocolComparison,
+  form: ComparisonOutputFormat,
+): Promise<string> => {
   const table = tableOf(comparison);
   const [header = [], ...rows] = table.map((row) => row.map(escapeMarkdown));
   const { columns, order, sentence, takeaway, title } = comparison;
@@ -99,7 +106,7 @@ const textOf = async (comparison: Comparison, form: TableFormat): Promise<string
 };
 
 /** Throws if a column has a setting without effect, since it would repeat another column under a false name. */
-const refuseIdleSettings = async (order: Comparison['order']): Promise<void> => {
+const refuseIdleSettings = async (order: ProtocolComparison['order']): Promise<void> => {
   for (const comparedProtocol of order.contenders) {
     for (const name of Object.keys(comparedProtocol.parameters ?? {})) {
       const { protocol, scenario } = await setUpColumn(order, comparedProtocol, loadProtocol);
@@ -121,7 +128,7 @@ export const compareCommand = defineCommand(
     const mistake = await validateComparison(order, loadProtocol);
     if (mistake !== null) throw new UsageError(mistake);
     await refuseIdleSettings(order);
-    let last: Comparison | null = null;
+    let last: ProtocolComparison | null = null;
     const means = {
       loadProtocol,
       workers: startWorkers(options.workers, options.customCode),

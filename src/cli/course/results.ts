@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Result, ResultStore } from '../../course/homework/jobs.ts';
+import type { MarkingResult, ResultStore } from '../../course/homework/jobs.ts';
 import { writeOutput } from '../output/write-output.ts';
 import { packageRoot } from '../package-info.ts';
 import { listFiles } from '../site/freshness.mjs';
@@ -51,7 +51,7 @@ export const openResults = (root: string, settings: unknown): ResultFolder => {
       JSON.stringify({ checksum: digestOf([key, value]), value }),
     );
   // Other processes can add results, but one run must see the same ones throughout.
-  const seen = new Map<string, Result | undefined>();
+  const seen = new Map<string, MarkingResult | undefined>();
   return {
     get: (key) => {
       if (!seen.has(key)) seen.set(key, read(digestOf(key)));

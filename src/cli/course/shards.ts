@@ -1,4 +1,4 @@
-import type { Job } from '../../course/homework/jobs.ts';
+import type { MarkingJob } from '../../course/homework/jobs.ts';
 import { formatCount, formatTruncatedList } from '../../kit/presentation/words.ts';
 import { UsageError } from '../command.ts';
 import { digestOf, type ResultFolder } from './results.ts';
@@ -19,16 +19,16 @@ export const parseShard = (text: string): Shard => {
 };
 
 /** Returns a job's shard. It depends only on the work, so a late or renamed file moves no other. */
-export const shardOf = ({ work }: Job, count: number): number =>
+export const shardOf = ({ work }: MarkingJob, count: number): number =>
   1 + (Number.parseInt(digestOf(work).slice(0, 8), 16) % count);
 
 /** Explains which files a merge lacks, and which shards mark them. */
 export const describeMissing = (
-  missing: readonly Job[],
+  missing: readonly MarkingJob[],
   folder: ResultFolder,
 ): readonly string[] => {
   const count = folder.readShardCount();
-  const nameFiles = (jobs: readonly Job[]): string => {
+  const nameFiles = (jobs: readonly MarkingJob[]): string => {
     const files = jobs.flatMap((job) => job.files);
     return `${formatCount(files.length, 'file')} (${formatTruncatedList(files, 3)})`;
   };

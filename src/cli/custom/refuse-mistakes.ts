@@ -1,12 +1,12 @@
 import { trialSteps } from '../../kit/diagnosis/trial.ts';
 import { findUnhandledEvents } from '../../kit/diagnosis/unhandled-events.ts';
-import { locateMistake, type Sources } from '../../sandbox/native/mistakes.ts';
+import { locateMistake, type UserSourceFiles } from '../../sandbox/native/mistakes.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { InvariantError, type Mistake } from '../../sim/scenario/errors.ts';
 import { UsageError } from '../command.ts';
 
 /** Returns the text of the user's files in a source map, without installed packages. */
-const sourcesOf = (sourceMap: string): Sources => {
+const sourcesOf = (sourceMap: string): UserSourceFiles => {
   const { sources, sourcesContent }: Record<string, string[]> = JSON.parse(sourceMap);
   return Object.fromEntries(
     sources?.flatMap((file, index) =>

@@ -1,12 +1,12 @@
 import { publicPart, scoreOf, scoreSentence } from '../../labs/grading/points.ts';
-import type { CheckResult, Grade, Problem } from '../../labs/grading/result.ts';
+import type { Grade, GradingProblem, LabCheckResult } from '../../labs/grading/result.ts';
 import type { Lab } from '../../labs/lab.ts';
 
-const located = ({ line, sentence }: Problem): string =>
+const located = ({ line, sentence }: GradingProblem): string =>
   line === null ? sentence : `Line ${line}: ${sentence}`;
 
 const outputOf = (
-  { extent = '', failure, kind, status }: CheckResult,
+  { extent = '', failure, kind, status }: LabCheckResult,
   { problem }: Grade,
 ): string => {
   if (failure !== null) return [located(failure), ...(failure.warnings ?? [])].join('\n');

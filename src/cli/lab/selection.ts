@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { privateLab } from '../../labs/file/private.ts';
-import { type Selection, startingGrade } from '../../labs/grading/grade.ts';
+import { type GradingSelection, startingGrade } from '../../labs/grading/grade.ts';
 import type { Lab, PrivateChecks } from '../../labs/lab.ts';
 import { closestName } from '../../story/names.ts';
 import { collect, UsageError } from '../command.ts';
@@ -41,7 +41,7 @@ export const parseSelection = (
   lab: Lab,
   values: SelectionOptions,
   privateChecks?: PrivateChecks,
-): Selection => {
+): GradingSelection => {
   const checks = [...lab.checks, ...(privateChecks ? privateLab(lab, privateChecks).checks : [])];
   const only = values.only?.map((name) => checkIdOf({ ...lab, checks }, name));
   const runs = parseInteger('runs', values.runs, [0, MAX_RUNS], lab.search.runs);

@@ -3,10 +3,10 @@ import { formatCount, formatInteger } from '../../kit/presentation/words.ts';
 import { failureLink } from '../../labs/grading/failure-link.ts';
 import { pointsText, scoreOf, scoreSentence } from '../../labs/grading/points.ts';
 import {
-  type CheckResult,
-  type Failure,
   type Grade,
-  type Problem,
+  type GradingProblem,
+  type LabCheckResult,
+  type LabRunFailure,
   sizeSentence,
 } from '../../labs/grading/result.ts';
 import { groupBySkill, type SkillGroup } from '../../labs/grading/skills.ts';
@@ -39,18 +39,18 @@ const VERDICTS: Readonly<Record<Grade['outcome'], string>> = {
 
 const linkOf = (
   report: Pick<LabReport, 'recorded' | 'submission'>,
-  { failure, id }: CheckResult,
+  { failure, id }: LabCheckResult,
 ): string | null => {
   const submission = report.recorded ? report.recorded.get(id) : report.submission;
   if (failure === null || submission === undefined) return null;
   return failureLink(submission, failure);
 };
 
-const located = (file: string, { line, sentence }: Problem): string =>
+const located = (file: string, { line, sentence }: GradingProblem): string =>
   line === null ? sentence : `${file}:${line}: ${sentence.replace(` (your code:${line})`, '')}`;
 
 /** Identifies an exception by its line and message, whatever the server and the time. Null for another failure. */
-const exceptionOf = ({ failure }: CheckResult): string | null =>
+const exceptionOf = ({ failure }: LabCheckResult): string | null =>
   failure?.line
     ? `${failure.line} ${failure.sentence.split(` (your code:${failure.line})`).at(-1)}`
     : null;
@@ -58,8 +58,8 @@ const exceptionOf = ({ failure }: CheckResult): string | null =>
 /** Returns the lines below a check. An exception that several checks share is described at the first. */
 const detailLines = (
   file: string,
-  check: CheckResult,
-  checks: readonly CheckResult[],
+  check: LabCheckResult,
+  checks: readonly LabCheckResult[],
 ): readonly string[] => {
   if (check.failure === null) return check.extent === undefined ? [] : [check.extent];
   const exception = exceptionOf(check);
@@ -70,7 +70,7 @@ const detailLines = (
   return same[0] === check ? [...failureLines(file, check.failure), ...size, count] : [];
 };
 
-const failureLines = (file: string, failure: Failure): readonly string[] => [
+const failureLines = (file: string, failure: LabRunFailure): readonly string[] => [
   located(file, failure),
   ...(failure.warnings ?? []).map((warning) => `Warning: ${warning}`),
 ];
@@ -104,7 +104,7 @@ export const gradeText = (report: LabReport): string => {
   const { outcome, problem } = grade;
   const groups = groupBySkill(grade.checks);
   const checks = groups.flatMap((group) => group.checks);
-  const rows = (check: CheckResult): readonly string[] => {
+  const rows = (check: LabCheckResult): readonly string[] => {
     const { failure, private: added, status, title } = check;
     const details = detailLines(file, check, checks);
     const repeated = failure !== null && details.length === 0 ? ` (line ${failure.line})` : '';

@@ -37,7 +37,7 @@ interface ValueCheck {
 }
 
 /** A story's questions and expected values. Both are empty if the run ended before the scenario's end. */
-export interface Answers {
+export interface StoryAnswerReport {
   readonly questions: readonly QuestionAnswer[];
   readonly expectedValues: readonly ValueCheck[];
 }
@@ -74,7 +74,10 @@ export const missingFieldNotes = ({ nowMicros, protocol, scenario }: Run): reado
   });
 
 /** Computes the answers of a finished run. A question's options need only cover the story's own seed. */
-export const answersOf = (request: RunRequest, { nowMicros, protocol, scenario }: Run): Answers => {
+export const answersOf = (
+  request: RunRequest,
+  { nowMicros, protocol, scenario }: Run,
+): StoryAnswerReport => {
   if (nowMicros < request.scenario.untilMicros) return { questions: [], expectedValues: [] };
   const isOwnRun =
     request.seed === request.scenario.seed && nowMicros === request.scenario.untilMicros;

@@ -6,7 +6,7 @@ import {
   hasWorkload,
   loadedPhases,
   loadNarrator,
-  type Stop,
+  type NarrationStop,
   stepOf,
   stopsInOrder,
   stopsSince,
@@ -47,10 +47,10 @@ interface Caption {
   readonly rows?: readonly string[];
 }
 
-const kindOf = ({ kind, type }: Stop): string =>
+const kindOf = ({ kind, type }: NarrationStop): string =>
   kind === 'violated' || type === 'action' || type === 'scene' || type === 'outcome' ? kind : type;
 
-const toCaption = ({ protocol }: RunRequest, stop: Stop) => ({
+const toCaption = ({ protocol }: RunRequest, stop: NarrationStop) => ({
   atMicros: stop.atMicros,
   kind: kindOf(stop),
   text: withQuestion(stop),
@@ -93,7 +93,7 @@ const retell = (request: RunRequest, written: readonly Caption[]): readonly Capt
 };
 
 /** Returns the losses of acknowledged writes in a user's protocol. Without an ending, no other stop tells them. */
-const listLosses = (run: Run): readonly Stop[] =>
+const listLosses = (run: Run): readonly NarrationStop[] =>
   isUserProtocol(run.protocol)
     ? findLosses(run, loadedPhases(run.protocol) ?? {}, 0).flatMap(({ fates, stop }) =>
         fates.some(harmOf) ? stop : [],
@@ -123,7 +123,7 @@ function* listCaptions(request: RunRequest): Generator<Caption, void> {
     return;
   }
   const toldLosses = new Set<string>();
-  const keyOf = ({ event, text }: Stop): string => `${event} ${text}`;
+  const keyOf = ({ event, text }: NarrationStop): string => `${event} ${text}`;
   // Only the recent outcomes of a long run are kept, so they are collected on the way.
   for (let start = { eventCount: 0, nowMicros: 0 }, isOver = false; !isOver; ) {
     isOver = run.advanceSome(untilMicros, EVENTS_PER_BATCH);

@@ -1,6 +1,6 @@
 import { judgeStall } from '../../check/changed/failure.ts';
 import { ServiceLog, type Unavailability } from '../../check/metrics/availability.ts';
-import { type Distribution, distributionOf } from '../../check/metrics/distribution.ts';
+import { distributionOf, type SampleStatistics } from '../../check/metrics/distribution.ts';
 import { type Leadership, LeadershipLog } from '../../check/metrics/elections.ts';
 import { type MessageCount, MessageCounter } from '../../check/metrics/message-counts.ts';
 import { OperationCostLog } from '../../check/metrics/messages-per-operation.ts';
@@ -10,7 +10,10 @@ import { ReplicaHistory } from '../../check/replicas/replica-history.ts';
 import { judgeRun } from '../../check/run/judge-run.ts';
 import { type SkippedStep, skippedStepsOf } from '../../check/run/skipped-steps.ts';
 import { TimerUnitCheck } from '../../kit/steps/timer-units.ts';
-import { compareWithExpectations, type Judgement } from '../../scenario/stories/expectations.ts';
+import {
+  compareWithExpectations,
+  type ScenarioJudgement,
+} from '../../scenario/stories/expectations.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { consoleLinesOf } from '../../sim/machine/console-notes.ts';
@@ -23,11 +26,11 @@ import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
 import { checkScenario } from '../../sim/world/check-scenario.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
 import {
-  type Answers,
   answersOf,
   missingFieldNotes,
   type ReturnedValue,
   returnedValuesOf,
+  type StoryAnswerReport,
 } from './answers.ts';
 import { type RunRequest, startRun } from './start-run.ts';
 
@@ -39,7 +42,7 @@ interface ConsoleLine {
 }
 
 /** The report on one run, as `--json` prints it. Times are whole microseconds. */
-export interface RunReport extends Judgement, Leadership, Answers {
+export interface RunReport extends ScenarioJudgement, Leadership, StoryAnswerReport {
   readonly protocol: string;
   readonly title: string | null;
   readonly seed: number;
@@ -68,8 +71,8 @@ export interface RunReport extends Judgement, Leadership, Answers {
   readonly operations: {
     readonly outcomes: readonly OutcomeLatency[];
     /** Over the operations that got a reply; null if none did. */
-    readonly messages: Distribution | null;
-    readonly messageDelays: Distribution | null;
+    readonly messages: SampleStatistics | null;
+    readonly messageDelays: SampleStatistics | null;
   };
   readonly unavailability: Unavailability;
   /** The protocol's own metrics. */

@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs';
-import type { ServerStatus } from '../../sandbox/native/site.ts';
+import type { ServedProtocolStatus } from '../../sandbox/native/site.ts';
 import { loadCustomProtocols } from '../custom/load.ts';
 import { authorWarnings, formatWarnings } from '../custom/warnings.ts';
 import type { Terminal } from '../terminal.ts';
@@ -62,7 +62,10 @@ export const liveOverlay = async (
     }
     const content = current.files.get(path) ?? previous.files.get(path);
     if (path === STATUS_URL)
-      send('application/json', JSON.stringify({ url: current.url, error } satisfies ServerStatus));
+      send(
+        'application/json',
+        JSON.stringify({ url: current.url, error } satisfies ServedProtocolStatus),
+      );
     else if (content === undefined) next();
     else send(path === 'index.html' ? 'text/html' : 'text/javascript', content);
   };

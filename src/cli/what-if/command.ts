@@ -8,7 +8,6 @@ import {
   DEFAULT_QUESTION,
   FAILURE_SCOPES,
   FAULT_IDS,
-  type Fault,
   FOLLOW_UP_IDS,
   failureQuestion,
   failureScopeOf,
@@ -17,12 +16,13 @@ import {
   formatQuestion,
   loadTables,
   placedSetupOf,
-  type Question,
   questionOf,
   supportedFollowUpsOf,
   supportsFailureTable,
   tableRequestOf,
+  type WhatIfFault,
   type WhatIfFollowUp,
+  type WhatIfQuestion,
 } from '../../narration/what-if.ts';
 import { FREE_PLAY } from '../../protocols/free-play.ts';
 import { loadProtocol, protocols } from '../../protocols/index.ts';
@@ -52,7 +52,7 @@ type Options = ProtocolOption &
   ChangeOption & {
     readonly question?: string;
     readonly role?: string;
-    readonly fault?: Fault;
+    readonly fault?: WhatIfFault;
     readonly afterwards?: WhatIfFollowUp;
     readonly servers?: string;
     readonly set?: readonly string[];
@@ -114,9 +114,9 @@ const loadSetup = async (input: string, warn: (text: string) => void): Promise<L
 
 /** Applies the options to the question that a link or file has brought. */
 const chooseQuestion = (
-  given: Question,
+  given: WhatIfQuestion,
   { afterwards, fault, question, role }: Options,
-): Question => {
+): WhatIfQuestion => {
   if (question !== undefined) return { ...DEFAULT_QUESTION, id: question };
   if ((afterwards ?? fault ?? role) === undefined) return given;
   return {

@@ -1,12 +1,12 @@
 import type { RandomMoment } from '../../sim/protocol/sweep.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { Measured } from '../runs/measure.ts';
+import type { RunMeasurement } from '../runs/measure.ts';
 import type { SharedConditions } from '../runs/setup.ts';
-import type { Trial } from '../sweeps/trial.ts';
+import type { SweepTrial } from '../sweeps/trial.ts';
 import type { ComparedProtocol } from '../table/compared-protocol.ts';
 
 /** One piece of work for a worker, as plain data. */
-export type Job =
+export type ComparisonJob =
   /** Runs a contender through a story, or through the load test. */
   | {
       readonly kind: 'story' | 'saturation';
@@ -25,8 +25,8 @@ export type Job =
 
 /** The results of a job, in the order of its seeds. */
 export type JobResult =
-  | { readonly kind: 'runs'; readonly runs: readonly Measured[] }
-  | { readonly kind: 'trials'; readonly trials: readonly Trial[] };
+  | { readonly kind: 'runs'; readonly runs: readonly RunMeasurement[] }
+  | { readonly kind: 'trials'; readonly trials: readonly SweepTrial[] };
 
 /** The worker handler of comparisons and sweeps. */
-export type CompareApi = { readonly runJob: (job: Job) => Promise<JobResult> };
+export type CompareApi = { readonly runJob: (job: ComparisonJob) => Promise<JobResult> };

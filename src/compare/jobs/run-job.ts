@@ -3,11 +3,14 @@ import { measureLoad, measureRun } from '../runs/measure.ts';
 import { atSaturation, setUpColumn } from '../runs/setup.ts';
 import { trialScenario } from '../sweeps/sweep.ts';
 import { runTrial } from '../sweeps/trial.ts';
-import type { LoadProtocol } from '../table/compared-protocol.ts';
-import type { Job, JobResult } from './jobs.ts';
+import type { OptionalProtocolLoader } from '../table/compared-protocol.ts';
+import type { ComparisonJob, JobResult } from './jobs.ts';
 
 /** Runs a job. Throws an InvariantError if it was not validated. */
-export const runJob = async (job: Job, loadProtocol: LoadProtocol): Promise<JobResult> => {
+export const runJob = async (
+  job: ComparisonJob,
+  loadProtocol: OptionalProtocolLoader,
+): Promise<JobResult> => {
   if (job.kind === 'trials') {
     const { measures, random, scenario } = job;
     const protocol = await loadProtocol(scenario.protocol);

@@ -1,9 +1,9 @@
 import { type Pool, runTasks, stopPool } from '../../workers/pool.ts';
-import type { CompareApi, Job, JobResult } from './jobs.ts';
+import type { CompareApi, ComparisonJob, JobResult } from './jobs.ts';
 
 /** A list of jobs and the state that their results accumulate in. */
 export interface Plan<State> {
-  readonly jobs: readonly Job[];
+  readonly jobs: readonly ComparisonJob[];
   /** Receives results in any order, each with the index of its job. */
   readonly onResult: (result: JobResult, index: number) => void;
   readonly state: () => State;

@@ -10,12 +10,12 @@ import { serverIds } from '../../sim/world/nodes.ts';
 import { World } from '../../sim/world/world.ts';
 import { InDoubtLog } from './in-doubt.ts';
 import {
-  type Availability,
   measureAvailability,
   measureRequests,
   type NumberAt,
   type RequestStats,
   type RequestTallies,
+  type WriteAvailability,
 } from './requests.ts';
 import { BEGINS_AT_MICROS, type ColumnSetup, LOAD_WINDOW_MICROS } from './setup.ts';
 
@@ -32,7 +32,7 @@ export interface RunMeasures {
   readonly reads: RequestStats;
   /** All messages between servers, and all their disk writes, during the workload. */
   readonly totals: { readonly messages: number; readonly forcedWrites: number };
-  readonly availability: Availability | null;
+  readonly availability: WriteAvailability | null;
   readonly inDoubt: NumberAt | null;
   /** The time from the repair, or else from the end of the workload, until the replicas were first equal. */
   readonly convergence: NumberAt;
@@ -43,7 +43,7 @@ export interface RunMeasures {
 }
 
 /** The result of a story run or a load test, or the reason why it failed. */
-export type Measured =
+export type RunMeasurement =
   | {
       readonly kind: 'measured';
       readonly measures: RunMeasures;
@@ -57,8 +57,8 @@ export type Measured =
 const BUDGET_STEPS = 200_000;
 
 const orProblem =
-  (measure: (setup: ColumnSetup, seed: number) => Measured) =>
-  (setup: ColumnSetup, seed: number): Measured => {
+  (measure: (setup: ColumnSetup, seed: number) => RunMeasurement) =>
+  (setup: ColumnSetup, seed: number): RunMeasurement => {
     try {
       return measure(setup, seed);
     } catch (error) {

@@ -4,8 +4,8 @@ import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import {
   type ComparedProtocol,
-  type LoadProtocol,
   limitsOf,
+  type OptionalProtocolLoader,
   writeKindOf,
 } from '../table/compared-protocol.ts';
 import {
@@ -14,7 +14,7 @@ import {
   setUpColumn,
   VOTED_AFTER_MICROS,
 } from './setup.ts';
-import type { Story } from './story.ts';
+import type { RoleBasedStory } from './story.ts';
 import { defaultWorkload, keysOf } from './workload.ts';
 
 /** The write comes at this time if nothing fails, and the read this long after the write. */
@@ -23,7 +23,7 @@ const SETTLED_MICROS = seconds(1);
 const MOMENT_MICROS = milliseconds(5);
 
 /** A crash of the leader interrupts the write: before it is replicated, or between a transaction's two phases. Other faults precede it. */
-const writeMicrosOf = ({ faultAtMicros, id }: Story, { kind }: Operation): Micros => {
+const writeMicrosOf = ({ faultAtMicros, id }: RoleBasedStory, { kind }: Operation): Micros => {
   if (faultAtMicros === null) return SETTLED_MICROS;
   if (id === 'all-restart') return faultAtMicros - VOTED_AFTER_MICROS;
   if (id === 'leader-dies')
@@ -48,7 +48,7 @@ const writeOf = ({ protocol, scenario }: ColumnSetup): Operation =>
 export const setUpQuietRun = async (
   conditions: SharedConditions,
   comparedProtocol: ComparedProtocol,
-  loadProtocol: LoadProtocol,
+  loadProtocol: OptionalProtocolLoader,
 ): Promise<ColumnSetup> => {
   const setup = await setUpColumn(
     { ...conditions, workload: { ...defaultWorkload, clients: 2 } },

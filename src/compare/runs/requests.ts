@@ -113,7 +113,7 @@ export const measureRequests = (
 };
 
 /** The clients that could not write during a fault. */
-export interface Availability {
+export interface WriteAvailability {
   readonly blocked: readonly NodeId[];
   /** The length of the observed interval. */
   readonly windowMicros: Micros;
@@ -129,7 +129,7 @@ const FAILOVER_MICROS: Micros = 1_000_000;
 export const measureAvailability = (
   operations: readonly OperationRecord[],
   { story }: ColumnSetup,
-): Availability | null => {
+): WriteAvailability | null => {
   const from = (story.faultAtMicros ?? story.endsAtMicros) + FAILOVER_MICROS;
   const until = story.mendedAtMicros ?? story.endsAtMicros;
   const windowMicros = until - from;

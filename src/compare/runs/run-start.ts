@@ -8,8 +8,8 @@ import { World } from '../../sim/world/world.ts';
 import { checkRunCount, checkSimulatedWork } from '../jobs/limits.ts';
 import {
   type ComparedProtocol,
-  type LoadProtocol,
   normaliseComparedProtocol,
+  type OptionalProtocolLoader,
 } from '../table/compared-protocol.ts';
 import type { ComparisonSpec, RunReference } from '../table/comparison.ts';
 import { titleOf } from '../table/heading.ts';
@@ -26,7 +26,7 @@ export const startOf = async (
   order: ComparisonSpec,
   comparedProtocol: ComparedProtocol,
   { atMicros, isSaturated, seed }: RunReference,
-  loadProtocol: LoadProtocol,
+  loadProtocol: OptionalProtocolLoader,
 ): Promise<RunStart & { readonly protocol: Protocol }> => {
   const { protocol, scenario } = await setUpColumn(
     isSaturated ? atSaturation(order) : order,
@@ -39,7 +39,7 @@ export const startOf = async (
 /** Returns an error message if a comparison cannot be run or exceeds a limit, else null. */
 export const validateComparison = async (
   order: ComparisonSpec,
-  loadProtocol: LoadProtocol,
+  loadProtocol: OptionalProtocolLoader,
 ): Promise<string | null> => {
   const seeds = order.seeds.last - order.seeds.first + 1;
   const titles = new Map<string, string>();
@@ -80,7 +80,7 @@ export const validateComparison = async (
 /** Returns a comparison with every parameter spelled as its protocol spells it. */
 export const normaliseComparison = async (
   order: ComparisonSpec,
-  loadProtocol: LoadProtocol,
+  loadProtocol: OptionalProtocolLoader,
 ): Promise<ComparisonSpec> => ({
   ...order,
   contenders: await Promise.all(

@@ -10,12 +10,12 @@ import { parametersOf } from '../../sim/world/nodes.ts';
 import {
   baseParameters,
   type ComparedProtocol,
-  type LoadProtocol,
   limitsOf,
   loadEvaluation,
+  type OptionalProtocolLoader,
   writeKindOf,
 } from '../table/compared-protocol.ts';
-import { type Story, storiesFor } from './story.ts';
+import { type RoleBasedStory, storiesFor } from './story.ts';
 import { clientsOf, keysOf, type StoryWorkload, saturatingWorkload } from './workload.ts';
 
 /** The conditions that all columns of a comparison share. */
@@ -33,7 +33,7 @@ export interface ColumnSetup {
   readonly protocol: Protocol;
   readonly evaluation: Evaluation;
   readonly contender: ComparedProtocol;
-  readonly story: Story;
+  readonly story: RoleBasedStory;
   readonly scenario: Scenario;
 }
 
@@ -52,7 +52,10 @@ export const atSaturation = (staging: SharedConditions): SharedConditions => ({
   isSaturated: true,
 });
 
-const loadTest = ({ scenario: { regions: _, ...scenario }, ...story }: Story): Story => ({
+const loadTest = ({
+  scenario: { regions: _, ...scenario },
+  ...story
+}: RoleBasedStory): RoleBasedStory => ({
   ...story,
   title: 'Load test',
   faultAtMicros: null,
@@ -71,7 +74,7 @@ const loadTest = ({ scenario: { regions: _, ...scenario }, ...story }: Story): S
 export const storyOf = (
   { isSaturated, servers, story, workload }: SharedConditions,
   protocol?: Pick<Protocol, 'nodeCounts'>,
-): Story | null => {
+): RoleBasedStory | null => {
   const { maximum, minimum } = protocol?.nodeCounts ?? { maximum: servers, minimum: servers };
   const size = {
     servers: Math.min(Math.max(servers, minimum), maximum),
@@ -111,7 +114,7 @@ const clientSettingsFor = (protocol: Protocol, scenario: Scenario): Partial<Clie
 };
 
 /** A protocol that decides only once starts just before the fault, or the fault would not affect it. */
-const startMicros = (protocol: Protocol, { faultAtMicros }: Story): Micros =>
+const startMicros = (protocol: Protocol, { faultAtMicros }: RoleBasedStory): Micros =>
   limitsOf(protocol).includes('one decision only') && faultAtMicros !== null
     ? faultAtMicros - milliseconds(20)
     : BEGINS_AT_MICROS;
@@ -122,7 +125,7 @@ export const VOTED_AFTER_MICROS: Micros = milliseconds(30);
 /** Adds a client whose only transaction is between the two phases when the fault starts, whatever the seed. */
 const withTransactionInFlight = (
   scenario: Scenario,
-  { faultAtMicros }: Story,
+  { faultAtMicros }: RoleBasedStory,
   workload: StoryWorkload,
 ): Scenario => {
   const { clients, nodes, script } = scenario;
@@ -196,7 +199,7 @@ const buildScenario = (
 export const setUpColumn = async (
   staging: SharedConditions,
   contender: ComparedProtocol,
-  loadProtocol: LoadProtocol,
+  loadProtocol: OptionalProtocolLoader,
 ): Promise<ColumnSetup> => {
   const protocol = await loadProtocol(contender.protocol);
   if (protocol === null) throw new InvariantError(`There is no protocol ${contender.protocol}.`);

@@ -6,7 +6,7 @@ import { parseStories } from '../../story/parse-story.ts';
 import { plainVocabulary } from '../../story/vocabulary.ts';
 
 /** A fault schedule that any protocol can run, because it selects servers by role. */
-export interface Story {
+export interface RoleBasedStory {
   readonly id: string;
   readonly title: string;
   /** A description of the fault. */
@@ -174,7 +174,7 @@ with timeout 600 ms
 };
 
 /** Returns all stories for a cluster size. */
-export const storiesFor = (size: ClusterSize): readonly Story[] => {
+export const storiesFor = (size: ClusterSize): readonly RoleBasedStory[] => {
   // The protocol is filled in when the story is run.
   const parsed = parseStories(textFor(size), { ...plainVocabulary, protocol: 'any' });
   if (parsed.kind === 'problems') {
@@ -200,7 +200,7 @@ export const storiesFor = (size: ClusterSize): readonly Story[] => {
 };
 
 /** Returns the ID and title of every story, in order. */
-export const storyList = (): readonly Pick<Story, 'id' | 'title' | 'sentence'>[] =>
+export const storyList = (): readonly Pick<RoleBasedStory, 'id' | 'title' | 'sentence'>[] =>
   storiesFor({ servers: 5, clients: 4 }).map(({ id, title, sentence }) => ({
     id,
     title,

@@ -1,13 +1,13 @@
 import type { ParameterSpecification } from '../../sim/protocol/paper.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import type { Factor, Level } from '../../sim/protocol/sweep.ts';
+import type { Factor, FactorLevel } from '../../sim/protocol/sweep.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 const levelsOf = (
   values: readonly number[],
   unit: string,
-  set: (value: number) => Level['set'],
-): readonly Level[] =>
+  set: (value: number) => FactorLevel['set'],
+): readonly FactorLevel[] =>
   [...new Set(values)].map((value) => ({
     label: unit === '' ? String(value) : `${value} ${unit}`,
     value,
@@ -25,7 +25,7 @@ const around = (value: number, minimum: number, maximum: number): readonly numbe
 const ofParameter = (
   { name, ...specification }: ParameterSpecification,
   { parameters }: Scenario,
-): readonly Level[] => {
+): readonly FactorLevel[] => {
   const path = `parameters.${name}`;
   const now = parameters?.[name] ?? specification.default;
   switch (specification.kind) {

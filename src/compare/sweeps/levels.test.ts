@@ -1,20 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import type { Level } from '../../sim/protocol/sweep.ts';
+import type { FactorLevel } from '../../sim/protocol/sweep.ts';
 import { formatLevels, parseLevels } from './levels.ts';
 
-const latencies: readonly Level[] = [1, 10].map((millis) => ({
+const latencies: readonly FactorLevel[] = [1, 10].map((millis) => ({
   label: `${millis} ms`,
   value: millis,
   set: { 'network.latencyMicros': [millis * 1_000, millis * 1_000] },
 }));
 
-const ranges: readonly Level[] = [155, 200].map((maximum) => ({
+const ranges: readonly FactorLevel[] = [155, 200].map((maximum) => ({
   label: `150 to ${maximum} ms`,
   value: maximum - 150,
   set: { least: 150_000, most: maximum * 1_000 },
 }));
 
-const words: readonly Level[] = ['push', 'pull'].map((label) => ({ label, set: { way: label } }));
+const words: readonly FactorLevel[] = ['push', 'pull'].map((label) => ({
+  label,
+  set: { way: label },
+}));
 
 describe('typed levels', () => {
   it('select known levels in the order typed', () => {

@@ -1,5 +1,5 @@
 import { quoted } from '../../scenario/wording.ts';
-import type { Json, Level } from '../../sim/protocol/sweep.ts';
+import type { FactorLevel, Json } from '../../sim/protocol/sweep.ts';
 
 /*
  * Parses a factor's levels as users type them: `1 ms, 10 ms, 25 ms`. An unknown level is
@@ -27,7 +27,12 @@ const between = (from: Json, to: Json, share: number): Json | undefined => {
   return JSON.stringify(from) === JSON.stringify(to) ? from : undefined;
 };
 
-const levelBetween = (from: Level, to: Level, share: number, label: string): Level | null => {
+const levelBetween = (
+  from: FactorLevel,
+  to: FactorLevel,
+  share: number,
+  label: string,
+): FactorLevel | null => {
   const entries = Object.entries(from.set).map(
     ([path, part]) => [path, between(part, to.set[path], share)] as const,
   );
@@ -42,7 +47,7 @@ const levelBetween = (from: Level, to: Level, share: number, label: string): Lev
 };
 
 /** Returns the level that a user typed, or null if it cannot be derived from the known levels. */
-const levelCalled = (typed: string, known: readonly Level[]): Level | null => {
+const levelCalled = (typed: string, known: readonly FactorLevel[]): FactorLevel | null => {
   const [first] = known;
   const words = first === undefined ? '' : wordsIn(first.label);
   // A bare number takes the unit of the other levels.
@@ -63,18 +68,21 @@ const levelCalled = (typed: string, known: readonly Level[]): Level | null => {
 };
 
 /** Formats levels as an editable, comma-separated list. */
-export const formatLevels = (levels: readonly Level[]): string =>
+export const formatLevels = (levels: readonly FactorLevel[]): string =>
   levels.map(({ label }) => label).join(', ');
 
 /** Parses a list of levels, interpolating new values from the known ones. Returns an error message on failure. */
-export const parseLevels = (text: string, known: readonly Level[]): readonly Level[] | string => {
+export const parseLevels = (
+  text: string,
+  known: readonly FactorLevel[],
+): readonly FactorLevel[] | string => {
   const typed = text
     .split(',')
     .map((each) => each.trim())
     .filter((each) => each !== '');
   if (typed.length === 0) return 'Name at least one value.';
   if (typed.length > 100) return 'Name at most 100 values.';
-  const levels: Level[] = [];
+  const levels: FactorLevel[] = [];
   for (const each of typed) {
     const level = levelCalled(each, known);
     if (level === null) {

@@ -2,15 +2,15 @@ import { lazy } from '../../kit/protocol/lazy.ts';
 import type { PublishedFigure, Sweep } from '../../sim/protocol/sweep.ts';
 import type { CompareServices } from '../compare.ts';
 import { type Plan, runPlan } from '../jobs/run-plan.ts';
-import type { LoadProtocol } from '../table/compared-protocol.ts';
+import type { OptionalProtocolLoader } from '../table/compared-protocol.ts';
 import { type Spread, spreadOf, tallyOf } from '../table/tally.ts';
-import { expandCombinations, type Point, SweepError } from './sweep.ts';
-import { measuresFor, type RunMeasure, type Trial } from './trial.ts';
+import { expandCombinations, SweepError, type SweepPoint } from './sweep.ts';
+import { measuresFor, type RunMeasure, type SweepTrial } from './trial.ts';
 
 /** The results so far for one combination of levels. */
-export interface PointResult extends Point {
+export interface PointResult extends SweepPoint {
   /** In seed order. `trialScenario` rebuilds each trial's run. */
-  readonly trials: readonly Trial[];
+  readonly trials: readonly SweepTrial[];
   /** The statistics of each measure; null if no trial has a value. */
   readonly spreads: readonly (Spread | null)[];
 }
@@ -33,14 +33,14 @@ export interface SweepResult {
 }
 
 /** Returns the trials per worker task. Large clusters get fewer, so that results arrive often. */
-const trialsAtATime = ({ scenario }: Point): number =>
+const trialsAtATime = ({ scenario }: SweepPoint): number =>
   Math.min(10, Math.max(1, Math.floor(100 / scenario.nodes)));
 
 const statisticOf = ({ statistic }: PublishedFigure, { max, mean, p50 }: Spread): number =>
   ({ mean, median: p50, greatest: max })[statistic];
 
 /** Returns the combination of levels for a published figure, or undefined if it was not run. */
-export const pointOf = <P extends Point>(
+export const pointOf = <P extends SweepPoint>(
   points: readonly P[],
   { at }: PublishedFigure,
 ): P | undefined =>
@@ -66,10 +66,10 @@ const isSame = (one: unknown, other: unknown): boolean =>
 
 /** Returns the earlier trials of the same scenario, by seed. */
 const madeBefore = (
-  { scenario }: Point,
+  { scenario }: SweepPoint,
   { measures, random, trials }: Sweep,
   before: SweepResult | null,
-): Map<number, Trial> => {
+): Map<number, SweepTrial> => {
   const isAlike = isSame(before?.sweep.measures, measures) && isSame(before?.sweep.random, random);
   const found = isAlike ? before?.points.find((point) => isSame(point.scenario, scenario)) : null;
   const made = found?.trials.filter(({ seed }) => seed <= trials) ?? [];
@@ -79,8 +79,8 @@ const madeBefore = (
 /** Looks up a sweep's measures by name. Throws a SweepError for an unknown one. */
 const namedMeasures = async (
   { measures }: Sweep,
-  points: readonly Point[],
-  loadProtocol: LoadProtocol,
+  points: readonly SweepPoint[],
+  loadProtocol: OptionalProtocolLoader,
 ): Promise<readonly RunMeasure[]> => {
   const known = new Map<string, RunMeasure>();
   for (const { scenario } of points) {
@@ -97,8 +97,8 @@ const namedMeasures = async (
 };
 
 const summarisePoint = (
-  point: Point,
-  trials: readonly Trial[],
+  point: SweepPoint,
+  trials: readonly SweepTrial[],
   measures: readonly string[],
 ): PointResult => ({
   ...point,
@@ -114,7 +114,7 @@ const summarisePoint = (
 
 const planOf = async (
   sweep: Sweep,
-  loadProtocol: LoadProtocol,
+  loadProtocol: OptionalProtocolLoader,
   before: SweepResult | null,
 ): Promise<Plan<SweepResult>> => {
   const { measures, random = [], trials } = sweep;
@@ -159,7 +159,7 @@ const planOf = async (
     jobs: tasks.map(({ place, seeds }) => ({
       kind: 'trials',
       // Every task has a valid point index.
-      scenario: (points[place] as Point).scenario,
+      scenario: (points[place] as SweepPoint).scenario,
       random,
       measures,
       seeds,

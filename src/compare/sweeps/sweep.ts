@@ -6,8 +6,8 @@ import { parseScenario } from '../../scenario/schema/schema.ts';
 import { draw, randomInRange, streamKey } from '../../sim/data/random.ts';
 import type {
   Factor,
+  FactorLevel,
   Json,
-  Level,
   RandomMoment,
   StoryBase,
   Sweep,
@@ -17,11 +17,11 @@ import type { StoryNotice } from '../../story/story.ts';
 import { checkSimulatedWork, checkSweepSize } from '../jobs/limits.ts';
 import { setUpColumn, storyOf } from '../runs/setup.ts';
 import { defaultWorkload } from '../runs/workload.ts';
-import type { LoadProtocol } from '../table/compared-protocol.ts';
+import type { OptionalProtocolLoader } from '../table/compared-protocol.ts';
 
 /** One combination of levels, with the base scenario of its trials. */
-export interface Point {
-  readonly levels: readonly Level[];
+export interface SweepPoint {
+  readonly levels: readonly FactorLevel[];
   readonly scenario: Scenario;
 }
 
@@ -50,8 +50,8 @@ const withPart = (whole: Json, path: readonly string[], part: Json): Json => {
 const withParts = (whole: Json, parts: readonly (readonly [string, Json])[]): Json =>
   parts.reduce<Json>((changed, [path, part]) => withPart(changed, path.split('.'), part), whole);
 
-const combinationsOf = (factors: readonly Factor[]): readonly (readonly Level[])[] =>
-  factors.reduce<readonly (readonly Level[])[]>(
+const combinationsOf = (factors: readonly Factor[]): readonly (readonly FactorLevel[])[] =>
+  factors.reduce<readonly (readonly FactorLevel[])[]>(
     (combined, { levels }) =>
       combined.flatMap((before) => levels.map((level) => [...before, level])),
     [[]],
@@ -64,7 +64,7 @@ export class SweepError extends Error {
 
 const sourceText = async (
   source: string | Readonly<Record<string, Json>>,
-  loadProtocol: LoadProtocol,
+  loadProtocol: OptionalProtocolLoader,
 ): Promise<string | Scenario> => {
   if (typeof source !== 'string') return JSON.stringify(source);
   const [, protocolId = '', scenarioId = ''] = /^([a-z0-9-]+)\/([a-z0-9-]+)$/.exec(source) ?? [];
@@ -78,7 +78,7 @@ const sourceText = async (
 /** Returns the notices of the story or JSON inside a sweep's file, unless the sweep states the engine's revision. */
 export const listSourceNotices = async (
   { engineRevision, scenario: source }: Sweep,
-  loadProtocol: LoadProtocol,
+  loadProtocol: OptionalProtocolLoader,
 ): Promise<readonly StoryNotice[]> => {
   if (engineRevision !== undefined || isStoryBase(source)) return [];
   const text = typeof source === 'string' ? source : JSON.stringify(source);
@@ -89,7 +89,7 @@ export const listSourceNotices = async (
 const scenarioOf = async (
   source: Sweep['scenario'],
   parts: Map<string, Json>,
-  loadProtocol: LoadProtocol,
+  loadProtocol: OptionalProtocolLoader,
 ): Promise<Scenario> => {
   if (!isStoryBase(source)) {
     const text = await sourceText(source, loadProtocol);
@@ -123,11 +123,11 @@ const scenarioOf = async (
  */
 export const expandCombinations = async (
   { engineRevision, scenario: source, trials, vary }: Sweep,
-  loadProtocol: LoadProtocol,
-): Promise<readonly Point[]> => {
+  loadProtocol: OptionalProtocolLoader,
+): Promise<readonly SweepPoint[]> => {
   const tooLarge = checkSweepSize({ trials, vary });
   if (tooLarge !== null) throw new SweepError(tooLarge);
-  const points: Point[] = [];
+  const points: SweepPoint[] = [];
   // Reading a file can simulate it, to choose its revisions.
   const fixed = isStoryBase(source) ? null : await scenarioOf(source, new Map(), loadProtocol);
   for (const levels of combinationsOf(vary)) {
@@ -155,7 +155,7 @@ export const expandCombinations = async (
 /** Returns a notice if an earlier revision of the engine runs some of a sweep's trials. */
 export const listEngineNotices = async (
   sweep: Sweep,
-  loadProtocol: LoadProtocol,
+  loadProtocol: OptionalProtocolLoader,
 ): Promise<readonly string[]> => {
   // An invalid sweep still opens, and reports its error when it runs.
   const points = await expandCombinations(sweep, loadProtocol).catch(() => []);

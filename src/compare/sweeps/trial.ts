@@ -19,7 +19,7 @@ import { World } from '../../sim/world/world.ts';
 import { isWriteKind } from '../table/compared-protocol.ts';
 
 /** One run of a sweep: a value per measure, in order, or null if the run has none. */
-export type Trial =
+export type SweepTrial =
   | { readonly kind: 'trial'; readonly seed: number; readonly values: readonly (number | null)[] }
   | { readonly kind: 'problem'; readonly seed: number; readonly sentence: string };
 
@@ -259,7 +259,7 @@ export const runTrial = (
   protocol: Protocol,
   scenario: Scenario,
   measures: readonly string[],
-): Trial => {
+): SweepTrial => {
   const { seed, untilMicros } = scenario;
   try {
     const all = measures.map((id) => gaugeOf(id)(protocol, scenario));

@@ -1,9 +1,12 @@
 import type { ClaimSource, TextbookClaim, TextbookClaims } from '../../sim/protocol/evaluation.ts';
-import { type CheckedClaim, type Column, measures } from './comparison.ts';
+import { type CheckedClaim, type ComparisonColumn, measures } from './comparison.ts';
 
 /** For each expected outcome, whether the cells show it; null if they cannot tell. */
 const outcomes: Readonly<
-  Record<NonNullable<TextbookClaim['expects']>, (cells: Column['cells']) => boolean | null>
+  Record<
+    NonNullable<TextbookClaim['expects']>,
+    (cells: ComparisonColumn['cells']) => boolean | null
+  >
 > = {
   consistent: ({ consistency: cell }) =>
     cell.kind === 'consistency'
@@ -19,7 +22,10 @@ const outcomes: Readonly<
 };
 
 /** Checks a protocol's textbook claims against its measured cells. A row without a value is not judged. */
-export const checkClaims = (claims: TextbookClaims, cells: Column['cells']): Column['books'] =>
+export const checkClaims = (
+  claims: TextbookClaims,
+  cells: ComparisonColumn['cells'],
+): ComparisonColumn['books'] =>
   Object.fromEntries(
     Object.entries(claims).map(
       ([row, { expects, says, source, why = 'These runs show otherwise.' }]) => {
@@ -34,15 +40,15 @@ export const checkClaims = (claims: TextbookClaims, cells: Column['cells']): Col
  * such as "high" says nothing outside the table that it comes from.
  */
 export const shownClaim = (
-  { books, cells }: Column,
-  row: keyof Column['cells'],
+  { books, cells }: ComparisonColumn,
+  row: keyof ComparisonColumn['cells'],
 ): CheckedClaim | undefined => {
   const hasValue = cells[row].kind !== 'none' && cells[row].kind !== 'pending';
   return hasValue && !/^\p{L}{3,}\+?$/u.test(books[row]?.says ?? '') ? books[row] : undefined;
 };
 
 /** Lists the sources of the claims that a table shows, each once. */
-export const listShownSources = (columns: readonly Column[]): readonly ClaimSource[] => {
+export const listShownSources = (columns: readonly ComparisonColumn[]): readonly ClaimSource[] => {
   const claims = columns.flatMap((column) =>
     measures.flatMap(({ id }) => shownClaim(column, id) ?? []),
   );

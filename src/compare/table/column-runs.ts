@@ -1,4 +1,4 @@
-import type { Measured, RunMeasures } from '../runs/measure.ts';
+import type { RunMeasurement, RunMeasures } from '../runs/measure.ts';
 import { mergeRequestTallies, type RequestTallies } from '../runs/requests.ts';
 
 /** The results of one column so far. Per-request data is merged on arrival, so a run adds only a small record. */
@@ -20,7 +20,7 @@ export const noRuns: ColumnRuns = {
 };
 
 /** Returns the column with more results added, in order of arrival. */
-export const addRuns = (column: ColumnRuns, results: readonly Measured[]): ColumnRuns => {
+export const addRuns = (column: ColumnRuns, results: readonly RunMeasurement[]): ColumnRuns => {
   const measured = results.filter((result) => result.kind === 'measured');
   return {
     runs: column.runs.concat(measured.map(({ measures }) => measures)),

@@ -15,7 +15,7 @@ export interface ComparedProtocol {
 }
 
 /** Loads a protocol by its ID; resolves to null if there is none. */
-export type LoadProtocol = (id: string) => Promise<Protocol | null>;
+export type OptionalProtocolLoader = (id: string) => Promise<Protocol | null>;
 
 /** Loads a protocol's evaluation, which is empty if it declares none. */
 export const loadEvaluation = async (protocol: Protocol): Promise<Evaluation> =>
@@ -67,7 +67,7 @@ export const baseParameters = (
 /** Corrects the case of typed parameter names and values. Unknown ones are kept, so that validation reports them. */
 export const normaliseComparedProtocol = async (
   comparedProtocol: ComparedProtocol,
-  loadProtocol: LoadProtocol,
+  loadProtocol: OptionalProtocolLoader,
 ): Promise<ComparedProtocol> => {
   if (comparedProtocol.parameters === undefined) return comparedProtocol;
   const known = (await loadProtocol(comparedProtocol.protocol))?.parameters ?? [];

@@ -203,7 +203,7 @@ export interface ConsistencyCell {
 }
 
 /** One cell of the table. */
-export type Cell =
+export type ComparisonCell =
   | { readonly kind: 'pending' }
   /** The row does not apply to this protocol or story. */
   | { readonly kind: 'none'; readonly reason: string }
@@ -227,7 +227,7 @@ export interface CheckedClaim {
 }
 
 /** One protocol's column. */
-export interface Column {
+export interface ComparisonColumn {
   readonly contender: ComparedProtocol;
   /** The protocol's name, with the user's changes. */
   readonly title: string;
@@ -240,12 +240,12 @@ export interface Column {
   readonly runs: number;
   /** Seeds that could not be run, with the reason. */
   readonly problems: readonly { readonly seed: number; readonly sentence: string }[];
-  readonly cells: Readonly<Record<ComparisonRow, Cell>>;
+  readonly cells: Readonly<Record<ComparisonRow, ComparisonCell>>;
   readonly books: Readonly<Partial<Record<ComparisonRow, CheckedClaim>>>;
 }
 
 /** The partial or final result of a comparison. */
-export interface Comparison {
+export interface ProtocolComparison {
   readonly order: ComparisonSpec;
   readonly title: string;
   readonly sentence: string;
@@ -253,5 +253,5 @@ export interface Comparison {
   /** Finished runs, and all runs. */
   readonly done: number;
   readonly total: number;
-  readonly columns: readonly Column[];
+  readonly columns: readonly ComparisonColumn[];
 }

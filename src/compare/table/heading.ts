@@ -6,7 +6,7 @@ import type { ParameterValue } from '../../sim/protocol/protocol-setup.ts';
 import { clientSettingsOf, parametersOf } from '../../sim/world/nodes.ts';
 import type { ColumnSetup } from '../runs/setup.ts';
 import type { ComparedProtocol } from './compared-protocol.ts';
-import type { Column } from './comparison.ts';
+import type { ComparisonColumn } from './comparison.ts';
 
 /** Formats a parameter: `shipping delay 50 ms`, `answer a write after: none`. */
 const settingText = (
@@ -52,7 +52,7 @@ export const describeColumn = ({
   evaluation,
   protocol,
   scenario,
-}: ColumnSetup): Pick<Column, 'title' | 'deployment' | 'timeouts'> => {
+}: ColumnSetup): Pick<ComparisonColumn, 'title' | 'deployment' | 'timeouts'> => {
   const parameters = parametersOf(protocol, scenario);
   const { attempts, timeoutMicros } = clientSettingsOf(protocol, scenario);
   return {

@@ -2,7 +2,7 @@ import { CRITERIA } from '../../check/judge.ts';
 import type { Evaluation } from '../../sim/protocol/evaluation.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { RunMeasures } from '../runs/measure.ts';
-import type { Cell, RunReference, VerdictCount } from './comparison.ts';
+import type { ComparisonCell, RunReference, VerdictCount } from './comparison.ts';
 
 /** Consistency models from strong to weak. */
 const models = [...CRITERIA.filter((id) => id !== 'no-lost-writes'), 'convergence'];
@@ -70,7 +70,7 @@ export const consistencyCell = (
   runs: readonly RunMeasures[],
   protocol: Protocol,
   { convergence }: Evaluation,
-): Cell => {
+): ComparisonCell => {
   const counts = models.map((id) => countVerdict(runs, id, modelName(id)));
   const monitors = protocol.monitors.filter(({ kind }) => kind === 'always');
   const promises = monitors.map(({ id, title }) => countVerdict(runs, id, title));
@@ -116,7 +116,10 @@ export const consistencyCell = (
 };
 
 /** Summarises whether transactions were atomic. */
-export const transactionsCell = (runs: readonly RunMeasures[], { monitors }: Protocol): Cell => {
+export const transactionsCell = (
+  runs: readonly RunMeasures[],
+  { monitors }: Protocol,
+): ComparisonCell => {
   const violations = violationsOf(
     runs,
     monitors.find(({ about }) => about === 'whole-transactions')?.id,
@@ -136,8 +139,8 @@ export const transactionsCell = (runs: readonly RunMeasures[], { monitors }: Pro
 export const blockedCell = (
   runs: readonly RunMeasures[],
   clients: number,
-  writeLatency: Cell,
-): Cell => {
+  writeLatency: ComparisonCell,
+): ComparisonCell => {
   const windowMicros = runs[0]?.availability?.windowMicros;
   if (windowMicros === undefined) return { kind: 'none', reason: 'no lasting fault' };
   if (writeLatency.kind === 'number' && writeLatency.spread.p50 > windowMicros) {

@@ -1,10 +1,10 @@
 import { loadProtocol } from '../../protocols/index.ts';
-import { type Measured, measureRun, type RunMeasures } from '../runs/measure.ts';
+import { measureRun, type RunMeasurement, type RunMeasures } from '../runs/measure.ts';
 import { type ColumnSetup, setUpColumn } from '../runs/setup.ts';
 import { defaultWorkload } from '../runs/workload.ts';
 import { addRuns, noRuns } from '../table/column-runs.ts';
 import type { ComparedProtocol } from '../table/compared-protocol.ts';
-import type { Cell, Column } from '../table/comparison.ts';
+import type { ComparisonCell, ComparisonColumn } from '../table/comparison.ts';
 import { summariseColumn } from '../table/summarise.ts';
 import type { Spread } from '../table/tally.ts';
 
@@ -15,9 +15,9 @@ export const measureColumn = async (
   seeds: number,
   parameters: ComparedProtocol['parameters'] = {},
 ): Promise<
-  Column & {
+  ComparisonColumn & {
     readonly setup: ColumnSetup;
-    readonly measured: readonly Measured[];
+    readonly measured: readonly RunMeasurement[];
     readonly measures: readonly RunMeasures[];
   }
 > => {
@@ -34,7 +34,7 @@ export const measureColumn = async (
 };
 
 /** Returns the distribution in a cell. Throws if the cell has no number. */
-export const spreadIn = (cell: Cell): Spread => {
+export const spreadIn = (cell: ComparisonCell): Spread => {
   if (cell.kind !== 'number') throw new Error(`Expected a number: ${JSON.stringify(cell)}`);
   return cell.spread;
 };

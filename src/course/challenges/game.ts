@@ -2,7 +2,7 @@ import { limits } from '../../scenario/schema/schema.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
-import type { Challenge, Move } from '../../sim/scenario/challenge.ts';
+import type { Challenge, ChallengeMove } from '../../sim/scenario/challenge.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import { omitFields, STORY_GROUPS } from '../../sim/scenario/fields.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
@@ -139,7 +139,7 @@ export class Game {
     return null;
   }
 
-  #passTime(move: Exclude<Move, Intervention>): string | null {
+  #passTime(move: Exclude<ChallengeMove, Intervention>): string | null {
     const { run, deadlineMicros } = this;
     const fromEvent = run.eventCount;
     if (move.kind === 'finish') {

@@ -3,7 +3,7 @@ import { isServerId, type MessageId, type NodeId } from '../../sim/data/identifi
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { WorldView } from '../../sim/protocol/world-view.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
-import type { Allowance, Move, MoveKind } from '../../sim/scenario/challenge.ts';
+import type { Allowance, ChallengeMove, MoveKind } from '../../sim/scenario/challenge.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { matchesPattern, parseMessagePattern } from '../../sim/scenario/message-pattern.ts';
 import { printMove } from '../../story/print-challenge.ts';
@@ -14,7 +14,7 @@ import { vocabularyOf } from '../../story/vocabulary.ts';
 const MAX_MOVE_CHARACTERS = 1_000;
 
 /** Parses the text of exactly one move, or returns null. */
-export const parseMove = (protocol: Protocol, text: string): Move | null => {
+export const parseMove = (protocol: Protocol, text: string): ChallengeMove | null => {
   if (text.length > MAX_MOVE_CHARACTERS) return null;
   try {
     const reader = new Reader(tokenize(text));
@@ -31,7 +31,7 @@ export const parseMove = (protocol: Protocol, text: string): Move | null => {
 };
 
 /** Returns whether a move counts towards par. Letting time pass is free. */
-export const isIntervention = (move: Move): move is Intervention =>
+export const isIntervention = (move: ChallengeMove): move is Intervention =>
   move.kind !== 'step' && move.kind !== 'wait' && move.kind !== 'finish';
 
 /** Lists the servers that have not been removed. */
@@ -70,7 +70,7 @@ export const resolveMessage = (world: WorldView, action: Intervention): Interven
  * Formats a move for storing. A message is named by type where possible, so that the move keeps its
  * meaning when a restored protection changes the sequence numbers.
  */
-export const formatMove = (world: WorldView, move: Move): string => {
+export const formatMove = (world: WorldView, move: ChallengeMove): string => {
   if (!('message' in move)) return printMove(move);
   const sent = world.message(move.message);
   const pattern = `${sent?.from}>${sent?.to}#${sent?.message.type}`;

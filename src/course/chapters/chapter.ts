@@ -46,7 +46,7 @@ export interface AlgorithmPart {
 }
 
 /** One piece of a chapter. `line` is where it starts in the file. */
-export type Part = { readonly line: number } & (
+export type ChapterPart = { readonly line: number } & (
   | { readonly kind: 'text'; readonly token: Token }
   | { readonly kind: 'section'; readonly title: string; readonly anchor: string }
   | FigurePart
@@ -61,7 +61,7 @@ export interface Chapter {
   readonly title: string;
   /** Its first paragraph. */
   readonly summary: string;
-  readonly parts: readonly Part[];
+  readonly parts: readonly ChapterPart[];
 }
 
 type Origin = 'file' | 'link';
@@ -128,7 +128,7 @@ const parseFigure = (
   };
 };
 
-const parsePart = (token: Token, line: number, origin: Origin): Part => {
+const parsePart = (token: Token, line: number, origin: Origin): ChapterPart => {
   if (token.type === 'heading' && token.depth <= 2) {
     const anchor = slugOf(token.text);
     return { kind: 'section', title: token.text, anchor, line };
@@ -225,7 +225,7 @@ export const parseChapter = (source: string, origin: Origin = 'file'): Chapter =
   const mistake =
     findDeepNesting(body) ?? (origin === 'file' ? findBlockMistake(body, BLOCKS) : null);
   if (mistake !== null) throw new CourseError(`Line ${mistake.line}: ${mistake.message}`);
-  const parts: Part[] = [];
+  const parts: ChapterPart[] = [];
   let line = 1;
   for (const token of Lexer.lex(body)) {
     if (origin === 'file') checkBlock(token, line);
@@ -248,14 +248,14 @@ export const parseChapter = (source: string, origin: Origin = 'file'): Chapter =
 };
 
 /** Returns a question's model answer, or its correct option with the reason. */
-export const answerOf = (part: Extract<Part, { question: string }>): string => {
+export const answerOf = (part: Extract<ChapterPart, { question: string }>): string => {
   if (part.kind === 'explain') return part.answer;
   const correct = part.options.find(({ isCorrect }) => isCorrect);
   return `${correct?.text.replace(/\.$/, '')}. ${correct?.feedback}`;
 };
 
 /** Returns the part that `?section=ANCHOR&part=N` names: the Nth after that section's heading. */
-export const findLinkedPart = ({ parts }: Chapter, hash: string): Part | undefined => {
+export const findLinkedPart = ({ parts }: Chapter, hash: string): ChapterPart | undefined => {
   const values = new URLSearchParams(hash.split('?')[1]);
   const start = parts.findIndex(
     (part) => part.kind === 'section' && part.anchor === values.get('section'),

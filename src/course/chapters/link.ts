@@ -3,7 +3,7 @@ import { keepFormerSize } from '../../scenario/files/former-size.ts';
 import { packText } from '../../scenario/links/pack-text.ts';
 import { unpackText } from '../../scenario/links/payload.ts';
 import { CourseError, courseLimits } from '../course.ts';
-import { type Chapter, type Part, parseChapter } from './chapter.ts';
+import { type Chapter, type ChapterPart, parseChapter } from './chapter.ts';
 
 /** The text is the same in all versions. Version 1 predates the engine's revisions, and version 2 the sizes of real systems. */
 const VERSION = 3;
@@ -25,12 +25,12 @@ const unpackChapter = (version: string, payload: string): string => {
 };
 
 /** A control can add a pause or a fault to any figure. */
-const underFormerEngine = (part: Part): Part =>
+const underFormerEngine = (part: ChapterPart): ChapterPart =>
   part.kind === 'figure' && (part.source.kind === 'story' || part.whatIf.controls.length > 0)
     ? { ...part, engineRevision: decodeEngineRevision() }
     : part;
 
-const withFormerSize = (part: Part): Part =>
+const withFormerSize = (part: ChapterPart): ChapterPart =>
   part.kind === 'figure' && part.source.kind === 'story'
     ? { ...part, source: { ...part.source, text: keepFormerSize(part.source.text) } }
     : part;

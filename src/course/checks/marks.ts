@@ -1,4 +1,4 @@
-import { markQuestion, type Question } from './questions.ts';
+import { markQuestion, type PaperQuestion } from './questions.ts';
 
 /** A student's responses to each question, by its ID. */
 export type Responses = Readonly<Record<string, readonly string[]>>;
@@ -12,11 +12,14 @@ export interface PaperResult {
 }
 
 /** Returns what a question is worth. An exercise shares its points among its answers. */
-export const pointsOf = ({ kind }: Question): number => (kind === 'exercise' ? 2 : 1);
+export const pointsOf = ({ kind }: PaperQuestion): number => (kind === 'exercise' ? 2 : 1);
 
 /** Marks the responses to some questions. */
-export const markPaper = (questions: readonly Question[], responses: Responses): PaperResult => {
-  const mark = (question: Question): number => markQuestion(question, responses[question.id]);
+export const markPaper = (
+  questions: readonly PaperQuestion[],
+  responses: Responses,
+): PaperResult => {
+  const mark = (question: PaperQuestion): number => markQuestion(question, responses[question.id]);
   const earned = questions.reduce((sum, each) => sum + pointsOf(each) * mark(each), 0);
   const total = questions.reduce((sum, each) => sum + pointsOf(each), 0);
   return {

@@ -9,7 +9,7 @@ import {
   type ChoiceQuestion,
   choiceQuestions,
   type ExerciseQuestion,
-  type Question,
+  type PaperQuestion,
   standaloneQuestions,
 } from './questions.ts';
 
@@ -24,7 +24,7 @@ export interface TestedObjective {
 /** The questions of one attempt at a check. */
 export interface Paper {
   /** The questions that are marked. */
-  readonly questions: readonly Question[];
+  readonly questions: readonly PaperQuestion[];
   readonly objectives: readonly TestedObjective[];
   /** A question on a rule. It is not marked, because its answer could be remembered. */
   readonly unmarked: ChoiceQuestion | null;

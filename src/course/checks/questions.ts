@@ -34,7 +34,7 @@ export interface ChoiceQuestion extends Omit<QuestionPart, 'kind'> {
 }
 
 /** A question of a paper. Only papers of version 1 mark multiple-choice questions. */
-export type Question = ExerciseQuestion | ChoiceQuestion;
+export type PaperQuestion = ExerciseQuestion | ChoiceQuestion;
 
 /** Loads a built-in chapter by its ID. */
 export type ChapterLoader = (id: string) => Promise<Chapter>;
@@ -103,7 +103,7 @@ export const findQuestion = async (
   id: string,
   loadChapter: ChapterLoader,
   random: Random,
-): Promise<Question | null> => {
+): Promise<PaperQuestion | null> => {
   const [, kind, seed] = /^(.+)\?seed=(\d+)$/.exec(id) ?? [];
   const source = [...exerciseKinds, ...taskKinds].find((each) => each.id === kind);
   if (source !== undefined) return exerciseQuestion(source, Number(seed));
@@ -118,7 +118,7 @@ export const findQuestion = async (
 
 /** Explains for each answer that a question asks for why it cannot be marked, or gives null if it can. */
 export const problemsOf = (
-  question: Question,
+  question: PaperQuestion,
   responses: readonly string[] = [],
 ): readonly (string | null)[] =>
   question.kind === 'exercise'
@@ -126,14 +126,14 @@ export const problemsOf = (
     : [responses[0] === undefined ? 'Choose an answer.' : null];
 
 /** Marks a question from 0 to 1. */
-export const markQuestion = (question: Question, responses: readonly string[] = []): number =>
+export const markQuestion = (question: PaperQuestion, responses: readonly string[] = []): number =>
   question.kind === 'exercise'
     ? markExercise(question.exercise, responses)
     : Number(question.options.some(({ isCorrect, text }) => isCorrect && text === responses[0]));
 
 /** Lists the answers to a question that cannot be marked, because they are blank, even in part, or unreadable. */
 export const listOpenAnswers = (
-  question: Question,
+  question: PaperQuestion,
   responses: readonly string[] = [],
 ): readonly { readonly index: number; readonly isBlank: boolean }[] =>
   problemsOf(question, responses).flatMap((problem, index) =>

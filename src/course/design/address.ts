@@ -11,12 +11,17 @@ import {
   parseAttempt,
   regionSchema,
 } from './attempt.ts';
-import { COVERED_FAILURES, type Design, type PreparedProblem, type Problem } from './problem.ts';
+import {
+  COVERED_FAILURES,
+  type DesignProblem,
+  type LearnerDesign,
+  type PreparedProblem,
+} from './problem.ts';
 import { PROBLEMS } from './problems.ts';
 
 /** A lecturer's own problem. */
-export interface OwnProblem extends Problem {
-  readonly start: Design;
+export interface OwnProblem extends DesignProblem {
+  readonly start: LearnerDesign;
 }
 
 /** The content of a link to a design problem. */

@@ -1,12 +1,17 @@
 import * as v from 'valibot';
 import { WORLD_REGIONS } from '../../sim/scenario/world-regions.ts';
-import { type Conflict, findConflicts } from './conflicts.ts';
+import { findConflicts, type RequirementConflict } from './conflicts.ts';
 import { DESIGN_OPTIONS } from './design-options.ts';
-import { DESIGN_PROTOCOLS, DESIGN_SIZES, type Design, type Requirement } from './problem.ts';
+import {
+  DESIGN_PROTOCOLS,
+  DESIGN_SIZES,
+  type DesignRequirement,
+  type LearnerDesign,
+} from './problem.ts';
 
 /** A learner's answer to a problem. */
 export interface DesignAttempt {
-  readonly design: Design;
+  readonly design: LearnerDesign;
   /** The indices of the requirements that were given up because of a conflict, in that order. */
   readonly dropped: readonly number[];
   /** The indices of the requirements that the learner has named as a conflict. */
@@ -19,7 +24,7 @@ const SIZE_RULE = `A design has ${DESIGN_SIZES.minimum} to ${DESIGN_SIZES.maximu
 export const regionSchema = v.picklist(WORLD_REGIONS, 'A region is not on the map.');
 
 /** Validates a design. */
-export const designSchema: v.GenericSchema<unknown, Design> = v.pipe(
+export const designSchema: v.GenericSchema<unknown, LearnerDesign> = v.pipe(
   v.object({
     protocol: v.picklist(DESIGN_PROTOCOLS, 'Its protocol is not offered in design problems.'),
     modes: v.record(v.string(), v.union([v.string(), v.number(), v.boolean()])),
@@ -60,19 +65,19 @@ export const explainIssue = ([{ message }]: readonly [
 
 /** Lists the conflicts that remain without the dropped requirements. */
 export const findOpenConflicts = (
-  requirements: readonly Requirement[],
+  requirements: readonly DesignRequirement[],
   dropped: readonly number[],
-): readonly Conflict[] =>
+): readonly RequirementConflict[] =>
   findConflicts(requirements).filter(({ indices }) =>
     indices.every((index) => !dropped.includes(index)),
   );
 
 /** Returns the conflict that allowed each drop. It ends early at a drop that none allows. */
 export const explainDrops = (
-  requirements: readonly Requirement[],
+  requirements: readonly DesignRequirement[],
   dropped: readonly number[],
-): readonly Conflict[] => {
-  const conflicts: Conflict[] = [];
+): readonly RequirementConflict[] => {
+  const conflicts: RequirementConflict[] = [];
   for (const [count, index] of dropped.entries()) {
     const conflict = findOpenConflicts(requirements, dropped.slice(0, count)).find(({ indices }) =>
       indices.includes(index),
@@ -89,7 +94,7 @@ export const formatAttempt = ({ conflict, design, dropped }: DesignAttempt): str
 
 /** Reads an attempt at some requirements, or returns why it is invalid. */
 export const parseAttempt = (
-  requirements: readonly Requirement[],
+  requirements: readonly DesignRequirement[],
   text: string,
 ): DesignAttempt | string => {
   const { issues, output, success } = v.safeParse(attemptSchema, text, { abortEarly: true });

@@ -12,12 +12,12 @@ import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
 import { DESIGN_OPTIONS, modesOfDesign } from './design-options.ts';
-import type { Design, Problem } from './problem.ts';
+import type { DesignProblem, LearnerDesign } from './problem.ts';
 
 /** A design as it runs. */
 export interface BuiltDesign {
   /** With every mode and the leader stated. Choosing a leader can rename the servers, so edits start from this. */
-  readonly design: Design;
+  readonly design: LearnerDesign;
   readonly scenario: Scenario;
   /** The roles that distinguish servers at the start, in the protocol's words: `Head`, `Master`. */
   readonly roles: Readonly<Record<NodeId, string>>;
@@ -37,8 +37,8 @@ const listRoles = (run: Run): BuiltDesign['roles'] => {
 /** Builds a design's scenario, with a client for each region of users. A mode that is not offered is ignored. */
 export const buildDesign = (
   protocol: Protocol,
-  { users }: Pick<Problem, 'users'>,
-  design: Design,
+  { users }: Pick<DesignProblem, 'users'>,
+  design: LearnerDesign,
 ): BuiltDesign => {
   const modes = Object.fromEntries(modesOfDesign(design).map(({ name, value }) => [name, value]));
   const { scenario: usual } = freePlayOf(protocol);

@@ -4,10 +4,10 @@ import {
   WORLD_REGIONS,
   type WorldRegion,
 } from '../../sim/scenario/world-regions.ts';
-import type { Objective, RequestKind, Requirement } from './problem.ts';
+import type { DesignRequestKind, DesignRequirement, Objective } from './problem.ts';
 
 /** A proof that no design meets some requirements together. */
-export interface Conflict {
+export interface RequirementConflict {
   /** The indices of the requirements that it needs, in order. */
   readonly indices: readonly number[];
   readonly title: string;
@@ -22,7 +22,10 @@ interface Demand {
   readonly isDuringPartition: boolean;
 }
 
-const demandsOf = (requirements: readonly Requirement[], kind: RequestKind): readonly Demand[] =>
+const demandsOf = (
+  requirements: readonly DesignRequirement[],
+  kind: DesignRequestKind,
+): readonly Demand[] =>
   requirements.flatMap((each, index) => {
     const isDemanded =
       each.kind === 'time'
@@ -39,16 +42,20 @@ const nearestTripMillis = (region: WorldRegion): number =>
     ...WORLD_REGIONS.filter((each) => each !== region).map((each) => roundTripMicros(region, each)),
   ) / 1_000;
 
-const forbidsRegionLoss = ({ failures, kind }: Requirement): boolean =>
+const forbidsRegionLoss = ({ failures, kind }: DesignRequirement): boolean =>
   kind === 'no-loss' && failures.includes('region-destroyed');
 
-const conflict = (indices: readonly number[], title: string, argument: string): Conflict => ({
+const conflict = (
+  indices: readonly number[],
+  title: string,
+  argument: string,
+): RequirementConflict => ({
   indices: [...new Set(indices)].sort((a, b) => a - b),
   title,
   argument,
 });
 
-const findDistanceConflict = (write: Demand, index: number): Conflict | [] => {
+const findDistanceConflict = (write: Demand, index: number): RequirementConflict | [] => {
   const [region, tripMillis] = [formatRegion(write.user), nearestTripMillis(write.user)];
   if (write.limitMillis >= tripMillis) return [];
   return conflict(
@@ -61,9 +68,9 @@ const findDistanceConflict = (write: Demand, index: number): Conflict | [] => {
 const findReadConflict = (
   write: Demand,
   read: Demand,
-  fresh: Requirement,
+  fresh: DesignRequirement,
   index: number,
-): Conflict | [] => {
+): RequirementConflict | [] => {
   const [writer, reader] = [formatRegion(write.user), formatRegion(read.user)];
   const indices = [write.index, read.index, index];
   if (write.user === read.user) return [];
@@ -88,7 +95,9 @@ const findReadConflict = (
 };
 
 /** Lists the written arguments that apply to some requirements. With none, they may or may not be possible. */
-export const findConflicts = (requirements: readonly Requirement[]): readonly Conflict[] => {
+export const findConflicts = (
+  requirements: readonly DesignRequirement[],
+): readonly RequirementConflict[] => {
   const [writes, reads] = [demandsOf(requirements, 'write'), demandsOf(requirements, 'read')];
   const all = requirements.flatMap((each, index) =>
     writes.flatMap((write) => {
@@ -106,9 +115,9 @@ export const findConflicts = (requirements: readonly Requirement[]): readonly Co
 
 /** Returns the argument that needs exactly the picked requirements, if there is one. */
 export const findConflict = (
-  requirements: readonly Requirement[],
+  requirements: readonly DesignRequirement[],
   picked: readonly number[],
-): Conflict | undefined =>
+): RequirementConflict | undefined =>
   findConflicts(requirements).find(
     ({ indices }) =>
       indices.length === new Set(picked).size && indices.every((index) => picked.includes(index)),
@@ -144,7 +153,7 @@ const boundRead = (user: WorldRegion, write: Demand): LowerBound | [] => {
 
 /** Returns the greatest lower bound that the distances prove for an objective, if they prove any. */
 export const findLowerBound = (
-  requirements: readonly Requirement[],
+  requirements: readonly DesignRequirement[],
   { request, users }: Objective,
 ): LowerBound | undefined =>
   users

@@ -2,10 +2,10 @@ import { spellNumber } from '../../kit/presentation/why-not.ts';
 import { formatList } from '../../kit/presentation/words.ts';
 import { formatRegion } from '../../sim/scenario/regions.ts';
 import { DESIGN_OPTIONS, modesOfDesign, rolesOf } from './design-options.ts';
-import type { Design } from './problem.ts';
+import type { LearnerDesign } from './problem.ts';
 
 /** Says where the servers are. Where their order decides their roles, only neighbours are counted together. */
-const describePlacement = (servers: Design['servers'], keepsOrder: boolean): string => {
+const describePlacement = (servers: LearnerDesign['servers'], keepsOrder: boolean): string => {
   const groups: { readonly region: string; count: number }[] = [];
   for (const region of servers.map(formatRegion)) {
     const group = (keepsOrder ? groups.slice(-1) : groups).find((each) => each.region === region);
@@ -22,7 +22,7 @@ const describePlacement = (servers: Design['servers'], keepsOrder: boolean): str
 };
 
 /** Describes a design in a line: `Raft with three servers in Virginia and two in Dublin (Reads through the log)`. */
-export const describeDesign = (design: Design): string => {
+export const describeDesign = (design: LearnerDesign): string => {
   const modes = modesOfDesign(design).map(
     ({ label, value, values }) => `${label} ${values.find((each) => each.value === value)?.label}`,
   );

@@ -1,5 +1,5 @@
 import type { ParameterValue } from '../../sim/protocol/protocol-setup.ts';
-import type { Design, DesignProtocol } from './problem.ts';
+import type { DesignProtocol, LearnerDesign } from './problem.ts';
 
 /** A choice within a protocol. In the setup line, the value's label follows the mode's. */
 export interface DesignMode {
@@ -169,7 +169,11 @@ const fitMode = (mode: ChosenMode, all: readonly ChosenMode[], size: number): Ch
 };
 
 /** Lists the modes that matter to a design, each with its present value and only the values that fit. */
-export const modesOfDesign = ({ modes, protocol, servers }: Design): readonly ChosenMode[] => {
+export const modesOfDesign = ({
+  modes,
+  protocol,
+  servers,
+}: LearnerDesign): readonly ChosenMode[] => {
   const chosen = DESIGN_OPTIONS[protocol].modes.map((mode) => ({
     ...mode,
     value:
@@ -182,7 +186,7 @@ export const modesOfDesign = ({ modes, protocol, servers }: Design): readonly Ch
 };
 
 /** Returns what distinguishes a design's servers. Their order does not if all are masters, or all store every key. */
-export const rolesOf = (design: Design): DesignOption['roles'] => {
+export const rolesOf = (design: LearnerDesign): DesignOption['roles'] => {
   const modes = modesOfDesign(design);
   return findValue(modes, 'masters') === 'all' || findValue(modes, 'N') === design.servers.length
     ? 'none'

@@ -4,28 +4,31 @@ import { formatAlternatives } from '../../kit/presentation/words.ts';
 import { formatRegion } from '../../sim/scenario/regions.ts';
 import type { DesignReport } from './judge-design.ts';
 import {
+  type DesignProblem,
+  type DesignRequirement,
   describeCoverage,
   type Objective,
   type PreparedProblem,
-  type Problem,
-  type Requirement,
 } from './problem.ts';
 
-type AnyProblem = Problem & Pick<PreparedProblem, 'objective'>;
+type AnyProblem = DesignProblem & Pick<PreparedProblem, 'objective'>;
 
-const toRequirement = (objective: Objective): Requirement => ({
+const toRequirement = (objective: Objective): DesignRequirement => ({
   kind: 'time',
   ...objective,
   limitMillis: Number.MAX_SAFE_INTEGER,
 });
 
 /** Lists what to judge: the requirements, and then any objective as a time without a limit. */
-export const listJudged = ({ objective, requirements }: AnyProblem): readonly Requirement[] =>
+export const listJudged = ({
+  objective,
+  requirements,
+}: AnyProblem): readonly DesignRequirement[] =>
   objective ? [...requirements, toRequirement(objective)] : requirements;
 
 /** Returns the objective's time in a report on `listJudged`. There is none while a user gets no answer. */
 export const timeMillisOf = (
-  { requirements }: Problem,
+  { requirements }: DesignProblem,
   report: DesignReport | undefined,
 ): number | undefined => {
   const micros = report?.verdicts[requirements.length]?.worstMicros;

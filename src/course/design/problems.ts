@@ -1,11 +1,11 @@
 import { dynamo, raft } from './common-designs.ts';
-import type { Design, PreparedProblem, Requirement } from './problem.ts';
+import type { DesignRequirement, LearnerDesign, PreparedProblem } from './problem.ts';
 import { RECORD_PROBLEMS } from './record-problems.ts';
 
 const USERS = ['virginia', 'dublin'] as const;
 const THREE_REGIONS = ['virginia', 'dublin', 'california'] as const;
 
-const virginiaWritesIn = (limitMillis: number): Requirement => ({
+const virginiaWritesIn = (limitMillis: number): DesignRequirement => ({
   kind: 'time',
   request: 'write',
   users: ['virginia'],
@@ -13,20 +13,20 @@ const virginiaWritesIn = (limitMillis: number): Requirement => ({
   failures: [],
 });
 
-const serviceSurvives = (...failures: Requirement['failures']): Requirement => ({
+const serviceSurvives = (...failures: DesignRequirement['failures']): DesignRequirement => ({
   kind: 'service',
   requests: ['write', 'read'],
   users: USERS,
   failures,
 });
 
-const ASYNCHRONOUS_BACKUP: Design = {
+const ASYNCHRONOUS_BACKUP: LearnerDesign = {
   protocol: 'primary-backup',
   modes: { acknowledge: 'none', failover: 'order' },
   servers: USERS,
 };
 
-const KEEP_BOTH: Design = {
+const KEEP_BOTH: LearnerDesign = {
   protocol: 'multi-master',
   modes: { conflicts: 'keep-both' },
   servers: USERS,

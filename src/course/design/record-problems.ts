@@ -1,8 +1,8 @@
 import type { WorldRegion } from '../../sim/scenario/world-regions.ts';
 import { controlled, dynamo, raft } from './common-designs.ts';
-import type { PreparedProblem, Requirement } from './problem.ts';
+import type { DesignRequirement, PreparedProblem } from './problem.ts';
 
-const survivesRegion = (users: readonly WorldRegion[]): readonly Requirement[] => {
+const survivesRegion = (users: readonly WorldRegion[]): readonly DesignRequirement[] => {
   const failures = ['region-destroyed'] as const;
   return [
     { kind: 'service', requests: ['write', 'read'], users, failures },

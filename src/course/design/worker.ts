@@ -1,11 +1,11 @@
 import { loadProtocol } from '../../protocols/index.ts';
 import { type DesignReport, judgeDesign } from './judge-design.ts';
-import type { Design, Problem } from './problem.ts';
+import type { DesignProblem, LearnerDesign } from './problem.ts';
 
 /** A design to judge. */
 export interface DesignRequest {
-  readonly problem: Problem;
-  readonly design: Design;
+  readonly problem: DesignProblem;
+  readonly design: LearnerDesign;
 }
 
 /** Like `judgeDesign`, for plain data. */

@@ -4,7 +4,7 @@ import { addMessage, eventAt, type Spot, withEventAt } from './edits.ts';
 import { formatDiagram, readDiagram } from './notation.ts';
 
 /** The state of the diagram editor. */
-export interface EditorState {
+export interface DiagramEditorState {
   readonly text: string;
   /** The last diagram that was valid. */
   readonly diagram: MessageDiagram;
@@ -17,14 +17,14 @@ export interface EditorState {
   /** What the last action did. */
   readonly status: string;
   /** The state that Undo restores. */
-  readonly previous: EditorState | null;
+  readonly previous: DiagramEditorState | null;
 }
 
 /** The diagram that the editor starts with. */
 export const EXAMPLE = 'P1: a b c\nP2: d e f\nP3: g h\nb -> e, f -> h, g -> d\ncut: a e g';
 
 /** Returns the editor's state for a diagram that has just been opened. */
-export const openDiagram = (diagram: MessageDiagram): EditorState => ({
+export const openDiagram = (diagram: MessageDiagram): DiagramEditorState => ({
   text: formatDiagram(diagram),
   diagram,
   ignored: [],
@@ -41,7 +41,7 @@ const problemOf = (error: unknown): string => {
 };
 
 /** Replaces the text. While it is invalid, the drawing keeps the last valid diagram. */
-export const typeText = (state: EditorState, text: string): EditorState => {
+export const typeText = (state: DiagramEditorState, text: string): DiagramEditorState => {
   try {
     const { diagram, ignored } = readDiagram(text);
     return { ...openDiagram(diagram), text, ignored, previous: state };
@@ -51,7 +51,7 @@ export const typeText = (state: EditorState, text: string): EditorState => {
 };
 
 /** Replaces the text by a file's. Undo restores the diagram that it replaced. */
-export const openFile = (state: EditorState, text: string): EditorState => {
+export const openFile = (state: DiagramEditorState, text: string): DiagramEditorState => {
   const next = typeText(state, text);
   const isValid = next.textProblem === null;
   return {
@@ -66,10 +66,10 @@ export const openFile = (state: EditorState, text: string): EditorState => {
 
 /** Applies an edit to the drawing and rewrites the text, or reports why the edit is refused. */
 export const applyEdit = (
-  state: EditorState,
+  state: DiagramEditorState,
   status: string,
   edit: (diagram: MessageDiagram) => MessageDiagram,
-): EditorState => {
+): DiagramEditorState => {
   try {
     return { ...openDiagram(edit(state.diagram)), status, previous: state };
   } catch (error) {
@@ -78,7 +78,7 @@ export const applyEdit = (
 };
 
 /** Selects an event, or none. */
-export const select = (state: EditorState, selected: string | null): EditorState => ({
+export const select = (state: DiagramEditorState, selected: string | null): DiagramEditorState => ({
   ...state,
   selected,
   editProblem: null,
@@ -86,11 +86,11 @@ export const select = (state: EditorState, selected: string | null): EditorState
 });
 
 /** Draws a message between two spots. */
-export const connect = (state: EditorState, start: Spot, end: Spot): EditorState =>
+export const connect = (state: DiagramEditorState, start: Spot, end: Spot): DiagramEditorState =>
   applyEdit(state, 'Message added.', (diagram) => addMessage(diagram, start, end));
 
 /** Handles a click on a spot: it ends a message from the selected event, selects an event or adds one. */
-export const chooseSpot = (state: EditorState, spot: Spot): EditorState => {
+export const chooseSpot = (state: DiagramEditorState, spot: Spot): DiagramEditorState => {
   const { diagram, selected } = state;
   const processIndex = selected === null ? spot.processIndex : processOf(diagram, selected);
   if (selected !== null && processIndex !== spot.processIndex) {
@@ -103,5 +103,5 @@ export const chooseSpot = (state: EditorState, spot: Spot): EditorState => {
 };
 
 /** Restores the state before the last change. */
-export const undo = ({ previous, ...state }: EditorState): EditorState =>
+export const undo = ({ previous, ...state }: DiagramEditorState): DiagramEditorState =>
   previous === null ? { ...state, previous } : { ...select(previous, null), status: 'Undone.' };

@@ -43,12 +43,12 @@ export interface ExerciseField {
   /** Set if the numbers are choices in a run, which decides whether they are right. `answer` is then one example. */
   readonly task?: {
     readonly findProblem: (chosen: readonly number[]) => string | null;
-    readonly play: (chosen: readonly number[]) => Attempt;
+    readonly play: (chosen: readonly number[]) => ExerciseAttempt;
   };
 }
 
 /** The run that a student's choices give, and its verdict. */
-export interface Attempt {
+export interface ExerciseAttempt {
   readonly isCorrect: boolean;
   readonly text: string;
   readonly proof: AnswerProof;
@@ -90,7 +90,7 @@ export const responseProblem = (
 };
 
 /** Plays the response to a task. Returns null for any other field, and for a response that cannot be marked. */
-export const playResponse = (field: ExerciseField, response: string): Attempt | null =>
+export const playResponse = (field: ExerciseField, response: string): ExerciseAttempt | null =>
   field.task && responseProblem(field, response) === null
     ? field.task.play(parseNumbers(response, field.quantities) ?? [])
     : null;

@@ -22,10 +22,10 @@ export const readInputFile = async (file: InputFile, maxBytes?: number): Promise
 };
 
 /** A file before its content is read. */
-export type Entry = Pick<InputFile, 'name' | 'size'>;
+export type UnreadArchiveFile = Pick<InputFile, 'name' | 'size'>;
 
 /** Returns whether a file has the name of a zip file. */
-export const isArchive = ({ name }: Entry): boolean => /\.zip$/i.test(name);
+export const isArchive = ({ name }: UnreadArchiveFile): boolean => /\.zip$/i.test(name);
 
 /** Stands for a file that is listed as not marked, with the reason. */
 export const refused = (name: string, reason: string): InputFile => ({
@@ -41,9 +41,9 @@ export const refused = (name: string, reason: string): InputFile => ({
 export const unpackArchive = async (
   archive: InputFile,
   isHidden: (path: string) => boolean,
-  choose: (entries: readonly Entry[]) => readonly Entry[],
+  choose: (entries: readonly UnreadArchiveFile[]) => readonly UnreadArchiveFile[],
 ): Promise<readonly InputFile[]> => {
-  const entries: (Entry & { readonly path: string })[] = [];
+  const entries: (UnreadArchiveFile & { readonly path: string })[] = [];
   try {
     const bytes = new Uint8Array(await archive.arrayBuffer());
     unzipSync(bytes, {

@@ -1,5 +1,11 @@
 import { CourseError } from '../course.ts';
-import { type Entry, type InputFile, isArchive, refused, unpackArchive } from './archives.ts';
+import {
+  type InputFile,
+  isArchive,
+  refused,
+  type UnreadArchiveFile,
+  unpackArchive,
+} from './archives.ts';
 import {
   checkClassBytes,
   checkClassSize,
@@ -12,7 +18,7 @@ import { platformIdOf, type Submitter, submittersOf } from './platform/submitter
 import { submissionLimits } from './submission.ts';
 
 /** A file with the student who uploaded it, if its path names one. */
-export interface Upload<File extends Entry = InputFile> {
+export interface Upload<File extends UnreadArchiveFile = InputFile> {
   readonly file: File;
   readonly submitter: Submitter | null;
 }
@@ -27,24 +33,24 @@ const RUNTIME =
   /^.*?(^|[/\\])quorate(?=[/\\](__init__|__main__|codec|errors|names|node|program|runner|serve|state|system|watch)\.py$)/;
 
 /** Returns the folder of libraries or tools that a file is part of, if any. */
-export const libraryFolderOf = ({ name }: Entry): string | undefined =>
+export const libraryFolderOf = ({ name }: UnreadArchiveFile): string | undefined =>
   (PACKAGES.exec(name) ?? RUNTIME.exec(name))?.[0];
 
 /** A larger file is refused by its size alone. */
-const isRead = (entry: Entry): boolean =>
+const isRead = (entry: UnreadArchiveFile): boolean =>
   libraryFolderOf(entry) === undefined &&
   entry.size <= (isArchive(entry) ? STUDENT_LIMITS : submissionLimits).bytes;
 
-const bytesOf = (entries: readonly Entry[]): number =>
+const bytesOf = (entries: readonly UnreadArchiveFile[]): number =>
   entries.reduce((sum, { size }) => sum + size, 0);
 
-const fitsStudent = (entries: readonly Entry[]): boolean =>
+const fitsStudent = (entries: readonly UnreadArchiveFile[]): boolean =>
   entries.length <= STUDENT_LIMITS.files && bytesOf(entries) <= STUDENT_LIMITS.bytes;
 
-const entriesRead = (uploads: readonly Upload<Entry>[]): readonly Entry[] =>
+const entriesRead = (uploads: readonly Upload<UnreadArchiveFile>[]): readonly UnreadArchiveFile[] =>
   uploads.map(({ file }) => file).filter(isRead);
 
-const groupByStudent = <File extends Entry>(
+const groupByStudent = <File extends UnreadArchiveFile>(
   files: readonly File[],
 ): readonly (readonly Upload<File>[])[] => {
   const submitters = submittersOf(files.map(({ name }) => name));
@@ -70,7 +76,7 @@ const unpackStudent = async (uploads: readonly Upload[]): Promise<readonly Uploa
   if (!fitsStudent(entriesRead(uploads)))
     return uploads.map((each) => ({ ...each, file: refused(each.file.name, OVER_STUDENT_LIMITS) }));
   let read = entriesRead(uploads).filter((each) => !isArchive(each));
-  const choose = (entries: readonly Entry[]): readonly Entry[] => {
+  const choose = (entries: readonly UnreadArchiveFile[]): readonly UnreadArchiveFile[] => {
     const chosen = entries.filter(isRead);
     if (!fitsStudent([...read, ...chosen])) throw new CourseError(OVER_STUDENT_LIMITS);
     read = [...read, ...chosen];

@@ -1,6 +1,6 @@
 import { formatCount } from '../../kit/presentation/words.ts';
 import { escapeHtml } from '../export/escape-html.ts';
-import type { FailedCheck, Mark } from '../items/item.ts';
+import type { FailedCodeCheck, QuestionScore } from '../items/item.ts';
 import { formatPoints } from '../progress.ts';
 import { explainMark, type QuestionColumn } from './mark-table.ts';
 import type { MarkedStudent } from './marked-student.ts';
@@ -8,7 +8,7 @@ import type { MarkedStudent } from './marked-student.ts';
 const STYLE =
   ':root{color-scheme:light dark;font:1rem/1.5 system-ui,sans-serif}main{max-width:44rem;margin:auto;padding:0 .5rem;overflow-wrap:anywhere}h2{font-size:1.1rem;margin-top:2rem}li{margin-block:.75rem}';
 
-const missingRun = (address: FailedCheck['address']): string =>
+const missingRun = (address: FailedCodeCheck['address']): string =>
   address === null
     ? 'This run is too long for a link.'
     : 'The run of a private check is not shared.';
@@ -23,7 +23,7 @@ interface Assignment {
 const totalText = ({ marks, name, points, studentId }: MarkedStudent): string =>
   `${name}${studentId && ` (${studentId})`}: ${formatPoints(points)} of ${formatCount(marks.length, 'point')}${marks.some(({ status }) => status === 'ungraded') ? ' so far' : ''}.`;
 
-const markText = (mark: Mark): string => {
+const markText = (mark: QuestionScore): string => {
   const { failures = [], score, status, summary = '' } = mark;
   const reason =
     failures.length > 0
@@ -43,7 +43,7 @@ export const formatFeedback = (
   const element = (tag: string, text: string): string => `<${tag}>${escapeHtml(text)}</${tag}>`;
   const link = (address: string, text: string): string =>
     `<a href="${escapeHtml(site + address)}">${text}</a>`;
-  const row = ({ address, sentences, title: check }: FailedCheck): string =>
+  const row = ({ address, sentences, title: check }: FailedCodeCheck): string =>
     `<li>${element('b', check)}<br>${escapeHtml(sentences.join(' '))} ${address ? link(address, 'Watch this run') : missingRun(address)}</li>`;
   const questions = student.marks.flatMap((mark, index) => [
     element('h2', `${columns[index]?.label} ${columns[index]?.text}`),
@@ -70,7 +70,7 @@ export const formatPlainFeedback = (
   { columns, site, title }: Assignment,
   student: MarkedStudent,
 ): string => {
-  const row = ({ address, sentences, title: check }: FailedCheck): string =>
+  const row = ({ address, sentences, title: check }: FailedCodeCheck): string =>
     `- ${check}\n  ${sentences.join(' ')}\n  ${address ? `Watch this run: ${site}${address}` : missingRun(address)}`;
   const paragraphs = [
     `${title}\n${totalText(student)}`,

@@ -1,4 +1,4 @@
-import type { Mark } from '../items/item.ts';
+import type { QuestionScore } from '../items/item.ts';
 import type { LoadedCourse } from '../load-course.ts';
 import { formatPoints } from '../progress.ts';
 import { markedItems } from './marked-items.ts';
@@ -45,10 +45,10 @@ export const describeTrustedScores = (course: LoadedCourse): string | null => {
 };
 
 /** Formats a score. An unanswered or ungraded question is blank. */
-export const formatMark = ({ status, score }: Mark): string =>
+export const formatMark = ({ status, score }: QuestionScore): string =>
   status === 'missing' || status === 'ungraded' ? '' : formatPoints(score);
 
-const EXPLANATIONS: Readonly<Partial<Record<Mark['status'], string>>> = {
+const EXPLANATIONS: Readonly<Partial<Record<QuestionScore['status'], string>>> = {
   missing: 'Not answered.',
   late: 'Answered after the outcome was shown.',
   changed: 'The question has changed since it was answered.',
@@ -57,7 +57,7 @@ const EXPLANATIONS: Readonly<Partial<Record<Mark['status'], string>>> = {
 };
 
 /** Says why a question has its mark. A lab's response is already an explanation. */
-export const explainMark = ({ publicScore, response, score, status }: Mark): string => {
+export const explainMark = ({ publicScore, response, score, status }: QuestionScore): string => {
   const verdict = score >= 1 ? 'Correct' : score > 0 ? 'Partly correct' : 'Not correct';
   const start =
     EXPLANATIONS[status] ?? (publicScore === undefined ? verdict + (response ? ':' : '.') : '');
@@ -68,7 +68,7 @@ const shorten = (text: string, most: number): string =>
   text.length > most ? `${text.slice(0, most)}…` : text;
 
 /** A spreadsheet's cell holds 32,767 characters. */
-const lostPoints = (marks: readonly Mark[]): string =>
+const lostPoints = (marks: readonly QuestionScore[]): string =>
   shorten(
     marks
       .flatMap((mark, index) =>

@@ -1,4 +1,4 @@
-import type { Mark } from '../items/item.ts';
+import type { QuestionScore } from '../items/item.ts';
 import type { Submitter } from './platform/submitter.ts';
 
 /** One marked file. */
@@ -9,7 +9,7 @@ export interface MarkedStudent {
   readonly file: string;
   readonly savedAt: string;
   /** One for each question of the course. */
-  readonly marks: readonly Mark[];
+  readonly marks: readonly QuestionScore[];
   readonly points: number;
   /** Anything that the lecturer should check. */
   readonly notes: readonly string[];

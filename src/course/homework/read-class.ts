@@ -1,7 +1,7 @@
 import { EncodingError } from '../../scenario/files/decode-text.ts';
 import { InputError } from '../../text/input-error.ts';
 import type { LoadedCourse } from '../load-course.ts';
-import type { Work } from '../work.ts';
+import type { StudentWork } from '../work.ts';
 import { type InputFile, isArchive, readInputFile } from './archives.ts';
 import { filesByStudent, libraryFolderOf, type Upload } from './download.ts';
 import { workToMark } from './file-work.ts';
@@ -19,7 +19,7 @@ import { parseStudentFile, type StudentFile } from './submission.ts';
 export interface HandIn {
   readonly name: string;
   readonly file: StudentFile | { readonly format: 'source' };
-  readonly work: Work;
+  readonly work: StudentWork;
   readonly submitter?: Submitter;
   /** Another file of this student that may have more work, but is not UTF-8 text. */
   readonly undecodedFile?: string;

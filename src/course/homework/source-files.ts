@@ -4,7 +4,7 @@ import { pythonStarterOf } from '../../labs/python/starters/index.ts';
 import { CourseError } from '../course.ts';
 import type { Item } from '../items/item.ts';
 import type { LoadedCourse } from '../load-course.ts';
-import type { Work } from '../work.ts';
+import type { StudentWork } from '../work.ts';
 
 /** Whether a file has the name of a program. */
 export const isSourceFile = (path: string): boolean => /\.(py|m?[jt]s)$/i.test(path);
@@ -40,7 +40,11 @@ export const rankProgram = (item: Item, fileName: string, code: string): number 
 };
 
 /** Returns a program as work on the only lab, or on the lab that its file names. Throws a `CourseError` otherwise. */
-export const workInSource = ({ items }: LoadedCourse, fileName: string, code: string): Work => {
+export const workInSource = (
+  { items }: LoadedCourse,
+  fileName: string,
+  code: string,
+): StudentWork => {
   const labs = items.flatMap(({ key, lab }) =>
     lab ? { key, id: lab.lab.id.replace(/^own-/, '') } : [],
   );

@@ -7,7 +7,7 @@ import {
   textAddressOf,
   textIds,
 } from '../chapters/library.ts';
-import type { Unit } from '../course.ts';
+import type { CourseUnit } from '../course.ts';
 import { CourseError } from '../course.ts';
 import type { Item } from './item.ts';
 import { unmarkedItem } from './unmarked.ts';
@@ -19,7 +19,7 @@ export const chapterItem = (address: string, topic = ''): Item => {
 };
 
 /** Returns one item for each part of a unit's chapter. */
-export const chapterItemsOf = ({ chapter, title }: Unit): readonly Item[] =>
+export const chapterItemsOf = ({ chapter, title }: CourseUnit): readonly Item[] =>
   chapter === undefined
     ? []
     : partsOfChapter(chapter).map((part) => chapterItem(chapterAddress(part), title));

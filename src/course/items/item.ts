@@ -8,7 +8,7 @@ import type { Slide } from '../../standalone/page.ts';
 import type { ItemWork } from '../work.ts';
 
 /** A check that a student's code failed. */
-export interface FailedCheck {
+export interface FailedCodeCheck {
   readonly title: string;
   readonly sentences: readonly string[];
   /** Opens the failing run with the code. Null if that is too long for a link, and missing for a private check, whose script it would give away. */
@@ -16,7 +16,7 @@ export interface FailedCheck {
 }
 
 /** The mark for one question. */
-export interface Mark {
+export interface QuestionScore {
   /** From 0 to 1. */
   readonly score: number;
   /**
@@ -33,11 +33,11 @@ export interface Mark {
   readonly address?: string;
   /** The part of the response that comes before the failures. */
   readonly summary?: string;
-  readonly failures?: readonly FailedCheck[];
+  readonly failures?: readonly FailedCodeCheck[];
 }
 
 /** The mark for a question without an answer. */
-export const MISSING: Mark = { score: 0, status: 'missing', response: '' };
+export const MISSING: QuestionScore = { score: 0, status: 'missing', response: '' };
 
 /** One answer that a printed question asks for. */
 export interface PrintedField {
@@ -106,7 +106,7 @@ export interface Item {
   /** A lab with the assignment's scheme of points. */
   readonly lab?: { readonly source: LabSource; readonly lab: Lab; readonly isPartial: boolean };
   /** Marks each question by simulation. Only a `recorded` mark takes the work's own score. A lab needs `gradeCode`. */
-  readonly mark?: (work: ItemWork, gradeCode?: GradeCode) => Promise<readonly Mark[]>;
+  readonly mark?: (work: ItemWork, gradeCode?: GradeCode) => Promise<readonly QuestionScore[]>;
   /** Throws a `CourseError` if no student could earn the point for a question, or every student would. */
   readonly checkQuestions?: () => void;
   readonly print?: () => Promise<readonly PrintedQuestion[]>;

@@ -1,6 +1,6 @@
 import { formatCount, formatList } from '../../kit/presentation/words.ts';
 import { optionOrder } from '../../scenario/stories/option-order.ts';
-import type { Solution } from '../../scenario/stories/run-question.ts';
+import type { RunQuestionSolution } from '../../scenario/stories/run-question.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import { capitalised } from '../../scenario/wording.ts';
 import { operationText } from '../../sim/clients/operation.ts';
@@ -68,7 +68,7 @@ const pendingRequests = ({ operations }: Run): readonly string[] => {
 export const printStoryQuestions = (
   protocol: Protocol,
   scenario: Scenario,
-  solutions: readonly Solution[],
+  solutions: readonly RunQuestionSolution[],
   showsState: boolean,
 ): readonly PrintedQuestion[] => {
   const run = showsState ? Run.start(protocol, scenario, { monitors: false }) : null;

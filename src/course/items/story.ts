@@ -7,7 +7,7 @@ import { decodeLink } from '../../scenario/links/link.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
 import { isComparisonLink, readView, withView } from '../../scenario/links/view.ts';
 import { withAwaitedActionsUntil } from '../../scenario/stories/pending-stops.ts';
-import { type Solution, solutionOf } from '../../scenario/stories/run-question.ts';
+import { type RunQuestionSolution, solutionOf } from '../../scenario/stories/run-question.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import { releasedNamesOf, renameStory } from '../../scenario/stories/story-titles.ts';
 import { quoted } from '../../scenario/wording.ts';
@@ -17,8 +17,8 @@ import type { StoryIdentity } from '../../sim/scenario/origin.ts';
 import type { Prediction, Scenario } from '../../sim/scenario/scenario.ts';
 import { withoutSolution } from '../challenges/without-solution.ts';
 import { CourseError } from '../course.ts';
-import type { Answer } from '../work.ts';
-import { type Item, type ItemStory, type Mark, MISSING } from './item.ts';
+import type { StudentAnswer } from '../work.ts';
+import { type Item, type ItemStory, MISSING, type QuestionScore } from './item.ts';
 import { unmarkedItem } from './unmarked.ts';
 
 /** Returns the link that opens a scenario at its first stop. */
@@ -43,8 +43,8 @@ export const ownStoryKey = (scenario: StoryIdentity): string =>
  */
 export const alignAnswers = (
   { protocol, scenario, asks }: ItemStory,
-  answers: readonly Answer[],
-): readonly (Answer | undefined)[] => {
+  answers: readonly StudentAnswer[],
+): readonly (StudentAnswer | undefined)[] => {
   const isInLibrary = protocol.scenarios.some((entry) => entry.scenario === scenario);
   return asks.map(({ question, options }, index) => {
     const atIndex = answers[index];
@@ -59,7 +59,11 @@ export const alignAnswers = (
   });
 };
 
-const markAnswer = (ask: Prediction, given: Answer | undefined, solve: () => Solution): Mark => {
+const markAnswer = (
+  ask: Prediction,
+  given: StudentAnswer | undefined,
+  solve: () => RunQuestionSolution,
+): QuestionScore => {
   if (given?.answer == null) return MISSING;
   const response = ask.options[given.option ?? -1]?.text;
   if (response === undefined) return { score: 0, status: 'changed', response: given.answer };
@@ -77,7 +81,7 @@ const markAnswer = (ask: Prediction, given: Answer | undefined, solve: () => Sol
 const findQuestionFlaw = (
   { scenario, asks }: ItemStory,
   ask: Prediction,
-  solution: Solution,
+  solution: RunQuestionSolution,
 ): string | null => {
   if (asks.some((other) => other !== ask && other.question === ask.question))
     return 'is asked twice. Reword one of them.';

@@ -4,7 +4,13 @@ import { fitsPayload, packText } from '../../scenario/links/pack-text.ts';
 import { textChecksum, unpackText } from '../../scenario/links/payload.ts';
 import { formerKeyOf } from '../former-keys.ts';
 import type { Item } from '../items/item.ts';
-import { type Answer, EDITION, type ItemWork, itemWorkSchema, type Work } from '../work.ts';
+import {
+  EDITION,
+  type ItemWork,
+  itemWorkSchema,
+  type StudentAnswer,
+  type StudentWork,
+} from '../work.ts';
 
 /** The size of `cmi.suspend_data` in SCORM 1.2. */
 const MAX_STATE_CHARACTERS = 4_096;
@@ -44,10 +50,10 @@ const storedKeys = (item: Item, items: readonly Item[]): readonly string[] => [
   keyWithTitle({ ...item, key: formerKeyOf(item.key) }),
 ];
 
-const encodeAnswer = ({ option, status }: Answer): string =>
+const encodeAnswer = ({ option, status }: StudentAnswer): string =>
   (((option ?? -1) + 1) * STATUSES.length + STATUSES.indexOf(status)).toString(36);
 
-const decodeAnswers = ({ story }: Item, codes: string): readonly Answer[] =>
+const decodeAnswers = ({ story }: Item, codes: string): readonly StudentAnswer[] =>
   (story?.asks ?? []).map(({ question, options }, index) => {
     const code = Number.parseInt(codes[index] ?? '0', 36);
     const option = Math.floor(code / STATUSES.length) - 1;
@@ -71,7 +77,7 @@ const scoreOnly = ({ edition, score }: ItemWork): ItemWork => ({
  */
 export const encodeState = (
   items: readonly Item[],
-  work: Work,
+  work: StudentWork,
 ): { readonly state: string; readonly omitted: readonly Item[] } => {
   const entries = items.flatMap((item) => {
     const each = work[item.key];
@@ -106,7 +112,7 @@ export const encodeState = (
 };
 
 /** Decodes the state from `encodeState`. Returns null if it is damaged or has another version. */
-export const decodeState = (items: readonly Item[], state: string): Work | null => {
+export const decodeState = (items: readonly Item[], state: string): StudentWork | null => {
   if (state === '') return {};
   if (!state.startsWith(VERSION_PREFIX) || state.length > MAX_STATE_CHARACTERS) return null;
   const unpacked = unpackText(state.slice(VERSION_PREFIX.length));
@@ -133,7 +139,7 @@ const withoutAnswers = (items: readonly Item[]): readonly Item[] =>
   items.filter(({ story }) => !story?.asks.length);
 
 /** Lists the score of every item except the stories with questions, whose answers a score cannot restore. */
-export const encodeScores = (items: readonly Item[], work: Work): ItemScores =>
+export const encodeScores = (items: readonly Item[], work: StudentWork): ItemScores =>
   new Map(
     withoutAnswers(items).map((item) => [
       shortKey(item, items),
@@ -142,7 +148,7 @@ export const encodeScores = (items: readonly Item[], work: Work): ItemScores =>
   );
 
 /** Returns the work that the result of `encodeScores` stands for. */
-export const decodeScores = (items: readonly Item[], scores: ItemScores): Work =>
+export const decodeScores = (items: readonly Item[], scores: ItemScores): StudentWork =>
   Object.fromEntries(
     withoutAnswers(items).flatMap((item) => {
       const score = storedKeys(item, items)

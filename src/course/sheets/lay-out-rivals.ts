@@ -1,12 +1,15 @@
 import { protocols } from '../../protocols/index.ts';
 import { summaryAddress } from './address.ts';
 import type { Rivals } from './rivals.ts';
-import { SHEET_LABELS, type Sheet, type SheetGrid } from './sheet.ts';
+import { type RevisionSheet, SHEET_LABELS, type SheetGrid } from './sheet.ts';
 
 const COMPARED_LABELS = SHEET_LABELS.filter((label) => label !== 'Problem' && label !== 'Used in');
 
 /** Lays out the rivals' sheets with a column for each protocol. */
-export const layOutRivals = (rivals: Rivals, sheets: ReadonlyMap<string, Sheet>): SheetGrid => ({
+export const layOutRivals = (
+  rivals: Rivals,
+  sheets: ReadonlyMap<string, RevisionSheet>,
+): SheetGrid => ({
   columns: rivals.protocols.map((id) => ({
     text: protocols.find((each) => each.id === id)?.title ?? id,
     href: summaryAddress(id),

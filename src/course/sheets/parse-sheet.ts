@@ -1,8 +1,13 @@
-import { SHEET_LABELS, type Sheet, type Span, type Statement } from './sheet.ts';
+import {
+  type RevisionSheet,
+  SHEET_LABELS,
+  type SheetStatement,
+  type SheetTextSpan,
+} from './sheet.ts';
 
 /** A sheet, and a sentence for each line that had to be left out of it. */
 export interface ParsedSheet {
-  readonly sheet: Sheet;
+  readonly sheet: RevisionSheet;
   readonly problems: readonly string[];
 }
 
@@ -17,7 +22,7 @@ const EMPTY_CELL = '—';
 
 const TABLE_RULE = /^\|[-:| ]+$/;
 
-const parseSpans = (markdown: string): readonly Span[] =>
+const parseSpans = (markdown: string): readonly SheetTextSpan[] =>
   markdown
     .split(/(\[[^[\]]+\]\(#\/[^\s()]+\))/)
     .filter((part) => part !== '')
@@ -50,7 +55,7 @@ export const parseSheet = (readme: string): ParsedSheet | null => {
   const lines = listSummaryLines(readme);
   const header = lines.find((line) => line.startsWith('|'));
   const algorithms = header === undefined ? [] : parseRow(header).cells;
-  const statements: Statement[] = [];
+  const statements: SheetStatement[] = [];
   const problems: string[] = [];
   for (const line of lines.filter((each) => each !== header)) {
     const { cells, isInTable, name } = parseRow(line);

@@ -7,7 +7,7 @@ import { formatStudentFile } from '../homework/submission.ts';
 import type { Item } from '../items/item.ts';
 import { linkFromStart } from '../items/story.ts';
 import type { LoadedCourse } from '../load-course.ts';
-import type { Answer, Work } from '../work.ts';
+import type { StudentAnswer, StudentWork } from '../work.ts';
 
 /** An assignment worth five points: three questions, an exercise and a challenge. */
 export const HOMEWORK = `# Assignment: Week 1
@@ -45,8 +45,8 @@ export const storyLink = async (text: string): Promise<string> => {
 export const answerAll = (
   items: readonly Item[],
   option: number,
-  status: Answer['status'] = 'predicted',
-): Work =>
+  status: StudentAnswer['status'] = 'predicted',
+): StudentWork =>
   Object.fromEntries(
     items.flatMap(({ key, story }) => {
       const answers = story?.asks.map(({ question, options }) => ({
@@ -60,7 +60,7 @@ export const answerAll = (
   );
 
 /** Returns work that earns full marks in `HOMEWORK`. */
-export const perfectWork = async ({ items }: LoadedCourse): Promise<Work> => {
+export const perfectWork = async ({ items }: LoadedCourse): Promise<StudentWork> => {
   const exercise = await generateExercise('election', 3);
   const challenge = await loadChallenge('attack-alone');
   return {
@@ -80,7 +80,7 @@ export const perfectWork = async ({ items }: LoadedCourse): Promise<Work> => {
 export const submissionText = (
   { title, checksum }: LoadedCourse,
   name: string,
-  work: Work,
+  work: StudentWork,
   studentId = '',
 ): string =>
   formatStudentFile({

@@ -1,17 +1,17 @@
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { seedOf } from '../handler.ts';
-import type { Focus } from '../orders/plan.ts';
+import type { RareEventFocus } from '../orders/plan.ts';
 import { LARGE_CLUSTER } from './crashes.ts';
 import type { DesignTask, TaskOf } from './messages.ts';
 
 /** How much a search tries. */
-export interface Budget {
+export interface BreakSearchBudget {
   /** The number of times that each kind of order is sampled. */
   readonly rounds: number;
   readonly randomRuns: number;
 }
 
-export const DEFAULT_BUDGET: Budget = { rounds: 3, randomRuns: 300 };
+export const DEFAULT_BUDGET: BreakSearchBudget = { rounds: 3, randomRuns: 300 };
 
 const RANDOM_RUNS_PER_TASK = 25;
 
@@ -19,7 +19,10 @@ const RANDOM_RUNS_PER_TASK = 25;
 const MAX_ORDER_SERVERS = 9;
 
 /** Lists a search's tasks. Those that are cheap and give short runs come first. */
-export function* tasksOf(design: Scenario, { randomRuns, rounds }: Budget): Generator<DesignTask> {
+export function* tasksOf(
+  design: Scenario,
+  { randomRuns, rounds }: BreakSearchBudget,
+): Generator<DesignTask> {
   const { nodes } = design;
   const own = Math.min(nodes, MAX_ORDER_SERVERS);
   let runs = 0;
@@ -33,7 +36,11 @@ export function* tasksOf(design: Scenario, { randomRuns, rounds }: Budget): Gene
   yield { stage: 'crashes', nodes };
   yield { stage: 'stories', nodes };
   for (let round = 0; round < rounds; round++) {
-    const orders = (size: number, count: number, focus: Focus | null = null): TaskOf<'orders'> => ({
+    const orders = (
+      size: number,
+      count: number,
+      focus: RareEventFocus | null = null,
+    ): TaskOf<'orders'> => ({
       stage: 'orders',
       nodes: size,
       seed: seedOf(design, round),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Failure, findFailure } from '../../check/changed/failure.ts';
+import { type ChangedAlgorithmFailure, findFailure } from '../../check/changed/failure.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -14,10 +14,10 @@ import { DEFAULT_BUDGET } from './schedule.ts';
 import { searchDesign } from './search.ts';
 import { runTask } from './stages.ts';
 import {
-  type Design,
   FLEXIBLE_DESIGNS,
   HALF_QUORUMS,
   HARMLESS_DESIGNS,
+  type KnownAlgorithmChange,
   loadDesign,
   STUCK_DESIGNS,
   UNSAFE_DESIGNS,
@@ -26,7 +26,11 @@ import { describeExtent, describeRun, scenarioOfFind } from './text.ts';
 
 const SCRIPTS_ONLY = { rounds: 0, randomRuns: 0 };
 
-const search = async (design: Omit<Design, 'name'>, budget = DEFAULT_BUDGET, workerCount = 1) => {
+const search = async (
+  design: Omit<KnownAlgorithmChange, 'name'>,
+  budget = DEFAULT_BUDGET,
+  workerCount = 1,
+) => {
   const { protocol, scenario } = await loadDesign(design);
   const workers = Array.from({ length: workerCount }, () =>
     startInProcess(createDesignHandlers(loadProtocol)),
@@ -34,7 +38,7 @@ const search = async (design: Omit<Design, 'name'>, budget = DEFAULT_BUDGET, wor
   return { protocol, scenario, report: await searchDesign({ scenario }, { budget, workers }) };
 };
 
-const failureOfLink = (protocol: Protocol, find: DesignFind): Failure | null => {
+const failureOfLink = (protocol: Protocol, find: DesignFind): ChangedAlgorithmFailure | null => {
   const link = linkOf(scenarioOfFind(find), protocol);
   const opened = link.kind === 'link' ? decodeLink(link.hash) : null;
   invariant(opened?.kind === 'scenario', 'The link does not open.');

@@ -1,16 +1,16 @@
 import { type Pool, runTasks, stopPool } from '../../workers/pool.ts';
 import type {
+  BreakSearchRequest,
   DesignApi,
   DesignFind,
-  DesignRequest,
   DesignTask,
   Stage,
   TaskResult,
 } from './messages.ts';
-import { type Budget, DEFAULT_BUDGET, tasksOf } from './schedule.ts';
+import { type BreakSearchBudget, DEFAULT_BUDGET, tasksOf } from './schedule.ts';
 
 /** What a search has tried and found so far. */
-export interface DesignReport {
+export interface BreakSearchReport {
   /** At most one of each kind, the most serious first. */
   readonly finds: readonly DesignFind[];
   readonly runs: Readonly<Record<Stage, number>>;
@@ -23,8 +23,8 @@ export interface DesignReport {
 }
 
 interface DesignSearch extends Pool<DesignApi> {
-  readonly budget?: Budget;
-  readonly onProgress?: (report: DesignReport) => void;
+  readonly budget?: BreakSearchBudget;
+  readonly onProgress?: (report: BreakSearchReport) => void;
 }
 
 const KINDS: readonly DesignFind['kind'][] = ['unsafe', 'stalled', 'halted'];
@@ -36,7 +36,7 @@ const isUnsafe = ({ finds }: Pick<TaskResult, 'finds'>): boolean =>
 const reportOf = (
   tasks: readonly DesignTask[],
   results: ReadonlyMap<DesignTask, TaskResult>,
-): DesignReport => {
+): BreakSearchReport => {
   const runs = { crashes: 0, stories: 0, orders: 0, random: 0 };
   const sizes = new Set<number>();
   const finds: DesignFind[] = [];
@@ -63,9 +63,9 @@ const reportOf = (
  * that stops answering may be unsafe too. The result does not depend on the workers. If the signal aborts, it is the report so far.
  */
 export const searchDesign = async (
-  request: DesignRequest,
+  request: BreakSearchRequest,
   { budget = DEFAULT_BUDGET, onProgress, ...pool }: DesignSearch,
-): Promise<DesignReport> => {
+): Promise<BreakSearchReport> => {
   const tasks = [...tasksOf(request.scenario, budget)];
   const results = new Map<DesignTask, TaskResult>();
   function* needed(): Generator<DesignTask> {

@@ -6,16 +6,17 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import type { DesignFind } from './messages.ts';
-import type { DesignReport } from './search.ts';
+import type { BreakSearchReport } from './search.ts';
 
 /** What a search is doing. */
-export const ACTIVITY_LABELS: Readonly<Record<NonNullable<DesignReport['activity']>, string>> = {
-  crashes: 'Trying lasting crashes',
-  stories: 'Trying the protocol’s stories',
-  orders: 'Trying orders of messages',
-  random: 'Trying random runs',
-  shrinking: 'Shortening the run',
-};
+export const ACTIVITY_LABELS: Readonly<Record<NonNullable<BreakSearchReport['activity']>, string>> =
+  {
+    crashes: 'Trying lasting crashes',
+    stories: 'Trying the protocol’s stories',
+    orders: 'Trying orders of messages',
+    random: 'Trying random runs',
+    shrinking: 'Shortening the run',
+  };
 
 /** Names a failure: `Unsafe: Election safety is violated`. */
 export const formatHeadline = (protocol: Protocol, { kind, sighting }: DesignFind): string => {
@@ -43,7 +44,7 @@ export const describeRun = (
   protocol: Protocol,
   design: Scenario,
   { scenario, kind, sighting }: DesignFind,
-  { sizes }: DesignReport,
+  { sizes }: BreakSearchReport,
 ): string => {
   const { nodes, script } = scenario;
   const [given, used] = [parametersOf(protocol, design), parametersOf(protocol, scenario)];
@@ -63,7 +64,12 @@ export const describeRun = (
 };
 
 /** Says what a search tried without finding a violation, or returns null if it found one. */
-export const describeExtent = ({ activity, finds, runs, sizes }: DesignReport): string | null => {
+export const describeExtent = ({
+  activity,
+  finds,
+  runs,
+  sizes,
+}: BreakSearchReport): string | null => {
   if (finds.some(({ kind }) => kind === 'unsafe')) return null;
   const tried = [
     runs.crashes > 0 && `${formatCount(runs.crashes, 'crash scenario')}`,

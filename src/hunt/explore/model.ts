@@ -16,7 +16,7 @@ import { World } from '../../sim/world/world.ts';
 import { valueNames } from './value-names.ts';
 
 /** A transition: a delivery, a timeout, a crash, a restart or a client's new operation. */
-export type Move =
+export type ModelTransition =
   | { readonly kind: 'deliver'; readonly message: number }
   | InterventionOf<'fireTimer' | 'kill' | 'restart' | 'operation'>;
 
@@ -39,7 +39,7 @@ export interface LocalState {
 /** The effect of a move on its node. */
 export interface LocalStep {
   readonly number: number;
-  readonly move: Move;
+  readonly move: ModelTransition;
   readonly to: LocalState;
   /** The IDs of the messages sent, in order. */
   readonly sent: readonly number[];
@@ -229,15 +229,17 @@ export class Model {
   movesOf(local: LocalState): readonly LocalStep[] {
     if (local.moves !== null) return local.moves;
     const node = this.#idAt(local.place);
-    const timers = local.timers.map((timer): Move => ({ kind: 'fireTimer', node, timer }));
-    const power: Move = { kind: local.state === null ? 'restart' : 'kill', node };
+    const timers = local.timers.map(
+      (timer): ModelTransition => ({ kind: 'fireTimer', node, timer }),
+    );
+    const power: ModelTransition = { kind: local.state === null ? 'restart' : 'kill', node };
     const moves = isServerId(node) ? [...timers, power] : timers;
     local.moves = moves.flatMap((move) => this.#take(local, move) ?? []);
     return local.moves;
   }
 
   /** Returns the step of one move that is possible in a state, or null if it changes nothing. */
-  stepOf(local: LocalState, move: Move): LocalStep | null {
+  stepOf(local: LocalState, move: ModelTransition): LocalStep | null {
     if (move.kind === 'deliver') return this.arrival(local, move.message);
     const text = `${local.number}${JSON.stringify(move)}`;
     if (!this.#stepsByText.has(text)) this.#stepsByText.set(text, this.#take(local, move));
@@ -276,7 +278,7 @@ export class Model {
     return local;
   }
 
-  #take(local: LocalState, move: Move): LocalStep | null {
+  #take(local: LocalState, move: ModelTransition): LocalStep | null {
     const { place, state, timers } = local;
     const driver = this.#drivers[place];
     if (driver === undefined) throw new InvariantError(`No machine at place ${place}.`);
@@ -306,7 +308,7 @@ export class Model {
     return step;
   }
 
-  #carryOut(draft: Draft, move: Move, incarnation: number): void {
+  #carryOut(draft: Draft, move: ModelTransition, incarnation: number): void {
     const { driver, id, records, state } = draft;
     switch (move.kind) {
       case 'deliver': {

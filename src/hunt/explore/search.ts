@@ -4,11 +4,11 @@ import { Reached } from './reached.ts';
 export interface Space {
   readonly first: readonly number[];
   /** Calls `reach` for each transition from a state. It may report the same successor twice. */
-  readonly leave: (state: Int32Array, length: number, reach: Reach) => void;
+  readonly leave: (state: Int32Array, length: number, reach: SuccessorVisitor) => void;
 }
 
 /** Receives a successor state and the ID of the move that leads to it. */
-export type Reach = (next: Int32Array, length: number, move: number) => void;
+export type SuccessorVisitor = (next: Int32Array, length: number, move: number) => void;
 
 /** The maximum depth and number of states. */
 export interface SearchBounds {
@@ -56,7 +56,7 @@ export const search = (
   let moves = 0;
   let depth = 0;
   let done = 0;
-  const reach: Reach = (next, length, move) => {
+  const reach: SuccessorVisitor = (next, length, move) => {
     if (end !== null) return;
     moves += 1;
     const isNew = reached.add(next, length, done, move);

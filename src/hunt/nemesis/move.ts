@@ -17,7 +17,7 @@ export interface MoveContext extends RunContext {
 }
 
 /** One way to disturb a cluster, aimed at a server. */
-export interface Move {
+export interface NemesisMove {
   readonly isAllowed: (run: RunContext) => boolean;
   readonly play: (context: MoveContext, node: NodeId) => void;
 }
@@ -26,4 +26,4 @@ export interface Move {
 export const TAKEOVER_LATENCIES = 16;
 
 /** The action of a move. */
-export type Play = Move['play'];
+export type Play = NemesisMove['play'];

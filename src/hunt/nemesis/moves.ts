@@ -29,24 +29,24 @@ import {
   ofOneType,
   omitSends,
 } from './message-faults.ts';
-import type { Move, Play } from './move.ts';
+import type { NemesisMove, Play } from './move.ts';
 import { competingChanges, splitBrain, staleTakeover } from './takeovers.ts';
 
 const mayAdminister = ({ clients, faults, protocol }: RunContext): boolean =>
   faults.includes('membership') && clients.length > 0 && (protocol.adminActions ?? []).length > 0;
 
-const under = (kind: FaultKind, ...plays: readonly Play[]): readonly Move[] =>
+const under = (kind: FaultKind, ...plays: readonly Play[]): readonly NemesisMove[] =>
   plays.map((play) => ({ isAllowed: ({ faults }) => faults.includes(kind), play }));
 
 /** The moves that force a change of leader in several steps. */
-export const TAKEOVERS: readonly Move[] = [
+export const TAKEOVERS: readonly NemesisMove[] = [
   ...under('cut', splitBrain(partition), staleTakeover),
   ...under('loss', splitBrain(leakyPartition)),
   { isAllowed: (run) => mayAdminister(run) && run.faults.includes('cut'), play: competingChanges },
 ];
 
 /** Every move, in groups that a run enables or leaves out together. */
-export const MOVE_GROUPS: readonly (readonly Move[])[] = [
+export const MOVE_GROUPS: readonly (readonly NemesisMove[])[] = [
   under('crash', crash, (context, node) => reboot(context, [node]), rebootSeveral, rebootWriters),
   under('pause', pause),
   under('cut', isolate, cutOneWay, cutPair),

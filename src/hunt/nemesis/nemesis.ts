@@ -10,14 +10,14 @@ import {
   type RunContext,
 } from './context.ts';
 import { delay, drop } from './message-faults.ts';
-import type { Move, MoveContext } from './move.ts';
+import type { MoveContext, NemesisMove } from './move.ts';
 import { type RotationKind, rotateMajorities } from './rotation.ts';
 import type { Strategy } from './strategy.ts';
 import type { Workload } from './workload.ts';
 
 /** A move that follows one kind of protocol event, such as a role change or a message type being sent. */
 interface Trigger {
-  readonly move: Move;
+  readonly move: NemesisMove;
   readonly probability: number;
   readonly delayLatencies: number;
   readonly hitsSource: boolean;

@@ -1,11 +1,11 @@
 import type { Micros } from '../../sim/data/time.ts';
 import type { RunContext } from './context.ts';
-import type { Move } from './move.ts';
+import type { NemesisMove } from './move.ts';
 import { MOVE_GROUPS, TAKEOVERS } from './moves.ts';
 
 /** How one run injects faults. */
 export interface Strategy {
-  readonly moves: readonly (Move & { readonly weight: number })[];
+  readonly moves: readonly (NemesisMove & { readonly weight: number })[];
   /** The longest fault durations to choose from, in message latencies. */
   readonly durations: readonly number[];
   readonly longestGapMicros: Micros;
@@ -39,7 +39,7 @@ const DURATIONS = [
  */
 export const drawStrategy = (run: RunContext, spanMicros: Micros): Strategy => {
   const { draws, latencyMicros } = run;
-  const allowed = (moves: readonly Move[]) => moves.filter((move) => move.isAllowed(run));
+  const allowed = (moves: readonly NemesisMove[]) => moves.filter((move) => move.isAllowed(run));
   const common = { durations: draws.oneOf(DURATIONS), leaderBias: draws.oneOf([0, 0.4, 0.8]) };
   const takeovers = allowed(TAKEOVERS);
   // A takeover has several steps, which other faults would usually interrupt.

@@ -5,7 +5,7 @@ import { allowedFaults, type HuntPlan } from '../attempt.ts';
 import { initialScenario } from '../explore/initial-scenario.ts';
 import { Model } from '../explore/model.ts';
 import { guaranteedProperties } from '../guarantees.ts';
-import { type Focus, safetyOnly } from './plan.ts';
+import { type RareEventFocus, safetyOnly } from './plan.ts';
 import { Race } from './race.ts';
 import { Round, type RoundRules } from './round.ts';
 import { Situations } from './situations.ts';
@@ -29,7 +29,7 @@ interface Searched {
 
 interface Pass {
   readonly maxOrders: number;
-  readonly focus: Focus | null;
+  readonly focus: RareEventFocus | null;
   readonly keys?: readonly string[];
   /** Turns a failing walk into the run that ends the pass, or returns null to go on. */
   readonly confirm?: typeof witnessOf;

@@ -4,7 +4,7 @@ import type { Draws } from '../../sim/data/draws.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import { clientIds, serverIds } from '../../sim/world/nodes.ts';
 import type { FaultKind } from '../bounds.ts';
-import type { Focus } from './plan.ts';
+import type { RareEventFocus } from './plan.ts';
 import { VALUES } from './situations.ts';
 import type { Envelope, Walk } from './walk.ts';
 
@@ -16,7 +16,7 @@ export interface RoundRules {
   readonly faults: readonly FaultKind[];
   /** Whether a server has been seen to lead. Requests then seldom go to the others. */
   readonly hasLeaders: boolean;
-  readonly focus: Focus | null;
+  readonly focus: RareEventFocus | null;
 }
 
 /** Bounds the work on code whose messages multiply. */

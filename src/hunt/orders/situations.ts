@@ -1,8 +1,8 @@
 import type { Draws } from '../../sim/data/draws.ts';
 import { encode } from '../../sim/data/tagged-json.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
-import type { LocalState, Move } from '../explore/model.ts';
-import type { Focus } from './plan.ts';
+import type { LocalState, ModelTransition } from '../explore/model.ts';
+import type { RareEventFocus } from './plan.ts';
 import type { Walk } from './walk.ts';
 
 /** The values that clients write, in any order. They can be recognised in a state of unknown design. */
@@ -16,7 +16,7 @@ const PATHS = 6;
 const MAX_PATH_MOVES = 120;
 
 interface Situation {
-  readonly paths: (readonly Move[])[];
+  readonly paths: (readonly ModelTransition[])[];
   /** Grows with the number of operations that the situation involves. */
   readonly complexity: number;
   visits: number;
@@ -35,7 +35,7 @@ const variableOf = (state: LocalState['state'], name: string): unknown =>
   Object(state?.context)[name];
 
 /** Returns what else tells servers apart under a focus: role, vote and early terms, or the length of the longest number. */
-const detailOf = ({ durable, state }: LocalState, focus: Focus | null): string => {
+const detailOf = ({ durable, state }: LocalState, focus: RareEventFocus | null): string => {
   const term = Math.min(3, Number(variableOf(state, 'currentTerm') ?? 0));
   if (focus === 'stragglers') return `${state?.value} ${term} ${/"n\d+"/.test(encode(durable))}`;
   if (focus !== 'retries') return '';
@@ -56,9 +56,9 @@ export class Situations {
   readonly #byCondition = new Map<string, Situation>();
   readonly #all: Situation[] = [];
   readonly #summaries = new Map<LocalState, ServerSummary>();
-  readonly #focus: Focus | null;
+  readonly #focus: RareEventFocus | null;
 
-  constructor(focus: Focus | null) {
+  constructor(focus: RareEventFocus | null) {
     this.#focus = focus;
   }
 
@@ -83,7 +83,7 @@ export class Situations {
   }
 
   /** Returns a path to a situation, preferring simple ones that were seldom continued. */
-  draw(draws: Draws): readonly Move[] {
+  draw(draws: Draws): readonly ModelTransition[] {
     if (this.size === 0) return [];
     const costOf = ({ complexity, visits }: Situation): number => (visits + 1) * complexity;
     const situation = Array.from({ length: 8 }, () => draws.oneOf(this.#all)).reduce(

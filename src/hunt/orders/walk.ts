@@ -7,7 +7,7 @@ import { Monitoring } from '../../sim/run/monitoring.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { InvariantError, ProtocolError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { LocalState, Model, Move } from '../explore/model.ts';
+import type { LocalState, Model, ModelTransition } from '../explore/model.ts';
 import { EXCEPTION } from '../target.ts';
 
 /** The untimed model of one cluster, and what to check in it. */
@@ -34,7 +34,7 @@ export interface Envelope {
 export class Walk {
   readonly space: OrderSpace;
   /** The moves that changed something. */
-  readonly moves: Move[] = [];
+  readonly moves: ModelTransition[] = [];
   /** For each move, the message that it delivered. */
   readonly delivered: (Envelope | undefined)[] = [];
   readonly sent: Envelope[] = [];
@@ -45,7 +45,7 @@ export class Walk {
   #hasThrown = false;
 
   /** Starts with those of the given moves that are possible. */
-  constructor(space: OrderSpace, moves: readonly Move[] = []) {
+  constructor(space: OrderSpace, moves: readonly ModelTransition[] = []) {
     const { model, opening, protocol } = space;
     this.space = space;
     this.operations = new OperationsLog(protocol);
@@ -82,7 +82,7 @@ export class Walk {
   }
 
   /** Makes a move if it is possible. */
-  take(move: Move): void {
+  take(move: ModelTransition): void {
     if (move.kind === 'deliver') {
       const envelope = this.sent.findLast(({ message }) => message === move.message);
       if (envelope !== undefined) this.#step(envelope.to, move, envelope);
@@ -91,7 +91,7 @@ export class Walk {
       this.#step(move.node, move);
   }
 
-  #step(id: NodeId, move: Move, envelope?: Envelope): void {
+  #step(id: NodeId, move: ModelTransition, envelope?: Envelope): void {
     const local = this.local(id);
     if (this.isOver || (local.state === null) !== (move.kind === 'restart')) return;
     try {

@@ -2,22 +2,22 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import { type Micros, milliseconds } from '../../sim/data/time.ts';
 import type { Decision, DecisionOption } from '../../sim/protocol/role-play.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { isCorrect, judgeChoice, RESULT_KINDS, type Result } from './judge.ts';
-import { findCues, type KeyEvent, listKeyEvents } from './key-events.ts';
-import { followAlgorithm, listVariants, type Question, takeOption } from './question.ts';
+import { type ChoiceConsequence, isCorrect, judgeChoice, RESULT_KINDS } from './judge.ts';
+import { type ConsequenceChainEvent, findCues, listKeyEvents } from './key-events.ts';
+import { followAlgorithm, listVariants, type RolePlayQuestion, takeOption } from './question.ts';
 import { markOwnServer } from './second-person.ts';
 
 /** What comes of an option. */
-export interface Consequence extends Omit<Result, 'kind'> {
+export interface Consequence extends Omit<ChoiceConsequence, 'kind'> {
   /** An `allowed` option is not the handler's, but the paper leaves the choice to the server. */
-  readonly kind: Result['kind'] | 'correct' | 'allowed';
+  readonly kind: ChoiceConsequence['kind'] | 'correct' | 'allowed';
   /** How the choice led to the result. It is empty for the correct one, whose `text` is the reason. */
   readonly feedback: string;
   /** The run that shows it, which includes the choice. */
   readonly scenario: Scenario;
   readonly stepIndex: number;
   readonly stepMicros: Micros;
-  readonly events: readonly KeyEvent[];
+  readonly events: readonly ConsequenceChainEvent[];
   /** Whether the account ends at a client. */
   readonly reachesClient: boolean;
 }
@@ -25,7 +25,7 @@ export interface Consequence extends Omit<Result, 'kind'> {
 /** The time in which a correct step's messages get under way. */
 const DEPARTURE_MICROS = milliseconds(5);
 
-const locate = ({ run, step }: Question) => ({
+const locate = ({ run, step }: RolePlayQuestion) => ({
   scenario: run.scenario,
   stepIndex: step.index,
   stepMicros: step.atMicros,
@@ -34,7 +34,7 @@ const locate = ({ run, step }: Question) => ({
 /** Returns the verdict on an option. A free choice excuses a cost, but never a harm. */
 const verdictOf = (
   { isFreeChoice }: Decision,
-  { heading, kind, text }: Result,
+  { heading, kind, text }: ChoiceConsequence,
 ): Pick<Consequence, 'heading' | 'kind' | 'text'> => {
   if (isFreeChoice && kind === 'cost') return { kind: 'allowed', heading: 'Also correct', text };
   // The heading already names a stale read.
@@ -42,7 +42,7 @@ const verdictOf = (
 };
 
 /** Carries out an option. Unless it is correct, it meets the worst of the runs that its server cannot tell apart. */
-export const carryOut = (question: Question, option: DecisionOption): Consequence => {
+export const carryOut = (question: RolePlayQuestion, option: DecisionOption): Consequence => {
   if (isCorrect(question, option)) {
     const correct = followAlgorithm(question);
     return {
@@ -56,7 +56,7 @@ export const carryOut = (question: Question, option: DecisionOption): Consequenc
       events: listKeyEvents(correct, option, question.step.atMicros),
     };
   }
-  const rankOf = ({ kind, property }: Result): number =>
+  const rankOf = ({ kind, property }: ChoiceConsequence): number =>
     property && property === option.shows ? -1 : RESULT_KINDS.indexOf(kind);
   const { chosen, result } = listVariants(question)
     .map((variant) => {

@@ -7,11 +7,11 @@ import type { DecisionOption } from '../../sim/protocol/role-play.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
-import type { Variant } from './question.ts';
+import type { QuestionVariant } from './question.ts';
 import { toSecondPerson } from './second-person.ts';
 
 /** One link in the chain from a choice to its result. */
-export interface KeyEvent {
+export interface ConsequenceChainEvent {
   readonly kind: 'unseen' | 'step' | 'fault' | 'event';
   /** The index of its event, or -1 for what the server had not seen. */
   readonly index: number;
@@ -20,7 +20,7 @@ export interface KeyEvent {
 }
 
 interface Clause {
-  readonly kind: KeyEvent['kind'];
+  readonly kind: ConsequenceChainEvent['kind'];
   readonly record: EventRecord;
   readonly text: string;
   readonly isReversal?: boolean;
@@ -55,7 +55,7 @@ const describeCued = (run: Run, record: EventRecord, cue: string): string | null
 
 /** Finds the events that an option's cues name, each after the previous one, and words them as the run does. */
 export const findCues = (
-  { run, step }: Variant,
+  { run, step }: QuestionVariant,
   { cues = [], reversedAt }: DecisionOption,
 ): readonly Clause[] => {
   const cued: Clause[] = [];
@@ -72,10 +72,10 @@ export const findCues = (
 
 /** Lists what the server could not see, its step, and every fault and cued event up to a time. */
 export const listKeyEvents = (
-  variant: Variant,
+  variant: QuestionVariant,
   option: DecisionOption,
   endMicros: Micros,
-): readonly KeyEvent[] => {
+): readonly ConsequenceChainEvent[] => {
   const { decision, hasOtherPast, run, step, unseen } = variant;
   const { label } = option;
   const records = [...run.records.between(step.index + 1, run.events.countUntil(endMicros))];

@@ -12,7 +12,7 @@ import { parseStory } from '../../story/parse-story.ts';
 import { vocabularyOf } from '../../story/vocabulary.ts';
 
 /** A decision in one run. */
-export interface Question {
+export interface RolePlayQuestion {
   readonly rolePlay: RolePlay;
   readonly decision: Decision;
   readonly run: Run;
@@ -35,8 +35,8 @@ export const restartBefore = (run: Run, step: EventRecord): EventRecord | null =
 const reach = (
   protocol: Protocol,
   scenario: Scenario,
-  { decision, rolePlay }: Pick<Question, 'decision' | 'rolePlay'>,
-): Question => {
+  { decision, rolePlay }: Pick<RolePlayQuestion, 'decision' | 'rolePlay'>,
+): RolePlayQuestion => {
   const [server, input, fromMillis] = decision.at;
   const run = Run.start(protocol, scenario, runOptions);
   for (let step = run.stepForward(); step; step = run.stepForward())
@@ -54,7 +54,7 @@ export const poseQuestion = (
   protocol: Protocol,
   rolePlay: RolePlay,
   decision: Decision,
-): Question => {
+): RolePlayQuestion => {
   const scenario = parse(protocol, decision.story ?? rolePlay.story);
   const question = reach(protocol, scenario, { rolePlay, decision });
   question.run.stepBack();
@@ -62,21 +62,24 @@ export const poseQuestion = (
 };
 
 /** Repeats a question's run, and takes its step as an option says. */
-export const takeOption = (question: Question, option: DecisionOption): Question => {
+export const takeOption = (
+  question: RolePlayQuestion,
+  option: DecisionOption,
+): RolePlayQuestion => {
   const { decision, run, step } = question;
   const choice = { ...option, server: decision.at[0], index: step.index };
   return reach(run.protocol, withChoice(run.scenario, choice), question);
 };
 
 /** The same question in another run that its server cannot tell apart. */
-export interface Variant extends Question {
+export interface QuestionVariant extends RolePlayQuestion {
   /** What had happened out of the server's sight. */
   readonly unseen: string | undefined;
   /** Whether its actions before the step differ from the story's. */
   readonly hasOtherPast: boolean;
 }
 
-const playVariant = (question: Question, lines: string): Variant => {
+const playVariant = (question: RolePlayQuestion, lines: string): QuestionVariant => {
   const { protocol, scenario } = question.run;
   const { decision, step } = question;
   // A server recovers at the instant of its restart.
@@ -94,11 +97,11 @@ const playVariant = (question: Question, lines: string): Variant => {
 };
 
 /** Plays each of the runs that are tried against a choice, through the algorithm's own step. */
-export const listVariants = (question: Question): readonly Variant[] =>
+export const listVariants = (question: RolePlayQuestion): readonly QuestionVariant[] =>
   (question.decision.against ?? ['']).map((lines) => playVariant(question, lines));
 
 /** Plays the story through the algorithm's own step, with no action after it. */
-export const followAlgorithm = (question: Question): Variant => ({
+export const followAlgorithm = (question: RolePlayQuestion): QuestionVariant => ({
   ...playVariant(question, ''),
   unseen: listVariants(question).find(({ hasOtherPast }) => !hasOtherPast)?.unseen,
 });

@@ -39,12 +39,16 @@ export const keptProperties = (
 };
 
 /** A violation with its time and its words. */
-export type Harm = PropertyVerdict & { readonly atMicros: number; readonly sentence: string };
+export type DescribedViolation = PropertyVerdict & {
+  readonly atMicros: number;
+  readonly sentence: string;
+};
 
 /** Returns the earliest violation. */
-export const firstHarm = (verdicts: readonly PropertyVerdict[]): Harm | undefined =>
+export const firstHarm = (verdicts: readonly PropertyVerdict[]): DescribedViolation | undefined =>
   verdicts
     .filter(
-      (each): each is Harm => isViolated(each) && each.atMicros !== null && each.sentence !== null,
+      (each): each is DescribedViolation =>
+        isViolated(each) && each.atMicros !== null && each.sentence !== null,
     )
     .sort((one, other) => one.atMicros - other.atMicros)[0];

@@ -7,20 +7,20 @@ import { World, type WorldOptions } from '../../sim/world/world.ts';
 import { BUDGET_STEPS } from './harm.ts';
 
 /** The most events of one replay, and of all replays for one action. Unlike times, they are the same on every machine. */
-export interface Budget {
+export interface ReplayEventBudget {
   readonly runEvents: number;
   readonly totalEvents: number;
 }
 
 /** Plays a scenario to its end and judges some properties. Returns null if it cannot run or exceeds the budget. */
-export type Replay = (
+export type ScenarioReplayer = (
   scenario: Scenario,
   properties: readonly string[],
   options?: WorldOptions,
 ) => readonly PropertyVerdict[] | null;
 
 /** Creates replays that share a budget. */
-export const createReplay = (protocol: Protocol, budget: Budget): Replay => {
+export const createReplay = (protocol: Protocol, budget: ReplayEventBudget): ScenarioReplayer => {
   let eventsLeft = budget.totalEvents;
   return (scenario, properties, options = {}) => {
     const observer = new RunObserver(protocol, scenario, { properties, budgetSteps: BUDGET_STEPS });

@@ -2,7 +2,7 @@ import { raft } from '../../protocols/raft/index.ts';
 import { seconds } from '../../sim/data/time.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { relay } from '../../sim/testing/relay.ts';
-import type { Attempt, HuntPlan } from '../attempt.ts';
+import type { HuntPlan, RandomRunResult } from '../attempt.ts';
 import { attempt } from '../attempt.ts';
 import { boundsFor } from '../bounds.ts';
 import { targetNamed } from '../target.ts';
@@ -38,7 +38,7 @@ export const planFor = (scenario: Scenario, verdict: string): HuntPlan => {
 };
 
 /** Returns the first run that reaches the plan's target, or throws after `runs` attempts. */
-export const firstFind = (plan: HuntPlan, runs: number): NonNullable<Attempt['found']> => {
+export const firstFind = (plan: HuntPlan, runs: number): NonNullable<RandomRunResult['found']> => {
   for (let seed = 1; seed <= runs; seed++) {
     const { found } = attempt(plan, seed);
     if (found !== null) return found;

@@ -1,6 +1,6 @@
 import { formatCount, formatList } from '../../kit/presentation/words.ts';
 import { holdingsOf } from '../../narration/cluster.ts';
-import type { Narrator, Stop } from '../../narration/index.ts';
+import type { NarrationStop, Narrator } from '../../narration/index.ts';
 import { gravityOf, harmOf } from '../../narration/results.ts';
 import {
   canChange,
@@ -25,10 +25,10 @@ import type { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import { defaultLinkSettings, type Scenario } from '../../sim/scenario/scenario.ts';
 import { parametersOf, serverIds } from '../../sim/world/nodes.ts';
-import type { Alternative, Result } from './explanation.ts';
+import type { AlternativeSetup, ResultToExplain } from './explanation.ts';
 import { createGuaranteeTest } from './guarantees.ts';
 import { badClaimsOf } from './results.ts';
-import { findEndingOf, playActions, type Trial } from './trial.ts';
+import { findEndingOf, playActions, type WhyReplayTrial } from './trial.ts';
 
 /** Other modes are tried until this many alternatives are known. */
 const ENOUGH_ALTERNATIVES = 2;
@@ -42,13 +42,13 @@ const SERVER_FAULTS = ['kill', 'pause', 'betray'];
 const REQUEST_GAP_MICROS = seconds(1);
 const SEED_OFFSETS = [0, 1, 2];
 
-interface Candidate extends Pick<Alternative, 'kind' | 'own' | 'other'> {
+interface Candidate extends Pick<AlternativeSetup, 'kind' | 'own' | 'other'> {
   readonly ids: readonly string[];
   readonly changes: ScenarioChanges;
 }
 
 interface ExplainedRun {
-  readonly result: Result;
+  readonly result: ResultToExplain;
   /** The run with only the faults that the result needs, and with all of them. */
   readonly scenario: Scenario;
   readonly full: Scenario;
@@ -101,7 +101,7 @@ const spaceRequests = (scenario: Scenario): Scenario | null => {
   };
 };
 
-const gravityOfEnding = (stop: Stop | undefined): number =>
+const gravityOfEnding = (stop: NarrationStop | undefined): number =>
   Math.max(0, ...(stop?.ending?.allClaims ?? []).map((claim) => gravityOf(harmOf(claim))));
 
 /** Lists the settings that differ from their defaults, then all such parameters together, then larger clusters and the other modes. */
@@ -216,8 +216,8 @@ export const findAlternatives = (
   narrator: Narrator,
   tables: Tables | undefined,
   { full, result, scenario }: ExplainedRun,
-  attempt: (scenario: Scenario) => Trial | null,
-): readonly Alternative[] => {
+  attempt: (scenario: Scenario) => WhyReplayTrial | null,
+): readonly AlternativeSetup[] => {
   const carry = createCarrier(protocol, scenario);
   const findAvoidingRun = (changes: ScenarioChanges): Scenario | undefined => {
     const timed = changeSetup(protocol, scenario, changes);
@@ -250,10 +250,10 @@ export const findAlternatives = (
   );
   const endsWorse = (each: Scenario | null | undefined): boolean =>
     gravityOfEnding(each ? findEndingOf(protocol, narrator, each) : undefined) > gravest;
-  const quoteOther = (ending: Stop | undefined): string | null =>
+  const quoteOther = (ending: NarrationStop | undefined): string | null =>
     ending && original ? quoteEnding(ending, [original], 1) : null;
   const isSafe = createGuaranteeTest(protocol, tables, scenario, result, original);
-  const found: Alternative[] = [];
+  const found: AlternativeSetup[] = [];
   const spaced = original && spaceRequests(scenario);
   if (
     spaced &&

@@ -6,7 +6,7 @@ import { scenarioOf, storyRun } from '../../protocols/testing/scenario-runs.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import { explain } from './explain.ts';
-import { type Explanation, type Result, WHY_BUDGET } from './explanation.ts';
+import { type Explanation, type ResultToExplain, WHY_BUDGET } from './explanation.ts';
 import { listResults } from './results.ts';
 import { describeSet } from './sentences.ts';
 import { suspectsOf, withOnly } from './suspects.ts';
@@ -15,7 +15,7 @@ import { playActions, runTrial } from './trial.ts';
 const why = async (
   id: string,
   story: string,
-  result: Result,
+  result: ResultToExplain,
   replays: number = WHY_BUDGET.replays,
 ) => {
   const { nowMicros, protocol, scenario } = storyRun(
@@ -26,8 +26,8 @@ const why = async (
 };
 const labels = (found: Explanation | null) =>
   found?.sets.map(({ causes }) => causes.map(({ label }) => label.split(' at ')[0]));
-const SPLIT_BRAIN: Result = { kind: 'violation', id: 'leader-election/one-leader' };
-const BLOCKED: Result = { kind: 'blocked', id: 'c1#1' };
+const SPLIT_BRAIN: ResultToExplain = { kind: 'violation', id: 'leader-election/one-leader' };
+const BLOCKED: ResultToExplain = { kind: 'blocked', id: 'c1#1' };
 const jumps = Array.from({ length: 9 }, (_, index) => `${index + 1}00 ms jump n2 by 1 ms`);
 const TEN_ACTIONS = `with nodes 5\n${jumps.join('\n')}\n1 s partition n1 n2 | n3 n4 n5`;
 
@@ -78,7 +78,7 @@ it('does not blame a fault that only moves the violation', async () => {
 it('tells one lost write from another', async () => {
   const protocol = (await loadProtocol('primary-backup'))!;
   const scenario = scenarioOf(protocol, 'asynchronous');
-  const result: Result = { kind: 'violation', id: 'no-lost-writes' };
+  const result: ResultToExplain = { kind: 'violation', id: 'no-lost-writes' };
   const found = await explain(protocol, { scenario, result, nowMicros: scenario.untilMicros });
   expect(labels(found)).toEqual([['crash n1']]);
   expect(found?.sets[0]?.atMicros).toBe(found?.atMicros);

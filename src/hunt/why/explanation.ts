@@ -5,7 +5,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 export const WHY_BUDGET = { replays: 200, events: 4_000_000 } as const;
 
 /** A result to explain: a violated property, which may be `no-lost-writes`, a request without a reply, or a bad ending. */
-export interface Result {
+export interface ResultToExplain {
   readonly kind: 'violation' | 'blocked' | 'ending';
   /** The ID of the property or the request. For an ending, its harm and subject: `damage:c1#1`, `blocked:cluster`. */
   readonly id: string;
@@ -14,7 +14,7 @@ export interface Result {
 /** Asks why a scenario has a result at `nowMicros`. */
 export interface WhyRequest {
   readonly scenario: Scenario;
-  readonly result: Result;
+  readonly result: ResultToExplain;
   readonly nowMicros: Micros;
 }
 
@@ -45,7 +45,7 @@ export interface SufficientSet {
 }
 
 /** Another setup in which the actions of the sets do not produce the result. */
-export interface Alternative {
+export interface AlternativeSetup {
   /** `setting` restores a default, so the result needs the run's own value. `mode` is another value of a mode, or a larger cluster. */
   readonly kind: 'setting' | 'mode';
   /** The run's own setting and the other, as phrases that follow "with". */
@@ -58,14 +58,14 @@ export interface Alternative {
 
 /** What the replays showed about a result. */
 export interface Explanation {
-  readonly result: Result;
+  readonly result: ResultToExplain;
   readonly atMicros: Micros;
   /** The end of each replay. */
   readonly untilMicros: Micros;
   readonly sets: readonly SufficientSet[];
   /** Labels of faults of which any as many as the first set has are enough; empty if there is no such choice. */
   readonly interchangeable: readonly string[];
-  readonly alternatives: readonly Alternative[];
+  readonly alternatives: readonly AlternativeSetup[];
   /** How the run ends with only the first set; null under a workload. */
   readonly ending: string | null;
   /** The labels of the earlier faults and switched-off rules that are in no set. */

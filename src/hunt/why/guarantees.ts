@@ -1,12 +1,12 @@
 import { causeOf } from '../../check/run/violation-cause.ts';
-import type { Stop } from '../../narration/index.ts';
+import type { NarrationStop } from '../../narration/index.ts';
 import { judgeRead } from '../../protocols/families/stores/judge-read.ts';
 import { isRead } from '../../sim/clients/operation.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Tables } from '../../sim/protocol/tables.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
-import type { Result } from './explanation.ts';
+import type { ResultToExplain } from './explanation.ts';
 import { badClaimsOf } from './results.ts';
 import { playActions, runTrial } from './trial.ts';
 
@@ -47,8 +47,8 @@ export const createGuaranteeTest = (
   protocol: Protocol,
   tables: Tables | undefined,
   scenario: Scenario,
-  { id, kind }: Result,
-  ending: Stop | undefined,
+  { id, kind }: ResultToExplain,
+  ending: NarrationStop | undefined,
 ): ((other: Scenario) => boolean) => {
   const guarantees = (other: Scenario, property: string): boolean =>
     runTrial(protocol, other, { kind: 'violation', id: property }, [other.untilMicros]).isPromised;

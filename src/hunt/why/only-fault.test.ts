@@ -20,7 +20,7 @@ import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
 import { explain } from './explain.ts';
-import { type Result, WHY_BUDGET } from './explanation.ts';
+import { type ResultToExplain, WHY_BUDGET } from './explanation.ts';
 import { listResults } from './results.ts';
 import { judgeEnding, runTrial } from './trial.ts';
 
@@ -60,7 +60,7 @@ const play = (protocol: Protocol, setup: Scenario, fault: Intervention): Run => 
 
 const listCauses = async (
   { nowMicros, protocol, scenario }: Run,
-  result: Result,
+  result: ResultToExplain,
   replays: number,
 ) => {
   const found = await explain(protocol, { scenario, result, nowMicros }, undefined, {

@@ -1,6 +1,6 @@
 import { isBlocked } from '../../check/metrics/blocked-requests.ts';
 import { RunObserver } from '../../check/run/run-observer.ts';
-import { haltAfter, type Narrator, type Stop } from '../../narration/index.ts';
+import { haltAfter, type NarrationStop, type Narrator } from '../../narration/index.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
@@ -11,11 +11,11 @@ import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { clientIds } from '../../sim/world/nodes.ts';
 import { World } from '../../sim/world/world.ts';
-import type { Result } from './explanation.ts';
+import type { ResultToExplain } from './explanation.ts';
 import { badClaimsOf } from './results.ts';
 
 /** A result in one run. */
-export interface Occurrence {
+export interface ResultOccurrence {
   readonly atMicros: Micros;
   /** The IDs of the scripted writes that it loses. */
   readonly lostWrites: readonly string[];
@@ -26,8 +26,8 @@ export interface Occurrence {
 }
 
 /** One replay. */
-export interface Trial {
-  readonly occurrence: Occurrence | null;
+export interface WhyReplayTrial {
+  readonly occurrence: ResultOccurrence | null;
   /** The scenario without the steps that no longer apply, such as restarting a server that has not crashed. */
   readonly scenario: Scenario;
   readonly events: number;
@@ -49,8 +49,8 @@ const findBlocked = (
   { operations }: RunObserver,
   { nowMicros, scenario }: World,
   id: string,
-  original?: Occurrence,
-): Occurrence | null => {
+  original?: ResultOccurrence,
+): ResultOccurrence | null => {
   const candidates = operations.filter((each) =>
     original === undefined || isScripted(scenario, id)
       ? each.id === id
@@ -70,8 +70,8 @@ const findViolation = (
   observer: RunObserver,
   world: World,
   id: string,
-  original?: Occurrence,
-): Occurrence | null => {
+  original?: ResultOccurrence,
+): ResultOccurrence | null => {
   const verdict = observer.judge(world).find((each) => each.id === id);
   if (verdict?.status !== 'violated') return null;
   const lostWrites = observer.lostWrites(world).filter((each) => isScripted(world.scenario, each));
@@ -91,16 +91,16 @@ const SKIPPING_REVISION = 0;
 export const runTrial = (
   protocol: Protocol,
   scenario: Scenario,
-  { id, kind }: Result,
+  { id, kind }: ResultToExplain,
   moments: readonly Micros[],
-  original?: Occurrence,
-): Trial => {
+  original?: ResultOccurrence,
+): WhyReplayTrial => {
   const observer = new RunObserver(protocol, scenario, {
     properties: kind === 'violation' ? [id] : [],
   });
   const find = kind === 'violation' ? findViolation : findBlocked;
   const applies = new Map<ScriptEntry, boolean>();
-  let occurrence: Occurrence | null = null;
+  let occurrence: ResultOccurrence | null = null;
   const world = new World(
     protocol,
     {
@@ -170,7 +170,7 @@ export const findEndingOf = (
   protocol: Protocol,
   narrator: Narrator,
   scenario: Scenario,
-): Stop | undefined => {
+): NarrationStop | undefined => {
   const run = playActions(protocol, scenario);
   if (run === null) return undefined;
   const action = run.interventions.at(-1);
@@ -184,10 +184,10 @@ const ENDING_EVENTS = 30_000;
 export const judgeEnding = (
   protocol: Protocol,
   narrator: Narrator,
-  trial: Trial,
-  { id }: Result,
-  original?: Occurrence,
-): Trial => {
+  trial: WhyReplayTrial,
+  { id }: ResultToExplain,
+  original?: ResultOccurrence,
+): WhyReplayTrial => {
   const ending = findEndingOf(protocol, narrator, trial.scenario);
   const badClaims = badClaimsOf(ending);
   const claim = badClaims.find((each) => each.id === id)?.claim;

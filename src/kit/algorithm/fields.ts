@@ -1,5 +1,5 @@
 import type { WireMessage } from '../../sim/machine/effect.ts';
-import type { Block, Listing } from './listing.ts';
+import type { Listing, PseudocodeBlock } from './listing.ts';
 
 /** A field of a message, under the name that the listing gives it. */
 export interface NamedField {
@@ -30,7 +30,7 @@ const entriesWithout = (value: object, paths: readonly Path[]): [string, unknown
 /** Lists all the fields of a message once, starting with those that its handler renames. */
 export const nameFields = (
   message: WireMessage,
-  handler: Block | undefined,
+  handler: PseudocodeBlock | undefined,
 ): readonly NamedField[] => {
   const renamed = (handler?.fields ?? []).filter(
     ({ path }) => valueAt(message, path) !== undefined,
@@ -48,7 +48,7 @@ export const nameFields = (
 };
 
 /** Of several blocks for one type of message, such as Ack and Reject, returns the first whose fields it has. */
-export const chooseHandler = (blocks: Listing, message: WireMessage): Block | undefined =>
+export const chooseHandler = (blocks: Listing, message: WireMessage): PseudocodeBlock | undefined =>
   blocks.find(({ fields = [] }) =>
     fields.every(({ path }) => valueAt(message, path) !== undefined),
   ) ?? blocks[0];

@@ -4,18 +4,18 @@ import { effectsByKind } from '../../sim/machine/effects-by-kind.ts';
 import { isRequest } from '../../sim/machine/wire.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { chooseHandler } from './fields.ts';
-import type { Block, Line, Listing, Trigger } from './listing.ts';
+import type { Listing, PseudocodeBlock, PseudocodeLine, Trigger } from './listing.ts';
 
 /** A line that a step executed, and the note that proves it. */
 export interface ExecutedLine {
-  readonly line: Line;
+  readonly line: PseudocodeLine;
   readonly note: NoteEffect;
 }
 
 /** The part of a listing that one step executed. */
-export interface Execution {
+export interface ExecutedPseudocode {
   /** The event's block, followed by any other in which a line ran. */
-  readonly blocks: readonly Block[];
+  readonly blocks: readonly PseudocodeBlock[];
   /** In the order of execution. */
   readonly lines: readonly ExecutedLine[];
 }
@@ -37,7 +37,10 @@ const messageTrigger = (message: WireMessage, role: string | null): Trigger => {
 };
 
 /** Returns whether a block handles an event. */
-export const handles = ({ triggers }: Block, { event, operation, role }: Trigger): boolean =>
+export const handles = (
+  { triggers }: PseudocodeBlock,
+  { event, operation, role }: Trigger,
+): boolean =>
   triggers.some(
     (trigger) =>
       trigger.event === event &&
@@ -51,7 +54,7 @@ export const handlerOf = (
   listing: Listing,
   message: WireMessage,
   role: string | null,
-): Block | undefined =>
+): PseudocodeBlock | undefined =>
   chooseHandler(
     listing.filter((block) => handles(block, messageTrigger(message, role))),
     message,
@@ -60,14 +63,17 @@ export const handlerOf = (
     block.triggers.some((each) => handles(block, messageTrigger(message, each.role))),
   );
 
-const linesIn = ({ heading, lines }: Block): readonly Line[] => [heading, ...lines];
+const linesIn = ({ heading, lines }: PseudocodeBlock): readonly PseudocodeLine[] => [
+  heading,
+  ...lines,
+];
 
 /** A restart has the same event as the first start, at which there is nothing to recover. */
-const isUnrunRecovery = ({ heading }: Block, record: EventRecord): boolean =>
+const isUnrunRecovery = ({ heading }: PseudocodeBlock, record: EventRecord): boolean =>
   record.kind === 'start' && record.incarnation === 0 && heading.text === 'on restart';
 
 /** Returns what a step executed, or null if it ran no block. */
-export const executionOf = (whole: Listing, record: EventRecord): Execution | null => {
+export const executionOf = (whole: Listing, record: EventRecord): ExecutedPseudocode | null => {
   const trigger = triggerOf(record);
   if (trigger === null) return null;
   const listing = whole.filter((block) => !isUnrunRecovery(block, record));
@@ -75,7 +81,7 @@ export const executionOf = (whole: Listing, record: EventRecord): Execution | nu
   // A note can be on several lines. One in a block that handles this event comes first.
   const candidates = [...handlers, ...listing.filter(({ kind }) => kind !== 'on'), ...listing];
   const found = effectsByKind(record.effects).notes.flatMap((note) => {
-    const marks = ({ notes }: Line): boolean => notes.includes(note.id ?? '');
+    const marks = ({ notes }: PseudocodeLine): boolean => notes.includes(note.id ?? '');
     const block = candidates.find((each) => linesIn(each).some(marks));
     const line = block && linesIn(block).find(marks);
     return block && line ? [{ block, line, note }] : [];

@@ -1,8 +1,8 @@
 import type { RuleId } from '../../sim/data/identifiers.ts';
-import { BLOCK_KINDS, type Line, type Listing } from './listing.ts';
+import { BLOCK_KINDS, type Listing, type PseudocodeLine } from './listing.ts';
 
 /** A run of a line's text. */
-export interface Token {
+export interface PseudocodeToken {
   readonly text: string;
   readonly isKeyword: boolean;
 }
@@ -13,24 +13,24 @@ const KEYWORD = new RegExp(
 );
 
 /** Splits a line into keywords and the text between them. */
-export const tokensOf = (text: string): readonly Token[] =>
+export const tokensOf = (text: string): readonly PseudocodeToken[] =>
   text
     .split(KEYWORD)
     .map((part, index) => ({ text: part, isKeyword: index % 2 === 1 }))
     .filter((token) => token.text !== '');
 
 /** Returns whether a line implements a rule that is switched off. */
-export const isSwitchedOff = ({ rules }: Line, rulesOff: readonly RuleId[]): boolean =>
+export const isSwitchedOff = ({ rules }: PseudocodeLine, rulesOff: readonly RuleId[]): boolean =>
   rules.some((rule) => rulesOff.includes(rule));
 
-const commentOf = (line: Line, rulesOff: readonly RuleId[]): string =>
+const commentOf = (line: PseudocodeLine, rulesOff: readonly RuleId[]): string =>
   [isSwitchedOff(line, rulesOff) && 'switched off', line.comment, line.section]
     .filter(Boolean)
     .join('; ');
 
 /** Formats a listing as plain text. */
 export const formatListing = (listing: Listing, rulesOff: readonly RuleId[] = []): string => {
-  const format = (line: Line): string => {
+  const format = (line: PseudocodeLine): string => {
     const comment = commentOf(line, rulesOff);
     return `${'  '.repeat(line.depth)}${line.text}${comment && `  // ${comment}`}\n`;
   };
@@ -69,7 +69,7 @@ export const formatListingAsLatex = (
   listing: Listing,
   rulesOff: readonly RuleId[] = [],
 ): string => {
-  const format = (line: Line): string => {
+  const format = (line: PseudocodeLine): string => {
     const words = tokensOf(line.text).map(({ isKeyword, text }) =>
       isKeyword ? `\\textbf{${text}}` : escapeLatex(text),
     );

@@ -1,4 +1,4 @@
-import type { Block, Listing } from './listing.ts';
+import type { Listing, PseudocodeBlock } from './listing.ts';
 
 /** A chart's handlers, by state and event. */
 export type HandlersByState = Readonly<Record<string, object>>;
@@ -16,7 +16,10 @@ const formatStates = (states: readonly string[]): string =>
     .replace(/, (?=[^,]*$)/, ' or ');
 
 /** Returns the guard that the chart puts on a block, or null if there is none or its heading states it. */
-const missingGuardOf = ({ heading, triggers }: Block, chart: HandlersByState): string | null => {
+const missingGuardOf = (
+  { heading, triggers }: PseudocodeBlock,
+  chart: HandlersByState,
+): string | null => {
   const events = triggers.filter(({ event }) => !START_EVENTS.includes(event));
   const eventsOf = (state: string): readonly string[] => Object.keys(chart[state] ?? {});
   const states = Object.keys(chart).filter(

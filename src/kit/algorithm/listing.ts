@@ -1,9 +1,9 @@
-import type { Span } from '../../sim/changes/blank.ts';
+import type { CharacterSpan } from '../../sim/changes/blank.ts';
 import type { RuleId } from '../../sim/data/identifiers.ts';
 import type { ParameterValue } from '../../sim/protocol/protocol-setup.ts';
 
 /** A test of one parameter. A switch has the values `true` and `false`. */
-export interface Condition {
+export interface ParameterCondition {
   readonly parameter: string;
   readonly values: readonly string[];
   readonly isNegated: boolean;
@@ -19,13 +19,13 @@ export interface Trigger {
 }
 
 /** The place of a blank's formula in the text of a line. */
-export interface Slot extends Span {
+export interface FormulaSlot extends CharacterSpan {
   /** The blank's ID. */
   readonly blank: string;
 }
 
 /** A line of pseudocode, or the heading of a block. */
-export interface Line {
+export interface PseudocodeLine {
   /** Unique in the listing, and the same in every variant. */
   readonly id: string;
   /** Other IDs by which links name it. */
@@ -34,7 +34,7 @@ export interface Line {
   readonly depth: number;
   readonly text: string;
   /** Its blanks, from left to right, if it has any. */
-  readonly slots?: readonly Slot[];
+  readonly slots?: readonly FormulaSlot[];
   readonly comment: string | null;
   /** The IDs of the notes that a handler emits when it executes this line. */
   readonly notes: readonly string[];
@@ -43,7 +43,7 @@ export interface Line {
   /** The section of the paper. */
   readonly section: string | null;
   /** The line's own conditions and those of the lines that enclose it. */
-  readonly conditions: readonly Condition[];
+  readonly conditions: readonly ParameterCondition[];
   /** The folded parts that it belongs to, outermost first. Empty for a line of the core. */
   readonly parts: readonly string[];
 }
@@ -52,19 +52,19 @@ export interface Line {
 export const BLOCK_KINDS = ['assume', 'durable', 'volatile', 'define', 'on', 'procedure'] as const;
 
 /** A group of assumptions, variables or definitions, an event's handler, or a procedure. */
-export interface Block {
+export interface PseudocodeBlock {
   readonly kind: (typeof BLOCK_KINDS)[number];
-  readonly heading: Line;
+  readonly heading: PseudocodeLine;
   readonly triggers: readonly Trigger[];
   /** The heading's names for the fields of its message, where the code uses others. */
   readonly fields?: readonly { readonly name: string; readonly path: readonly string[] }[];
-  readonly lines: readonly Line[];
+  readonly lines: readonly PseudocodeLine[];
 }
 
 /** A protocol's pseudocode. */
-export type Listing = readonly Block[];
+export type Listing = readonly PseudocodeBlock[];
 
-const filterLines = (listing: Listing, keeps: (line: Line) => boolean): Listing =>
+const filterLines = (listing: Listing, keeps: (line: PseudocodeLine) => boolean): Listing =>
   listing
     .filter(({ heading }) => keeps(heading))
     .map((block) => ({ ...block, lines: block.lines.filter(keeps) }));
@@ -82,7 +82,7 @@ export const variantOf = (
   );
 
 /** Returns whether a line is shown when these parts are unfolded. */
-export const isShown = ({ parts }: Line, unfolded: readonly string[]): boolean =>
+export const isShown = ({ parts }: PseudocodeLine, unfolded: readonly string[]): boolean =>
   parts.every((part) => unfolded.includes(part));
 
 /** Returns the core of a listing with the named parts unfolded. */
@@ -90,16 +90,16 @@ export const coreOf = (listing: Listing, unfolded: readonly string[] = []): List
   filterLines(listing, (line) => isShown(line, unfolded));
 
 /** Returns the parts that these lines belong to, in order of first appearance. */
-export const partsOf = (lines: readonly Line[]): readonly string[] => [
+export const partsOf = (lines: readonly PseudocodeLine[]): readonly string[] => [
   ...new Set(lines.flatMap(({ parts }) => parts)),
 ];
 
 /** Returns all lines, including headings. */
-export const linesOf = (listing: Listing): readonly Line[] =>
+export const linesOf = (listing: Listing): readonly PseudocodeLine[] =>
   listing.flatMap(({ heading, lines }) => [heading, ...lines]);
 
 /** Finds a line by its own ID, or by the ID of one of its notes, rules or blanks. */
-export const findLine = (listing: Listing, id: string): Line | undefined => {
+export const findLine = (listing: Listing, id: string): PseudocodeLine | undefined => {
   const lines = linesOf(listing);
   return (
     lines.find((line) => line.id === id || line.aliases.includes(id)) ??

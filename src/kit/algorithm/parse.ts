@@ -4,10 +4,10 @@ import { invariant } from '../../sim/scenario/errors.ts';
 import { type HandlersByState, withoutAttacks, withStateGuards } from './guards.ts';
 import {
   BLOCK_KINDS,
-  type Block,
-  type Condition,
-  type Line,
   type Listing,
+  type ParameterCondition,
+  type PseudocodeBlock,
+  type PseudocodeLine,
   type Trigger,
 } from './listing.ts';
 import { parseSlots } from './slots.ts';
@@ -15,7 +15,7 @@ import { parseSlots } from './slots.ts';
 const TAGS = ['note', 'rule', 'on', 'if', 'section', 'part', 'id', 'fields'];
 const INDENT = 2;
 
-const parseCondition = (text: string): Condition => {
+const parseCondition = (text: string): ParameterCondition => {
   const [, not, parameter = '', comparison, values = 'true'] =
     /^(!?)([^!=]*)(?:(!?=)(.+))?$/.exec(text) ?? [];
   return { parameter, values: values.split('|'), isNegated: not === '!' || comparison === '!=' };
@@ -61,8 +61,8 @@ const splitTags = (source: string, where: string) => {
 
 /** Parses the pseudocode notation of docs/api.md. An error names the line and the remedy. */
 export const parseListing = (source: string): Listing => {
-  const blocks: (Block & { readonly lines: Line[] })[] = [];
-  const enclosing: Line[] = [];
+  const blocks: (PseudocodeBlock & { readonly lines: PseudocodeLine[] })[] = [];
+  const enclosing: PseudocodeLine[] = [];
   const ids = new Map<string, number>();
   const unique = (id: string): string => {
     const count = (ids.get(id) ?? 0) + 1;
@@ -90,7 +90,7 @@ export const parseListing = (source: string): Listing => {
     const [id = block ? (notes[0] ?? qualify(`${position}`)) : slugOf(text), ...aliases] =
       given.map(qualify);
     const part = wordsOf('part').join(' ');
-    const line: Line = {
+    const line: PseudocodeLine = {
       id: unique(id),
       aliases,
       depth,

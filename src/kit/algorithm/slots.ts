@@ -1,5 +1,5 @@
 import type { Blank } from '../../sim/changes/blank.ts';
-import { type Line, type Listing, linesOf, type Slot } from './listing.ts';
+import { type FormulaSlot, type Listing, linesOf, type PseudocodeLine } from './listing.ts';
 
 const MARKED = /⟦([a-z-]+):([^⟧]*)⟧/;
 
@@ -16,8 +16,8 @@ export const pseudocode = (
   );
 
 /** Removes the marks from a line, and returns where they were. */
-export const parseSlots = (marked: string): Pick<Line, 'text' | 'slots'> => {
-  const slots: Slot[] = [];
+export const parseSlots = (marked: string): Pick<PseudocodeLine, 'text' | 'slots'> => {
+  const slots: FormulaSlot[] = [];
   let text = marked;
   for (let found = MARKED.exec(text); found !== null; found = MARKED.exec(text)) {
     const [, blank = '', formula = ''] = found;
@@ -28,5 +28,5 @@ export const parseSlots = (marked: string): Pick<Line, 'text' | 'slots'> => {
 };
 
 /** Finds the line that has a blank. */
-export const lineOfBlank = (listing: Listing, id: string): Line | undefined =>
+export const lineOfBlank = (listing: Listing, id: string): PseudocodeLine | undefined =>
   linesOf(listing).find(({ slots }) => slots?.some(({ blank }) => blank === id));

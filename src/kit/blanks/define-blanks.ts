@@ -3,13 +3,19 @@ import { DECIDING_STEP_NOTE, type DecidingStep } from '../../sim/changes/decidin
 import { BlankError } from '../../sim/changes/failures.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { NoteOptions } from '../node/types.ts';
-import { compileFormula, type Formula, type Signature, tokensOf, wordsIn } from './formula.ts';
+import {
+  compileFormula,
+  type Formula,
+  type FormulaSignature,
+  tokensOf,
+  wordsIn,
+} from './formula.ts';
 import { FormulaError } from './formula-error.ts';
-import type { Reader } from './operators.ts';
+import type { FormulaVariableReader } from './operators.ts';
 import { checkRange, type ResultType, resultTypes } from './results.ts';
 import { formatVariables, substitute } from './substitute.ts';
 import { describeThreshold } from './threshold.ts';
-import { areEqual, formatValue, type Value } from './values.ts';
+import { areEqual, type FormulaValue, formatValue } from './values.ts';
 import { listWarnings } from './warnings.ts';
 
 /** Variables by name, with any other spellings after ` / `. `Source` is a server's state or a line's local values. */
@@ -19,7 +25,7 @@ export type Variables<Source, Server = unknown> = Readonly<
     readonly [
       type: FormulaType,
       description: string,
-      read: (source: Source, server: Server, index: number) => Value,
+      read: (source: Source, server: Server, index: number) => FormulaValue,
     ]
   >
 >;
@@ -79,7 +85,7 @@ const describeBlank = <Server>(
     suggestions,
     title,
   }: Omit<Declaration<never, never, never>, 'result' | 'locals'>,
-  signature: Signature,
+  signature: FormulaSignature,
   compile: (text: string) => Formula,
   countVoters: ((server: Server) => number) | undefined,
 ): Blank => {
@@ -127,14 +133,19 @@ const describeBlank = <Server>(
   };
 };
 
-const failure = (id: string, formula: Formula, read: Reader, problem: string): BlankError => {
+const failure = (
+  id: string,
+  formula: Formula,
+  read: FormulaVariableReader,
+  problem: string,
+): BlankError => {
   const values = formatVariables([formula], read);
   return new BlankError(
     `The changed blank "${id}" (${formula.text}${values && `, with ${values}`}) ${problem}.`,
   );
 };
 
-const evaluate = (id: string, formula: Formula, read: Reader): Value => {
+const evaluate = (id: string, formula: Formula, read: FormulaVariableReader): FormulaValue => {
   try {
     return formula.evaluate(read);
   } catch (error) {
@@ -145,7 +156,7 @@ const evaluate = (id: string, formula: Formula, read: Reader): Value => {
 const MAX_CACHED_FORMULAS = 8;
 
 /** Compiles a blank's formulas, and keeps the latest few: a search starts thousands of runs with the same ones. */
-const cachingCompiler = (signature: Signature): ((text: string) => Formula) => {
+const cachingCompiler = (signature: FormulaSignature): ((text: string) => Formula) => {
   const cache = new Map<string, Formula>();
   return (text) => {
     const formula = cache.get(text) ?? compileFormula(text, signature);
@@ -176,7 +187,7 @@ export const blankBuilder = <Server extends AnyServer>(
     const compile = cachingCompiler(signature);
 
     const readerOf =
-      (server: Server, locals: Locals): Reader =>
+      (server: Server, locals: Locals): FormulaVariableReader =>
       (name, index = 0) => {
         if (typeof index !== 'number' || !Number.isInteger(index) || index < 0) return null;
         const local = own.find((each) => each.name === name);

@@ -3,11 +3,11 @@ import { expect, it } from 'vitest';
 import type { FormulaType } from '../../sim/changes/blank.ts';
 import { compileFormula } from './formula.ts';
 import { FormulaError } from './formula-error.ts';
-import type { Reader } from './operators.ts';
+import type { FormulaVariableReader } from './operators.ts';
 import { substitute } from './substitute.ts';
-import type { Value } from './values.ts';
+import type { FormulaValue } from './values.ts';
 
-const scope: Record<string, [FormulaType, Value]> = {
+const scope: Record<string, [FormulaType, FormulaValue]> = {
   term: ['number', 2],
   currentTerm: ['number', 3],
   'last index': ['number', 2],
@@ -25,7 +25,7 @@ const variables = Object.entries(scope).map(([name, [type]]) => ({
   description: '',
   aliases: [],
 }));
-const read: Reader = (name, index) =>
+const read: FormulaVariableReader = (name, index) =>
   index === undefined ? scope[name]![1] : ([0, 1, 3][Number(index)] ?? null);
 const compile = (text: string, type: FormulaType = 'condition') =>
   compileFormula(text, { type, variables });

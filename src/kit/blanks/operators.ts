@@ -4,22 +4,22 @@ import type { Expression } from './parse.ts';
 import {
   areEqual,
   compareValues,
+  type FormulaValue,
   hasMember,
   isAssignable,
   membersOf,
   memberTypeOf,
   partTypesOf,
-  type Value,
   wordsOf,
 } from './values.ts';
 
 /** Returns a variable's value. `index` is the `i` of one such as `log[i].term`. */
-export type Reader = (name: string, index?: Value) => Value;
+export type FormulaVariableReader = (name: string, index?: FormulaValue) => FormulaValue;
 
 /** An expression whose type has been checked. */
 export interface Term {
   readonly type: FormulaType;
-  readonly evaluate: (read: Reader) => Value;
+  readonly evaluate: (read: FormulaVariableReader) => FormulaValue;
 }
 
 /** An operator's access to the type checker. */
@@ -42,7 +42,10 @@ const soleOperand = (expression: Expression): Expression => {
   throw new FormulaError(expression, `"${expression.name}" takes one value.`);
 };
 
-const condition = (evaluate: (read: Reader) => boolean): Term => ({ type: 'condition', evaluate });
+const condition = (evaluate: (read: FormulaVariableReader) => boolean): Term => ({
+  type: 'condition',
+  evaluate,
+});
 
 /** Gives several operands one type. If they are to be ordered, sets are counted. */
 const unify = (operands: readonly Expression[], { expect, infer }: Checker, isOrdered = false) => {
@@ -68,7 +71,10 @@ const negation: Operator = (expression, { expect }) => {
 };
 
 const comparison =
-  (holds: (a: Value, b: Value, type: FormulaType) => boolean, isOrdered = false): Operator =>
+  (
+    holds: (a: FormulaValue, b: FormulaValue, type: FormulaType) => boolean,
+    isOrdered = false,
+  ): Operator =>
   (expression, checker) => {
     if (expression.operands.some(({ name }) => /^[=≠<>≤≥]$/.test(name)))
       throw new FormulaError(expression, 'Compare two values at a time, as in "a < b and b < c".');
@@ -98,7 +104,7 @@ const arithmetic =
   (compute: (...numbers: number[]) => number): Operator =>
   (expression, { expect }) => {
     const terms = expression.operands.map((operand) => expect(operand, 'number'));
-    const evaluate = (read: Reader): Value => {
+    const evaluate = (read: FormulaVariableReader): FormulaValue => {
       const values = terms.map((term) => term.evaluate(read));
       if (values.includes(null)) return null;
       const result = compute(...values.map(Number));
@@ -120,7 +126,8 @@ const extreme =
     if (expression.operands.length < 2)
       throw new FormulaError(expression, `"${expression.name}" takes at least two values.`);
     const { terms, type } = unify(expression.operands, checker, true);
-    const pick = (a: Value, b: Value): Value => (sign * compareValues(b, a) > 0 ? b : a);
+    const pick = (a: FormulaValue, b: FormulaValue): FormulaValue =>
+      sign * compareValues(b, a) > 0 ? b : a;
     return { type, evaluate: (read) => terms.map((term) => term.evaluate(read)).reduce(pick) };
   };
 
@@ -145,7 +152,7 @@ const groupOrTuple: Operator = (expression, { infer }, hint) => {
 const set: Operator = ({ operands }, checker, hint = 'none') => {
   const type = memberTypeOf(hint) ?? unify(operands, checker).type;
   const terms = operands.map((operand) => checker.expect(operand, type));
-  const evaluate = (read: Reader): Value =>
+  const evaluate = (read: FormulaVariableReader): FormulaValue =>
     terms
       .map((term) => term.evaluate(read))
       .filter((value, index, all) => !hasMember(all.slice(0, index), value));

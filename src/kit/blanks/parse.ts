@@ -1,10 +1,10 @@
 import jsep from 'jsep';
-import { FORMULA_LIMITS, type Span } from '../../sim/changes/blank.ts';
+import { type CharacterSpan, FORMULA_LIMITS } from '../../sim/changes/blank.ts';
 import { FormulaError } from './formula-error.ts';
-import type { Token } from './tokens.ts';
+import type { FormulaToken } from './tokens.ts';
 
 /** A name or number, or else an operator, function or bracket with its operands. */
-export interface Expression extends Span {
+export interface Expression extends CharacterSpan {
   readonly name: string;
   readonly operands: readonly Expression[];
 }
@@ -44,7 +44,7 @@ interface Translation {
 }
 
 /** Translates a token where a value must start. A bracket becomes a call, which keeps its position. */
-const translatePrefix = (token: Token, index: number, previous = '('): string => {
+const translatePrefix = (token: FormulaToken, index: number, previous = '('): string => {
   const { isSign, text } = token;
   const startsFormula = /^(?:[(,[]|if|then|else)$/.test(previous);
   if (!isSign) return `t${index}`;
@@ -62,7 +62,7 @@ const translatePrefix = (token: Token, index: number, previous = '('): string =>
 };
 
 /** Translates a token that follows a value, and that closes no bracket. */
-const translateInfix = (token: Token, previous: Token | undefined): string => {
+const translateInfix = (token: FormulaToken, previous: FormulaToken | undefined): string => {
   const { isSign, text } = token;
   if ((text === '(' || text === '[') && !previous?.isSign) return text;
   const infix = isSign ? INFIX[text] : undefined;
@@ -76,8 +76,9 @@ const translateInfix = (token: Token, previous: Token | undefined): string => {
 };
 
 /** Also reports missing operands, operators and brackets, several of which jsep would accept. */
-const translate = (tokens: readonly Token[]): Translation => {
-  const open: { readonly token: Token; readonly index: number; readonly closer: string }[] = [];
+const translate = (tokens: readonly FormulaToken[]): Translation => {
+  const open: { readonly token: FormulaToken; readonly index: number; readonly closer: string }[] =
+    [];
   const partners = new Map<number, number>();
   let needsValue = true;
   const pieces = tokens.map((token, index) => {
@@ -116,13 +117,20 @@ const translate = (tokens: readonly Token[]): Translation => {
 /** Converts jsep's tree, restoring the tokens' names and positions. */
 const restore = (
   root: jsep.Expression,
-  tokens: readonly Token[],
+  tokens: readonly FormulaToken[],
   { partners }: Translation,
 ): Expression => {
-  const tokenAt = (index = 0): Token => tokens[index] as Token; // every index comes from the list
-  const firstOf = (span: Span): number => tokens.findIndex(({ start }) => start === span.start);
-  const after = (span: Span): number => tokens.findIndex(({ end }) => end === span.end) + 1;
-  const join = (name: string, { start }: Span, { end }: Span, operands: readonly Expression[]) => ({
+  const tokenAt = (index = 0): FormulaToken => tokens[index] as FormulaToken; // every index comes from the list
+  const firstOf = (span: CharacterSpan): number =>
+    tokens.findIndex(({ start }) => start === span.start);
+  const after = (span: CharacterSpan): number =>
+    tokens.findIndex(({ end }) => end === span.end) + 1;
+  const join = (
+    name: string,
+    { start }: CharacterSpan,
+    { end }: CharacterSpan,
+    operands: readonly Expression[],
+  ) => ({
     name,
     start,
     end,
@@ -169,7 +177,7 @@ const restore = (
 };
 
 /** Parses a formula's tokens, or throws a FormulaError. */
-export const parseFormula = (typed: readonly Token[]): Expression => {
+export const parseFormula = (typed: readonly FormulaToken[]): Expression => {
   // A condition is often copied from a listing with the words around it.
   const isWrapped = typed[0]?.text === 'if' && typed.at(-1)?.text === 'then';
   const tokens = isWrapped ? typed.slice(0, -1) : typed;
@@ -183,7 +191,7 @@ export const parseFormula = (typed: readonly Token[]): Expression => {
     const read = tokens.filter((_, count) => pieces.slice(0, count).join(' ').length <= index);
     const choice = read.findLast(({ text }) => text === 'then' || text === 'else');
     if (choice) throw new FormulaError(choice, 'Write a choice as "if … then … else …".');
-    const last = read.at(-1) as Token; // the first token always passes the filter
+    const last = read.at(-1) as FormulaToken; // the first token always passes the filter
     throw new FormulaError(last, `"${last.text}" is not expected here.`);
   }
   return restore(tree, tokens, translation);

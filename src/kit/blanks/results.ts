@@ -1,19 +1,19 @@
 import type { FormulaType } from '../../sim/changes/blank.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import { membersOf, partTypesOf, type Value } from './values.ts';
+import { type FormulaValue, membersOf, partTypesOf } from './values.ts';
 
 /** The type of a blank, and how its values correspond to those of the handler. */
 export interface ResultType<Result> {
   readonly type: FormulaType;
   /** The lowest number allowed. Defaults to 0. */
   readonly minimum?: number;
-  encode(result: Result): Value;
-  decode(value: Value): Result;
+  encode(result: Result): FormulaValue;
+  decode(value: FormulaValue): Result;
 }
 
 const MAX_NUMBER = 1_000_000_000;
 
-const plain = <Result extends Value>(type: FormulaType): ResultType<Result> => ({
+const plain = <Result extends FormulaValue>(type: FormulaType): ResultType<Result> => ({
   type,
   encode: (result) => result,
   decode: (value) => value as Result, // the formula's type has been checked
@@ -31,7 +31,7 @@ export const resultTypes = {
 };
 
 /** Says what is needed in place of a value that is out of range, or returns null. */
-export const checkRange = (value: Value, type: FormulaType, minimum = 0): string | null => {
+export const checkRange = (value: FormulaValue, type: FormulaType, minimum = 0): string | null => {
   if (type !== 'number') {
     const types = partTypesOf(type);
     const problems = membersOf(value).map((part, index) =>

@@ -1,5 +1,5 @@
-import { type Formula, findVariable, type Signature, tokensOf } from './formula.ts';
-import { memberTypeOf, type Value } from './values.ts';
+import { type Formula, type FormulaSignature, findVariable, tokensOf } from './formula.ts';
+import { type FormulaValue, memberTypeOf } from './values.ts';
 
 const serversUpTo = (count: number): readonly string[] =>
   Array.from({ length: count }, (_, index) => `n${index + 1}`);
@@ -14,13 +14,17 @@ const formatCounts = (counts: readonly number[], size: number): string => {
 };
 
 /** Evaluates a quorum's formula for each count of `size` servers, and says when it holds. The signature's first set is the one counted. */
-export const describeThreshold = (formula: Formula, signature: Signature, size: number): string => {
+export const describeThreshold = (
+  formula: Formula,
+  signature: FormulaSignature,
+  size: number,
+): string => {
   const counted = signature.variables.find(({ type }) => memberTypeOf(type) !== null);
   const whole = findVariable(signature, 'servers');
   const others = new Set(
     tokensOf(formula.text, signature).flatMap(({ text }) => (/^n\d+$/.test(text) ? text : [])),
   );
-  const read = (name: string, count: number): Value => {
+  const read = (name: string, count: number): FormulaValue => {
     if (name === counted?.name) return serversUpTo(count);
     if (name === whole?.name) return whole.type === 'number' ? size : serversUpTo(size);
     if (name === findVariable(signature, 'majority')?.name) return Math.floor(size / 2) + 1;

@@ -1,9 +1,9 @@
-import type { Span } from '../../sim/changes/blank.ts';
+import type { CharacterSpan } from '../../sim/changes/blank.ts';
 import { normalizeLetters, normalizePunctuation, normalizeSpaces } from '../../text/characters.ts';
 import { FormulaError } from './formula-error.ts';
 
 /** A sign, or else a name or number, in its standard spelling. */
-export interface Token extends Span {
+export interface FormulaToken extends CharacterSpan {
   readonly text: string;
   readonly isSign: boolean;
 }
@@ -51,8 +51,10 @@ export const patternOf = (name: string): string =>
     .replace(/\w$/, '$&\\b');
 
 /** Replaces unusual characters, and returns where each remaining one was typed. Quotes count as spaces. */
-const normalize = (formula: string): { readonly text: string; readonly spans: readonly Span[] } => {
-  const spans: Span[] = [];
+const normalize = (
+  formula: string,
+): { readonly text: string; readonly spans: readonly CharacterSpan[] } => {
+  const spans: CharacterSpan[] = [];
   const text = formula.replace(/./gsu, (typed, start: number) => {
     const plain = normalizeLetters(normalizePunctuation(normalizeSpaces(typed)));
     spans.push(...plain.split('').map(() => ({ start, end: start + typed.length })));
@@ -69,14 +71,14 @@ const matchersOf = (spellings: readonly Spelling[], isSign: boolean) =>
   }));
 
 /** Splits a formula into tokens. A name may have spaces and brackets, so the longest match wins. */
-export const tokenize = (formula: string, names: readonly Spelling[]): readonly Token[] => {
+export const tokenize = (formula: string, names: readonly Spelling[]): readonly FormulaToken[] => {
   const { spans, text } = normalize(formula);
   const matchers = [
     ...matchersOf([...names, ...CONSTANTS], false),
     ...matchersOf(SIGNS, true),
     { text: null, isSign: false, pattern: /^(?:\d*\.?\d+|[\p{L}_][\p{L}\w]*)/u },
   ];
-  const tokens: Token[] = [];
+  const tokens: FormulaToken[] = [];
   for (let rest = text.trimStart(); rest !== ''; ) {
     const { matcher, typed } = matchers
       .map((each) => ({ matcher: each, typed: each.pattern.exec(rest)?.[0] ?? '' }))

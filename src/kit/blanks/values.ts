@@ -1,7 +1,7 @@
 import type { FormulaType } from '../../sim/changes/blank.ts';
 
 /** A value in a formula. Null is `none`, and a list is a tuple or a set. */
-export type Value = boolean | number | string | null | readonly Value[];
+export type FormulaValue = boolean | number | string | null | readonly FormulaValue[];
 
 /** Returns the type of a set's members, or null for any other type. */
 export const memberTypeOf = (type: FormulaType): FormulaType | null =>
@@ -40,7 +40,7 @@ export const formatType = (type: FormulaType): string => {
 };
 
 /** Formats a value as a formula would write it. */
-export const formatValue = (value: Value, type: FormulaType): string => {
+export const formatValue = (value: FormulaValue, type: FormulaType): string => {
   if (value === null || typeof value !== 'object') return String(value ?? 'none');
   const member = memberTypeOf(type);
   const items = value.map((item) => formatValue(item, member ?? 'none')).join(', ');
@@ -52,7 +52,7 @@ const sortKey = (text: string): string =>
   `${text.replace(/\d+/g, (digits) => digits.padStart(16, '0'))} ${text}`;
 
 /** Orders two values of one type. `none` is the lowest, and tuples are compared from the left. */
-export const compareValues = (a: Value, b: Value): number => {
+export const compareValues = (a: FormulaValue, b: FormulaValue): number => {
   if (a === b) return 0;
   if (a === null || b === null) return a === null ? -1 : 1;
   if (typeof a === 'object' && typeof b === 'object')
@@ -62,14 +62,16 @@ export const compareValues = (a: Value, b: Value): number => {
 };
 
 /** Returns the members of a set. */
-export const membersOf = (set: Value): readonly Value[] => (Array.isArray(set) ? set : []);
+export const membersOf = (set: FormulaValue): readonly FormulaValue[] =>
+  Array.isArray(set) ? set : [];
 
 /** Returns whether a set has a member. */
-export const hasMember = (set: Value, value: Value): boolean =>
+export const hasMember = (set: FormulaValue, value: FormulaValue): boolean =>
   membersOf(set).some((member) => compareValues(member, value) === 0);
 
-const isSubset = (a: Value, b: Value): boolean => membersOf(a).every((each) => hasMember(b, each));
+const isSubset = (a: FormulaValue, b: FormulaValue): boolean =>
+  membersOf(a).every((each) => hasMember(b, each));
 
 /** Returns whether two values of a type are equal. */
-export const areEqual = (a: Value, b: Value, type: FormulaType): boolean =>
+export const areEqual = (a: FormulaValue, b: FormulaValue, type: FormulaType): boolean =>
   memberTypeOf(type) === null ? compareValues(a, b) === 0 : isSubset(a, b) && isSubset(b, a);

@@ -1,9 +1,9 @@
 import type { FormulaProblem } from '../../sim/changes/blank.ts';
 import {
   type Formula,
+  type FormulaSignature,
   findVariable,
   isCountable,
-  type Signature,
   withoutLength,
 } from './formula.ts';
 import type { Expression } from './parse.ts';
@@ -23,13 +23,13 @@ const partsOf = (expression: Expression, closed?: RegExp): readonly Expression[]
     : expression.operands.flatMap((each) => partsOf(each, closed))),
 ];
 
-const countsServers = (expression: Expression, signature: Signature): boolean =>
+const countsServers = (expression: Expression, signature: FormulaSignature): boolean =>
   partsOf(expression).some(({ name }) => isCountable(signature, withoutLength(name)));
 
 /** Finds an `n` that is compared with a number of servers, although it is an index or a ballot. */
 const findMistakenSizes = (
   { root, text }: Formula,
-  signature: Signature,
+  signature: FormulaSignature,
 ): readonly FormulaProblem[] =>
   partsOf(root)
     .filter((each) => /^[=≠<>≤≥]$/.test(each.name) && countsServers(each, signature))
@@ -42,7 +42,10 @@ const findMistakenSizes = (
     }));
 
 /** Finds `servers / 2 + 1`, which is a majority only where division rounds down. */
-const findExactHalves = ({ root }: Formula, signature: Signature): readonly FormulaProblem[] =>
+const findExactHalves = (
+  { root }: Formula,
+  signature: FormulaSignature,
+): readonly FormulaProblem[] =>
   partsOf(root, /^(?:floor|⌊|\/\/)$/)
     .filter(({ name, operands }) => name === '+' && operands.some((each) => each.name === '1'))
     .flatMap(({ operands }) => operands.map(unwrap))
@@ -78,7 +81,10 @@ const findNegativeIndexes = ({ root, text }: Formula): readonly FormulaProblem[]
     }));
 
 /** Lists the first use of each misleading idiom in a formula. */
-export const listWarnings = (formula: Formula, signature: Signature): readonly FormulaProblem[] =>
+export const listWarnings = (
+  formula: Formula,
+  signature: FormulaSignature,
+): readonly FormulaProblem[] =>
   [findMistakenSizes, findExactHalves, findNegativeIndexes].flatMap((find) =>
     find(formula, signature).slice(0, 1),
   );

@@ -1,4 +1,4 @@
-import type { Level, PublishedFigure } from '../../sim/protocol/sweep.ts';
+import type { FactorLevel, PublishedFigure } from '../../sim/protocol/sweep.ts';
 
 /** The measures of what one write costs. */
 export const writeCostMeasures = ['write-messages', 'write-delays', 'write-disks'] as const;
@@ -7,7 +7,7 @@ export const writeCostMeasures = ['write-messages', 'write-delays', 'write-disks
 export const readCostMeasures = ['read-messages', 'read-delays'] as const;
 
 /** Returns one level for each cluster size. */
-export const serverLevels = (counts: readonly number[]): readonly Level[] =>
+export const serverLevels = (counts: readonly number[]): readonly FactorLevel[] =>
   counts.map((nodes) => ({ label: String(nodes), value: nodes, set: { nodes } }));
 
 /** Returns the writes of a transaction that touches `count` servers, starting at the server with index `first`. */

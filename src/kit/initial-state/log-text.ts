@@ -4,7 +4,7 @@ import { isStrayKey, isStrayValue } from '../../text/stray-punctuation.ts';
 /* Logs and writes as slides and exams write them (docs/story-reference.md). */
 
 /** A key and the value that is written to it. */
-export interface Write {
+export interface KeyValueWrite {
   readonly key: string;
   readonly value: string;
 }
@@ -16,7 +16,7 @@ export interface TypedEntry {
   readonly numbers: readonly number[];
   readonly isDotted?: boolean;
   /** Null for a no-op. */
-  readonly command?: Write | null;
+  readonly command?: KeyValueWrite | null;
   readonly slot?: number;
 }
 
@@ -30,7 +30,7 @@ const tidy = (text: string): string => normalizeSpaces(text).replace(/\s+/g, ' '
 const unquote = (value: string): string => value.replace(/^["'“‘](.+)["'”’]$/, '$1');
 
 /** Reads `x=7`, `put x := 7` or `x ← 7`. Returns null for anything else, and for stray punctuation. */
-export const readWrite = (text: string): Write | null => {
+export const readWrite = (text: string): KeyValueWrite | null => {
   const [, key, typed] = WRITE.exec(tidy(text)) ?? [];
   const value = typed && unquote(typed);
   return key === undefined ||

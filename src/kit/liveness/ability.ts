@@ -5,8 +5,8 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import { violation } from '../monitors/fact-monitors.ts';
 import { formatCount, formatDuration, formatList } from '../presentation/words.ts';
 import { majorityOf } from '../replica/quorum.ts';
-import { type Circumstances, Deadline, type Since } from './deadline.ts';
-import type { Stall } from './obligations.ts';
+import { Deadline, type LivenessCircumstances, type Since } from './deadline.ts';
+import type { MissedObligation } from './obligations.ts';
 import type { ToleratedPartitions } from './reachability.ts';
 import type { QuorumRequirement, Terms } from './terms.ts';
 
@@ -49,7 +49,7 @@ export class Ability {
     return [...this.#running.keys()];
   }
 
-  get circumstances(): Circumstances {
+  get circumstances(): LivenessCircumstances {
     const isBlocked = this.#running.size === 0;
     const found = this.#deadline.circumstances(isBlocked, isBlocked && this.#connected.size > 0);
     return isBlocked ? { ...found, faults: this.#describeShortfall(found.faults) } : found;
@@ -86,7 +86,7 @@ export class Ability {
     servers: readonly NodeId[],
     fromMicros: Micros,
     { missed, name, partitions = this.#partitions, subject }: StallText,
-  ): Stall {
+  ): MissedObligation {
     const late = servers.filter((node) => this.dueMicros(node, fromMicros, false) < nowMicros);
     const misses = late.map((node) =>
       this.#deadline.miss(nowMicros, this.#since(node, fromMicros)),

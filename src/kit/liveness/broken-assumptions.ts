@@ -2,7 +2,7 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { LinkSettings } from '../../sim/scenario/intervention.ts';
 import { formatDuration } from '../presentation/words.ts';
-import type { SlowWrite } from './disk-writes.ts';
+import type { PendingDiskWrite } from './disk-writes.ts';
 import { formatServers } from './reachability.ts';
 
 /** A condition under which progress is not guaranteed. */
@@ -51,7 +51,7 @@ export const brokenAssumptions = {
     cause: `writes queuing at ${node}’s disk`,
     need: 'progress needs disks that keep up',
   }),
-  slowWrite: ({ endMicros, node, startMicros }: SlowWrite): BrokenAssumption => ({
+  slowWrite: ({ endMicros, node, startMicros }: PendingDiskWrite): BrokenAssumption => ({
     cause: `${node}’s disk write of up to ${formatDuration(endMicros - startMicros)}, begun at ${formatDuration(startMicros)}`,
     need: 'progress needs disks that keep up',
   }),

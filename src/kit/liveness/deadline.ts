@@ -4,7 +4,7 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import { brokenAssumptions, LastBrokenAssumption } from './broken-assumptions.ts';
 import { DiskWrites } from './disk-writes.ts';
 import { Reachability } from './reachability.ts';
-import type { Timing } from './terms.ts';
+import type { LivenessTiming } from './terms.ts';
 import { Timeliness } from './timeliness.ts';
 
 /** Since when an obligation could have been met. Both are infinite while it cannot. */
@@ -23,7 +23,7 @@ export interface Miss {
 }
 
 /** What a liveness verdict says about the state of the cluster. */
-export interface Circumstances {
+export interface LivenessCircumstances {
   /** The stopped servers and cut links, as a clause; null if there are none. */
   readonly faults: string | null;
   /** Whether no progress is possible at all. */
@@ -53,7 +53,11 @@ export class Deadline {
   #drainedMicros = 0;
 
   /** `isLocal` is set if a server makes progress without the network. */
-  constructor(setup: MonitorSetup, { isAsynchronous, patience, within }: Timing, isLocal = false) {
+  constructor(
+    setup: MonitorSetup,
+    { isAsynchronous, patience, within }: LivenessTiming,
+    isLocal = false,
+  ) {
     this.reach = new Reachability(setup.nodes);
     this.timeliness = new Timeliness(setup, this.reach);
     this.#writes = new DiskWrites(setup);
@@ -121,7 +125,7 @@ export class Deadline {
   }
 
   /** Describes the cluster. `needsPaused` says that a paused server would hold up all progress. */
-  circumstances(isBlocked: boolean, needsPaused: boolean): Circumstances {
+  circumstances(isBlocked: boolean, needsPaused: boolean): LivenessCircumstances {
     const broken = needsPaused ? [this.#breach, this.#pause] : [this.#breach];
     const assumption = broken.find(({ isInForce }) => isInForce)?.clause ?? null;
     return { faults: this.reach.describeFaults(), isBlocked, assumption };

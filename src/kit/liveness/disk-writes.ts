@@ -7,7 +7,7 @@ import type { DiskSettings } from '../../sim/scenario/intervention.ts';
 import { defaultDiskMicros } from '../../sim/scenario/scenario.ts';
 
 /** A disk write in progress, and the latest time at which it can complete. */
-export interface SlowWrite {
+export interface PendingDiskWrite {
   readonly node: NodeId;
   readonly startMicros: Micros;
   readonly endMicros: Micros;
@@ -16,7 +16,7 @@ export interface SlowWrite {
 /** Finds the writes that stay slow after their disk is repaired, because a write keeps the latency with which it began. */
 export class DiskWrites {
   readonly #disks = new Map<NodeId, Partial<DiskSettings>>();
-  readonly #latest = new Map<NodeId, SlowWrite>();
+  readonly #latest = new Map<NodeId, PendingDiskWrite>();
   readonly #usualMicros: Micros;
 
   constructor({ conditions: { diskMicros, diskSettings = {} } = {}, nodes }: MonitorSetup) {
@@ -26,7 +26,7 @@ export class DiskWrites {
   }
 
   /** Processes an event. If it makes a disk faster than a write in progress, returns that write. */
-  observe(record: EventRecord): SlowWrite | null {
+  observe(record: EventRecord): PendingDiskWrite | null {
     const { atMicros, effects, kind, node } = record;
     if (node === null || (kind !== 'intervention' && !this.#disks.has(node))) return null;
     const action = kind === 'intervention' ? record.entry.intervention : null;

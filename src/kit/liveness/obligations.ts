@@ -3,10 +3,10 @@ import { type Cases, type Overdue, Tally } from '../../sim/protocol/evidence.ts'
 import type { Monitor, MonitorSetup, MonitorWatch, Violation } from '../../sim/protocol/monitor.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Property } from '../monitors/fact-monitors.ts';
-import type { Circumstances } from './deadline.ts';
+import type { LivenessCircumstances } from './deadline.ts';
 
 /** A missed obligation. */
-export interface Stall extends Violation {
+export interface MissedObligation extends Violation {
   /** The broken timing assumption that explains it, as a clause; null if there is none. */
   readonly excuse: string | null;
 }
@@ -22,7 +22,7 @@ export interface Deadlines<Open> {
   /** Returns infinity while the deadline is not running. `hasExcused` is set after the first excused miss. */
   readonly dueMicros: (obligation: Open, hasExcused: boolean) => Micros;
   /** Describes an obligation that is past its deadline. */
-  readonly stall: (obligation: Open, nowMicros: Micros) => Stall;
+  readonly stall: (obligation: Open, nowMicros: Micros) => MissedObligation;
   /** Returns an overdue obligation with a later start, if progress has not been owed throughout. */
   readonly postpone?: (obligation: Open, nowMicros: Micros) => Open;
 }
@@ -39,7 +39,7 @@ export class Obligations<Open extends OpenObligation> {
   readonly #open = new Map<string, Open>();
   /** No obligation is due before this time. */
   #earliestDueMicros = Number.POSITIVE_INFINITY;
-  #circumstances: Circumstances = { faults: null, isBlocked: false, assumption: null };
+  #circumstances: LivenessCircumstances = { faults: null, isBlocked: false, assumption: null };
   #abandoned: string | null = null;
 
   /**
@@ -99,14 +99,14 @@ export class Obligations<Open extends OpenObligation> {
   }
 
   /** States the condition of the cluster. The property is pending while no progress is possible. */
-  setCircumstances(record: EventRecord, circumstances: Circumstances): void {
+  setCircumstances(record: EventRecord, circumstances: LivenessCircumstances): void {
     this.#circumstances = circumstances;
     this.#tally.setAssumption(record, circumstances.assumption);
     this.publish(record);
   }
 
   /** Returns a stall as the monitor's finding. An excused stall is recorded instead, and the monitor goes on. */
-  report(record: EventRecord, { excuse, ...violation }: Stall): Violation | null {
+  report(record: EventRecord, { excuse, ...violation }: MissedObligation): Violation | null {
     if (excuse === null) return violation;
     this.#tally.excuse(record, violation.sentence, excuse);
     return null;

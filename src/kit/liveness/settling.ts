@@ -6,9 +6,9 @@ import { type Property, violation } from '../monitors/fact-monitors.ts';
 import { formatDuration } from '../presentation/words.ts';
 import { Deadline, ignoringPauses, type Since } from './deadline.ts';
 import { livenessMonitor, Obligations, type OpenObligation } from './obligations.ts';
-import type { Timing } from './terms.ts';
+import type { LivenessTiming } from './terms.ts';
 
-interface Settling<Server> extends Timing {
+interface Settling<Server> extends LivenessTiming {
   readonly read: (state: NodeState | null) => Server | null;
   /** Names what a server is still owed, or returns null. `running` is in server order. */
   readonly waitsFor: (server: Server, running: ReadonlyMap<NodeId, Server>) => string | null;

@@ -37,7 +37,7 @@ export const fullyConnected = (need: QuorumRequirement): QuorumRequirement => ({
 type RunSettings = Pick<MonitorSetup, 'nodes' | 'parameters'>;
 
 /** The deadline of a liveness property, and the timing for which it is guaranteed. */
-export interface Timing {
+export interface LivenessTiming {
   /** The longest time without service that is allowed while service is possible. */
   readonly within: (run: RunSettings) => Micros;
   /**
@@ -50,7 +50,7 @@ export interface Timing {
 }
 
 /** The conditions and deadline of a liveness property. */
-export interface Terms extends Timing {
+export interface Terms extends LivenessTiming {
   /** The required quorums; empty if a server can make progress alone. */
   readonly needs: (run: RunSettings) => readonly QuorumRequirement[];
   /**

@@ -1,5 +1,5 @@
 import { InvariantError } from '../../sim/scenario/errors.ts';
-import type { AnyDefinition, Entry, Handler, NodeTypes, Targets } from './types.ts';
+import type { AnyDefinition, Handler, HandlerEntry, NodeTypes, TargetStates } from './types.ts';
 
 /** XState's `assign`, `raise` and the like return functions, which a handler must not be mistaken for. */
 const isHandler = (value: unknown): boolean =>
@@ -10,8 +10,8 @@ const isEntry = (entry: unknown): boolean =>
 
 /** Returns an entry's handler and its target states. A missing entry does nothing. */
 export const splitEntry = <T extends NodeTypes>(
-  entry: Entry<T, never> = () => {},
-): readonly [Handler<T, never>, Targets<T['role']>] =>
+  entry: HandlerEntry<T, never> = () => {},
+): readonly [Handler<T, never>, TargetStates<T['role']>] =>
   typeof entry === 'function' ? [entry, {}] : entry;
 
 /** Throws if something other than a handler stands in a handler's place, and names that place. */

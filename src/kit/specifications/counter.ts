@@ -3,7 +3,13 @@ import type { OperationId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { formatTime } from '../presentation/words.ts';
 import { describeHealth, Health, reportMiss } from './health.ts';
-import { type Call, type Completion, formatCall, returnedText, watchHistory } from './history.ts';
+import {
+  type CompletedOperation,
+  formatCall,
+  type InvokedOperation,
+  returnedText,
+  watchHistory,
+} from './history.ts';
 
 interface Addition {
   readonly key: string;
@@ -15,13 +21,13 @@ interface Addition {
 class Additions {
   readonly #byId = new Map<OperationId, Addition>();
 
-  readonly invoke = ({ id, operation }: Call): void => {
+  readonly invoke = ({ id, operation }: InvokedOperation): void => {
     if (operation.kind !== 'add') return;
     const { amount, key } = operation;
     this.#byId.set(id, { key, amount, acknowledgedAtMicros: Number.POSITIVE_INFINITY });
   };
 
-  complete({ id, outcome }: Completion, atMicros: Micros): void {
+  complete({ id, outcome }: CompletedOperation, atMicros: Micros): void {
     const addition = this.#byId.get(id);
     if (outcome === 'fail') this.#byId.delete(id);
     if (outcome === 'ok' && addition !== undefined) addition.acknowledgedAtMicros = atMicros;
@@ -46,7 +52,7 @@ class Additions {
 }
 
 /** Returns the key and total of a successful read, or null for another operation. */
-const readOf = (completion: Completion): { key: string; total: number } | null =>
+const readOf = (completion: CompletedOperation): { key: string; total: number } | null =>
   completion.operation.kind === 'get' && completion.outcome === 'ok'
     ? { key: completion.operation.key, total: Number(returnedText(completion)) }
     : null;

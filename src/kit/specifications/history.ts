@@ -15,7 +15,7 @@ import type { MonitorSetup, MonitorWatch } from '../../sim/protocol/monitor.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 
 /** An operation that a client has invoked. */
-export interface Call {
+export interface InvokedOperation {
   readonly id: OperationId;
   readonly client: NodeId;
   readonly operation: Operation;
@@ -23,7 +23,7 @@ export interface Call {
 }
 
 /** An operation whose client has stopped waiting. */
-export interface Completion extends Call {
+export interface CompletedOperation extends InvokedOperation {
   readonly outcome: 'ok' | 'fail' | 'unknown';
   readonly result: OperationResult | null;
   readonly answeredBy: NodeId | null;
@@ -32,16 +32,16 @@ export interface Completion extends Call {
 /** Checks a client history as it grows. `complete` returns a sentence for a violation. */
 export interface HistoryCheck {
   readonly observe?: (record: EventRecord) => void;
-  readonly invoke?: (call: Call, record: EventRecord) => void;
-  readonly complete: (completion: Completion, record: EventRecord) => string | null;
+  readonly invoke?: (call: InvokedOperation, record: EventRecord) => void;
+  readonly complete: (completion: CompletedOperation, record: EventRecord) => string | null;
 }
 
 /** Formats an operation with its client: `c1’s put x=7`. */
-export const formatCall = ({ client, operation }: Call): string =>
+export const formatCall = ({ client, operation }: InvokedOperation): string =>
   `${client}’s ${operationText(operation)}`;
 
 /** Returns the text that a successful operation returned, or null for none. */
-export const returnedText = ({ result }: Completion): string | null =>
+export const returnedText = ({ result }: CompletedOperation): string | null =>
   result?.kind === 'value' && typeof result.value === 'string' ? result.value : null;
 
 /** Builds a monitor's observer from a check of invocations and completions. `label` points at the client's card. */
@@ -50,7 +50,7 @@ export const watchHistory =
   (setup: MonitorSetup): MonitorWatch => {
     const tally = new Tally(cases);
     const check = create(tally, setup);
-    const open = new Map<OperationId, Call>();
+    const open = new Map<OperationId, InvokedOperation>();
     const observe: MonitorWatch = (record) => {
       check.observe?.(record);
       if (record.node === null || isServerId(record.node)) return null;

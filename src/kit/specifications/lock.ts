@@ -1,6 +1,12 @@
 import type { NodeId, OperationId } from '../../sim/data/identifiers.ts';
 import { formatAlternatives } from '../presentation/words.ts';
-import { type Call, type Completion, formatCall, returnedText, watchHistory } from './history.ts';
+import {
+  type CompletedOperation,
+  formatCall,
+  type InvokedOperation,
+  returnedText,
+  watchHistory,
+} from './history.ts';
 
 type Holder = NodeId | null;
 
@@ -13,12 +19,12 @@ interface Configuration {
   readonly spent: Readonly<Record<string, number>>;
 }
 
-const apply = (holder: Holder, { client, operation }: Call): Holder => {
+const apply = (holder: Holder, { client, operation }: InvokedOperation): Holder => {
   if (operation.kind === 'lock(key)') return holder ?? client;
   return holder === client ? null : holder;
 };
 
-const groupOf = ({ client, operation }: Call): string => `${client} ${operation.kind}`;
+const groupOf = ({ client, operation }: InvokedOperation): string => `${client} ${operation.kind}`;
 
 const spend = ({ spent }: Configuration, group: string): Configuration['spent'] => ({
   ...spent,
@@ -28,12 +34,15 @@ const spend = ({ spent }: Configuration, group: string): Configuration['spent'] 
 /** The linearizations of one lock's history, extended as operations complete. */
 class Linearizations {
   #configurations: readonly Configuration[] = [{ holder: null, applied: {}, spent: {} }];
-  readonly open = new Map<OperationId, Call>();
+  readonly open = new Map<OperationId, InvokedOperation>();
   /** Operations with an unknown outcome may take effect at any later time. Those of a group are interchangeable. */
-  readonly #unknown = new Map<string, { readonly call: Call; readonly count: number }>();
+  readonly #unknown = new Map<
+    string,
+    { readonly call: InvokedOperation; readonly count: number }
+  >();
 
   /** Ends an operation. Returns null if the history is still linearizable, or else the holders that it could have left. */
-  complete(completion: Completion): readonly Holder[] | null {
+  complete(completion: CompletedOperation): readonly Holder[] | null {
     const { id, operation, outcome } = completion;
     const reachable = this.#reachable();
     const group = groupOf(completion);
@@ -83,7 +92,7 @@ export const watchLock = watchHistory(
   { noun: 'lock request' },
   (tally) => {
     const locks = new Map<string, Linearizations>();
-    const lockOf = ({ operation }: Call): Linearizations | null => {
+    const lockOf = ({ operation }: InvokedOperation): Linearizations | null => {
       if (operation.kind !== 'lock(key)' && operation.kind !== 'unlock(key)') return null;
       const lock = locks.get(operation.key) ?? new Linearizations();
       locks.set(operation.key, lock);

@@ -5,7 +5,7 @@ import type { ReplyMessage } from '../../sim/machine/wire.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { formatDuration } from '../presentation/words.ts';
 import { Health, type HealthyPeriod, reportMiss } from './health.ts';
-import { type Call, formatCall, watchHistory } from './history.ts';
+import { formatCall, type InvokedOperation, watchHistory } from './history.ts';
 
 /** A correct design may refuse an operation now and then, for example to resolve a conflict. */
 const MIN_FAILURES = 3;
@@ -13,7 +13,7 @@ const MIN_FAILURES = 3;
 /** The operations of one kind since its last success. */
 interface Drought {
   /** The first of them. */
-  readonly call: Call;
+  readonly call: InvokedOperation;
   readonly sinceMicros: Micros;
   readonly failedAtMicros: Micros[];
 }
@@ -31,7 +31,7 @@ export const watchProgress = (deadlineMicros: Micros) =>
       const droughts = new Map<OperationKind, Drought>();
       const succeededAtMicros = new Map<OperationKind, Micros>();
       const cannotFollowRedirects = setup.conditions?.clientSettings?.attempts === 1;
-      const begin = (call: Call): Drought => {
+      const begin = (call: InvokedOperation): Drought => {
         const { kind } = call.operation;
         const sinceMicros = Math.max(call.invokedAtMicros, succeededAtMicros.get(kind) ?? 0);
         const drought = droughts.get(kind) ?? { call, sinceMicros, failedAtMicros: [] };

@@ -1,7 +1,9 @@
 import { elementsOf } from '../../sim/clients/elements.ts';
-import { type Call, type Completion, returnedText } from './history.ts';
+import { type CompletedOperation, type InvokedOperation, returnedText } from './history.ts';
 
-type SetReader = (call: Call | Completion) => readonly [key: string, elements: readonly string[]];
+type SetReader = (
+  call: InvokedOperation | CompletedOperation,
+) => readonly [key: string, elements: readonly string[]];
 
 /** Creates a reader of the elements that an operation inserts or has read. It must see each invocation, so as to keep `a, b` whole. */
 export const createSetReader = (): SetReader => {

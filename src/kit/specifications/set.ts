@@ -2,7 +2,7 @@ import { returnsElement } from '../../sim/clients/returned-elements.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { formatTime } from '../presentation/words.ts';
 import { describeHealth, Health, reportMiss } from './health.ts';
-import { type Call, formatCall, watchHistory } from './history.ts';
+import { formatCall, type InvokedOperation, watchHistory } from './history.ts';
 import { createSetReader } from './set-reader.ts';
 
 /** Checks that reads return only elements whose insertion was requested and has not failed. */
@@ -12,7 +12,7 @@ export const watchSetValidity = watchHistory(
     /** By key and element, the number of insertions that may have taken effect. */
     const insertions = new Map<string, number>();
     const elementsIn = createSetReader();
-    const readers = new Map<string, Call>();
+    const readers = new Map<string, InvokedOperation>();
     return {
       invoke(call) {
         const [key, elements] = elementsIn(call);

@@ -1,5 +1,5 @@
 import { formatList } from '../presentation/words.ts';
-import type { Trace } from './trace-step.ts';
+import type { StepTrace } from './trace-step.ts';
 import type { Visit } from './visits.ts';
 
 const describeFalseGuards = ([first, ...others]: readonly Visit[]): string => {
@@ -13,7 +13,7 @@ const describeFalseGuards = ([first, ...others]: readonly Visit[]): string => {
  * @param handler the word for what would have handled it
  */
 export const explainIgnored = (
-  { isIgnored, visits }: Trace,
+  { isIgnored, visits }: StepTrace,
   handler: 'transition' | 'handler',
 ): string | null => {
   if (!isIgnored) return null;

@@ -6,7 +6,7 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import { isDeepEqual } from '../node/values.ts';
 
 /** One difference between two states. */
-export interface StateChange {
+export interface StateDifference {
   /** `currentTerm`, `matchIndex.n3` or `log[4].term`. An element of a set has the set's path. */
   readonly path: string;
   /** Null if the value was added. */
@@ -17,17 +17,17 @@ export interface StateChange {
   readonly text: string;
 }
 
-const added = (path: string, value: unknown): StateChange => {
+const added = (path: string, value: unknown): StateDifference => {
   const after = formatValue(value);
   return { path, before: null, after, text: `added ${after}` };
 };
 
-const removed = (path: string, value: unknown): StateChange => {
+const removed = (path: string, value: unknown): StateDifference => {
   const before = formatValue(value);
   return { path, before, after: null, text: `removed ${before}` };
 };
 
-const replaced = (path: string, one: unknown, other: unknown): StateChange => {
+const replaced = (path: string, one: unknown, other: unknown): StateDifference => {
   // The string "1" must not look like the number 1.
   const looksSame = formatValue(one) === formatValue(other);
   const format = (value: unknown): string =>
@@ -59,7 +59,7 @@ const lackedBy = (other: ReadonlySet<unknown>, set: ReadonlySet<unknown>): reado
       !other.has(item) && !(isObject(item) && [...other].some((each) => isDeepEqual(each, item))),
   );
 
-const diff = (path: string, one: unknown, other: unknown): readonly StateChange[] => {
+const diff = (path: string, one: unknown, other: unknown): readonly StateDifference[] => {
   if (Object.is(one, other)) return [];
   if (!isObject(one) || !isObject(other) || shapeOf(one) !== shapeOf(other))
     return [replaced(path, one, other)];
@@ -81,7 +81,7 @@ export const stateChanges = ({
   after,
   before,
   node,
-}: Pick<EventRecord, 'after' | 'before' | 'node'>): readonly StateChange[] =>
+}: Pick<EventRecord, 'after' | 'before' | 'node'>): readonly StateDifference[] =>
   before === null || after === null || node === null || !isServerId(node)
     ? []
     : diff('', before.context, after.context);

@@ -2,9 +2,9 @@ import { type NodeId, operationIdOf } from '../../sim/data/identifiers.ts';
 import type { CopyState } from '../../sim/protocol/copies.ts';
 import { keyCopy, operationCopies, type RequestedOperation } from '../copies/copy.ts';
 import { commandText, resultText } from '../presentation/words.ts';
-import type { Session } from '../replica/key-value.ts';
+import type { ClientSession } from '../replica/key-value.ts';
 import { inNodeOrder } from '../replica/quorum.ts';
-import type { Chip, List, Phrase, Readings, Table } from './value.ts';
+import type { Chip, List, PerServerValues, Phrase, Readings } from './value.ts';
 
 /** An array or a `SharedList`. */
 interface Sequence<Item> {
@@ -141,7 +141,7 @@ const store = (values: ReadonlyMap<string, string>): List =>
   map(values, (stored, key) => write({ key, value: stored }, 'applied'));
 
 /** Shows each client's last request and its result: `c1#2: done`. */
-const sessions = (source: ReadonlyMap<NodeId, Session>): List =>
+const sessions = (source: ReadonlyMap<NodeId, ClientSession>): List =>
   map(
     source,
     ({ result, sequence }, client) =>
@@ -158,7 +158,7 @@ const set = (ids: Iterable<NodeId>): string => `{${inNodeOrder([...ids]).join(',
 const table = (
   ids: Iterable<NodeId>,
   cellOf: (id: NodeId, position: number) => Phrase | undefined,
-): Table => ({
+): PerServerValues => ({
   kind: 'table',
   cells: new Map([...ids].map((id, position) => [id, cellOf(id, position) ?? null])),
 });
@@ -167,7 +167,7 @@ const table = (
 const tableOf = <Row extends { readonly id: NodeId }>(
   rows: readonly Row[],
   cellOf: (row: Row) => Phrase,
-): Table => ({ kind: 'table', cells: new Map(rows.map((row) => [row.id, cellOf(row)])) });
+): PerServerValues => ({ kind: 'table', cells: new Map(rows.map((row) => [row.id, cellOf(row)])) });
 
 /** Hides declared variables, and says why. */
 const hidden = (reason: string, ...names: readonly string[]): Readings =>

@@ -28,7 +28,7 @@ export interface List {
 }
 
 /** One short value for each server. */
-export interface Table {
+export interface PerServerValues {
   readonly kind: 'table';
   readonly cells: ReadonlyMap<NodeId, Phrase>;
 }
@@ -40,7 +40,7 @@ export interface Hidden {
 }
 
 /** Values by the names that the pseudocode declares. */
-export type Readings = Readonly<Record<string, Phrase | List | Table | Hidden>>;
+export type Readings = Readonly<Record<string, Phrase | List | PerServerValues | Hidden>>;
 
 /** How to read the variables of a protocol's pseudocode. `teaching/variables.ts` exports it as `variables`. */
 export interface ServerVariables<Server> {

@@ -1,6 +1,6 @@
 import { unhandledEventWarnings } from '../../kit/diagnosis/unhandled-events.ts';
 import { TimerUnitCheck } from '../../kit/steps/timer-units.ts';
-import type { Program } from '../../sandbox/lab/program.ts';
+import type { SandboxedProgram } from '../../sandbox/lab/program.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -16,7 +16,7 @@ const isSupplied = (protocol: Protocol, { node }: EventRecord): boolean =>
   'suppliedServer' in protocol && protocol.suppliedServer === node;
 
 /** Lists a program's handlers, and `request`, which the lab redirects to its supplied server. */
-const handlersOf = (program: Program): readonly string[] => {
+const handlersOf = (program: SandboxedProgram): readonly string[] => {
   const { inEveryState = {}, states = {} } = definitionOf(program);
   return ['request', ...[inEveryState, ...Object.values(states)].flatMap(Object.keys)];
 };
@@ -25,7 +25,11 @@ const handlersOf = (program: Program): readonly string[] => {
  * Returns probable mistakes in a run up to a time, one sentence or two each. They come from the servers'
  * events and effects, so they are the same in every language. They explain a failure and never cause one.
  */
-export const diagnose = (program: Program, run: Run, untilMicros: Micros): readonly string[] => {
+export const diagnose = (
+  program: SandboxedProgram,
+  run: Run,
+  untilMicros: Micros,
+): readonly string[] => {
   // If the student writes only functions, the handlers and timers are the lab's.
   if (!('default' in outlineOf(program))) return [];
   const steps: EventRecord[] = [];

@@ -56,8 +56,8 @@ export const FAILURE = answer({
   ),
 });
 
-export type RequestKind = keyof typeof ANSWERS;
-export type Answer<Kind extends RequestKind> = v.InferOutput<(typeof ANSWERS)[Kind]>;
+export type ProgramRequestKind = keyof typeof ANSWERS;
+export type ProgramAnswer<Kind extends ProgramRequestKind> = v.InferOutput<(typeof ANSWERS)[Kind]>;
 
 /** Returns an answer's debugging output, cut to the limits of `console.log`. */
 export const outputOf = (output: readonly string[] | null | undefined): readonly string[] => {

@@ -1,5 +1,5 @@
 import { SandboxError } from '../../sandbox/errors.ts';
-import type { Exchange } from './program.ts';
+import type { JsonLineExchange } from './program.ts';
 
 /*
  * A handler is synchronous and a process is not. So a grading thread puts its request in shared memory and
@@ -39,7 +39,7 @@ export const openMailbox = (mailbox: Mailbox) => {
 };
 
 /** Returns a grading thread's end of the mailboxes. There must be one for each thread. */
-export const mailboxExchange = (mailboxes: readonly Mailbox[]): Exchange => {
+export const mailboxExchange = (mailboxes: readonly Mailbox[]): JsonLineExchange => {
   const opened = mailboxes.map(openMailbox);
   const claim = ({ header }: (typeof opened)[number]): boolean =>
     Atomics.compareExchange(header, 0, STATUS.free, STATUS.claimed) === STATUS.free;

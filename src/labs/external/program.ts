@@ -1,16 +1,21 @@
 import * as v from 'valibot';
 import { CodeError, CompileError, SandboxError } from '../../sandbox/errors.ts';
-import type { Program, ProgramOptions, Request, Response } from '../../sandbox/lab/program.ts';
+import type {
+  ProgramOptions,
+  Request,
+  Response,
+  SandboxedProgram,
+} from '../../sandbox/lab/program.ts';
 import { StepCache } from '../../sandbox/lab/step-cache.ts';
 import { encode } from '../../sim/data/tagged-json.ts';
 import { isRecord } from '../../sim/data/type-guards.ts';
 import { excerpt } from '../../text/characters.ts';
 import {
   ANSWERS,
-  type Answer,
   FAILURE,
   outputOf,
-  type RequestKind,
+  type ProgramAnswer,
+  type ProgramRequestKind,
   sizeProblem,
 } from './answers.ts';
 import { callOf, EffectError, floodProblem } from './effects.ts';
@@ -19,7 +24,7 @@ import { callOf, EffectError, floodProblem } from './effects.ts';
  * Sends one line of JSON to a program, and returns its answer.
  * @throws SandboxError if there is none, for a reason that depends on the machine
  */
-export type Exchange = (request: string) => string;
+export type JsonLineExchange = (request: string) => string;
 
 type Step = Extract<Request, { kind: 'step' }>;
 type Call = Extract<Request, { kind: 'call' }>;
@@ -41,7 +46,7 @@ const parseObject = (line: string): Record<string, unknown> | null => {
 export const strayOutput = (line: string): string =>
   `The program printed ${excerpt(line)} on standard output, which is only for answers: one JSON object on one line for each request. Print to standard error instead.`;
 
-const rolesOf = ({ roles }: Answer<'describe'>): readonly string[] =>
+const rolesOf = ({ roles }: ProgramAnswer<'describe'>): readonly string[] =>
   roles?.length ? roles : DEFAULT_ROLES;
 
 const byName = (names: readonly string[] | null | undefined, value: unknown) =>
@@ -51,7 +56,7 @@ const byName = (names: readonly string[] | null | undefined, value: unknown) =>
 const SUFFIXES: Readonly<Record<string, string>> = { label: 'Label', at: 'At' };
 
 /** Returns the exports that a TypeScript module with the same handlers and functions would have. */
-const outlineOf = (description: Answer<'describe'>): object => {
+const outlineOf = (description: ProgramAnswer<'describe'>): object => {
   const { durable, functions, handlers, invariants, specification } = description;
   const roles = rolesOf(description);
   const entry = roles.length > 1 ? [FUNCTION, byName(roles, '')] : FUNCTION;
@@ -83,13 +88,13 @@ const eventOf = ({ args: [event], path }: Step): object => {
 };
 
 /**
- * Presents a program that speaks JSON lines as a `Program`. Nothing in its answers is trusted.
+ * Presents a program that speaks JSON lines as a `SandboxedProgram`. Nothing in its answers is trusted.
  * @throws CodeError if it does not describe itself, or SandboxError
  */
 export const externalProgram = (
-  exchange: Exchange,
+  exchange: JsonLineExchange,
   { file = 'your code', traces = false }: ProgramOptions = {},
-): Program => {
+): SandboxedProgram => {
   let fault: SandboxError | null = null;
   const assertUsable = (): void => {
     if (fault !== null) throw fault;
@@ -119,7 +124,7 @@ export const externalProgram = (
   };
 
   /** `members` is JSON without its braces, so that a state's texts need not be parsed. */
-  const ask = <Kind extends RequestKind>(kind: Kind, members = ''): Answer<Kind> => {
+  const ask = <Kind extends ProgramRequestKind>(kind: Kind, members = ''): ProgramAnswer<Kind> => {
     const line = send(
       `{"kind":"${kind}"${members && `,${members}`}${traces ? ',"trace":true' : ''}}`,
     );
@@ -135,7 +140,10 @@ export const externalProgram = (
   const description = ask('describe');
   const outline = JSON.stringify(outlineOf(description));
 
-  const responseOf = ({ lines, output }: Answer<'call'>, results: readonly string[]): Response => ({
+  const responseOf = (
+    { lines, output }: ProgramAnswer<'call'>,
+    results: readonly string[],
+  ): Response => ({
     ...NOTHING,
     results,
     output: outputOf(output),
@@ -148,7 +156,7 @@ export const externalProgram = (
   /** A trace is made for a recording, which needs every request. */
   const remember = (
     keys: readonly string[],
-    { reusable }: Answer<'call'>,
+    { reusable }: ProgramAnswer<'call'>,
     response: Response,
   ): Response => {
     const characters = response.results.reduce((sum, text) => sum + text.length, 0);

@@ -3,7 +3,7 @@ import { CodeError } from '../../sandbox/errors.ts';
 import { isRecord } from '../../sim/data/type-guards.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
 import { LabError } from '../lab.ts';
-import type { Exchange } from './program.ts';
+import type { JsonLineExchange } from './program.ts';
 
 /** The answers that a program gave in one run, as JSON. It is data: playing it runs no code. */
 export type Recording = string;
@@ -74,7 +74,7 @@ export const recordedSource = (recording: Recording): string | null => {
  * Answers requests from a recording.
  * @throws LabError if the recording is malformed
  */
-export const recordedExchange = (recording: Recording): Exchange => {
+export const recordedExchange = (recording: Recording): JsonLineExchange => {
   const { answers, indices, keys } = parse(recording);
   const recorded = new Map(
     indices.map((answer, index) => [

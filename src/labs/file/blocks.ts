@@ -7,7 +7,7 @@ import { LabError } from '../lab.ts';
 export const BLOCKS = ['starter', 'judge', 'check', 'search', 'server'];
 
 /** A fenced block of a lab file. */
-export interface Block {
+export interface LabFileBlock {
   readonly name: string;
   /** The words that follow the name, joined by single spaces. */
   readonly options: string;
@@ -29,7 +29,7 @@ export const isBlock = (token: Token): token is Tokens.Code =>
   BLOCKS.includes(wordsOf(token)[0]?.toLowerCase() ?? '');
 
 /** Returns the blocks of a file in order. */
-export const blocksOf = (tokens: readonly Token[]): readonly Block[] => {
+export const blocksOf = (tokens: readonly Token[]): readonly LabFileBlock[] => {
   let next = 1;
   return tokens.flatMap((token) => {
     const line = next;
@@ -41,7 +41,10 @@ export const blocksOf = (tokens: readonly Token[]): readonly Block[] => {
 };
 
 /** Returns the block with this name, if there is one, and refuses a second. */
-export const optionalBlock = (blocks: readonly Block[], name: string): Block | undefined => {
+export const optionalBlock = (
+  blocks: readonly LabFileBlock[],
+  name: string,
+): LabFileBlock | undefined => {
   const [first, second] = blocks.filter((block) => block.name === name);
   return second === undefined
     ? first
@@ -49,7 +52,7 @@ export const optionalBlock = (blocks: readonly Block[], name: string): Block | u
 };
 
 /** A block of code, and the line of its opening fence. */
-export type CodeBlock = Pick<Block, 'line' | 'text'>;
+export type CodeBlock = Pick<LabFileBlock, 'line' | 'text'>;
 
 const lineNaming = ({ text }: CodeBlock, name: string): number =>
   text

@@ -1,5 +1,5 @@
 import { defineProtocol } from '../../kit/protocol/define-protocol.ts';
-import { loadProgram, type Program } from '../../sandbox/lab/program.ts';
+import { loadProgram, type SandboxedProgram } from '../../sandbox/lab/program.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { type GuestTypes, guestNode } from '../guest/node.ts';
 import { requiringFields } from '../ladder/guest-state.ts';
@@ -16,7 +16,7 @@ import { suppliedNode, withStudent } from './supplied.ts';
  */
 export const buildLab = async (
   parts: LabParts,
-  program: Program,
+  program: SandboxedProgram,
   id: string,
 ): Promise<Protocol> => {
   const { checks, judge, search, server } = parts;

@@ -4,9 +4,9 @@ import { matchAnswer } from '../../scenario/stories/run-question.ts';
 import { monitorSetupOf } from '../../sim/run/monitoring.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { printAnswer } from '../../story/stop-words.ts';
-import type { Requirement } from '../lab.ts';
+import type { LabRequirement } from '../lab.ts';
 
-const hasExpectedValues: Requirement = ({ nowMicros, operations, protocol, scenario }) => {
+const hasExpectedValues: LabRequirement = ({ nowMicros, operations, protocol, scenario }) => {
   for (const { question, value } of scenario.expectedValues ?? []) {
     const { answer, index } = matchAnswer(protocol, scenario, question, [value]);
     if (index !== null) continue;
@@ -24,7 +24,7 @@ const hasExpectedValues: Requirement = ({ nowMicros, operations, protocol, scena
   return null;
 };
 
-const hasExpectedViolations: Requirement = (run) => {
+const hasExpectedViolations: LabRequirement = (run) => {
   const properties = (run.scenario.expectations ?? []).flatMap(({ holds, verdict }) =>
     holds ? [] : verdict,
   );
@@ -39,14 +39,14 @@ const hasExpectedViolations: Requirement = (run) => {
 };
 
 /** Requires the values and violations that a story expects. `runCheck` judges the properties that must hold. */
-export const meetsExpectations: Requirement = (run) =>
+export const meetsExpectations: LabRequirement = (run) =>
   hasExpectedValues(run) ?? hasExpectedViolations(run);
 
 /**
  * Judges the deadlines once more at the end of the run. A monitor sees the time only in events, so it
  * would miss a cluster that has fallen silent.
  */
-export const meetsDeadlines: Requirement = (run) => {
+export const meetsDeadlines: LabRequirement = (run) => {
   const { eventCount, nowMicros, protocol, records, scenario } = run;
   const lastMicros = records.at(eventCount - 1)?.atMicros ?? 0;
   if (lastMicros === nowMicros) return null;

@@ -1,5 +1,5 @@
 import { CodeError, SandboxError } from '../../sandbox/errors.ts';
-import type { Program } from '../../sandbox/lab/program.ts';
+import type { SandboxedProgram } from '../../sandbox/lab/program.ts';
 import { missingFieldIn, withShape } from '../../sandbox/lab/strict-reads.ts';
 import { decode } from '../../sim/data/tagged-json.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
@@ -7,7 +7,7 @@ import { closestName } from '../../story/names.ts';
 import { hasTypeOf } from '../ladder/guest-state.ts';
 import { contentsOf } from '../python/tags.ts';
 import { type CodeBlock, mistakeIn } from './blocks.ts';
-import type { StateFields } from './state-fields.ts';
+import type { LabStateFields } from './state-fields.ts';
 
 /** Prepares the arguments of a judge's function. */
 export interface Views {
@@ -30,7 +30,7 @@ export interface JudgeCall {
 type CallJudge = (call: JudgeCall) => unknown;
 
 const run = (
-  program: Program,
+  program: SandboxedProgram,
   path: readonly string[],
   args: readonly unknown[],
   unsetNames?: readonly string[],
@@ -43,7 +43,7 @@ const PLAIN_VIEWS: Views = { object: (_, value) => value, state: (_, state) => s
 
 /** Calls a built-in lab's judge. Tests cover it, so an exception shows a malformed state, and is a violation. */
 export const callBuiltInJudge =
-  (program: Program): CallJudge =>
+  (program: SandboxedProgram): CallJudge =>
   ({ args, path, property }) => {
     try {
       return run(program, path, args(PLAIN_VIEWS).map(contentsOf));
@@ -55,7 +55,7 @@ export const callBuiltInJudge =
   };
 
 /** What a lab file says about the state of one kind of server. */
-export interface ServerFields extends StateFields {
+export interface ServerFields extends LabStateFields {
   /** The judge's `fields`, if the student's code decides their values. */
   readonly declared: Readonly<Record<string, unknown>>;
 }
@@ -110,7 +110,7 @@ const adviseOn = (field: string, names: readonly string[]): string => {
  * The returned function throws a `LabError`, or a `CodeError` if the student's code has spoilt a declared field.
  */
 export const callLecturerJudge =
-  (program: Program, judge: LecturerJudge): CallJudge =>
+  (program: SandboxedProgram, judge: LecturerJudge): CallJudge =>
   ({ args, checkResult, path, property }) => {
     const { malformed, names, views } = createStrictViews(judge);
     try {

@@ -5,7 +5,7 @@ import { type CodeBlock, mistakeIn } from './blocks.ts';
 import type { LecturerJudge, ServerFields } from './judge-calls.ts';
 import { findMissingReturn, findUnsetNames, listNodes, wordsIn } from './judge-syntax.ts';
 import type { LabParts } from './parts.ts';
-import { readStateFields, type StateFields } from './state-fields.ts';
+import { type LabStateFields, readStateFields } from './state-fields.ts';
 
 /** The members of a judge that name fields and messages. */
 interface NamingMembers {
@@ -19,9 +19,9 @@ interface NamingMembers {
 const OPTIONAL_NAMES =
   'type request operation client sequence kind key keys value expected amount index source writes';
 
-const NO_FIELDS: StateFields = { required: [], optional: [] };
+const NO_FIELDS: LabStateFields = { required: [], optional: [] };
 
-const allOf = ({ optional, required }: StateFields): readonly string[] => [
+const allOf = ({ optional, required }: LabStateFields): readonly string[] => [
   ...required,
   ...optional,
 ];

@@ -3,7 +3,7 @@ import { titleFromId } from '../../kit/protocol/defaults.ts';
 import type { ProtocolOptions } from '../../kit/protocol/definition.ts';
 import { holdsUnder, nonByzantineFaults } from '../../kit/protocol/faults.ts';
 import { CodeError } from '../../sandbox/errors.ts';
-import type { Program } from '../../sandbox/lab/program.ts';
+import type { SandboxedProgram } from '../../sandbox/lab/program.ts';
 import { outlineOf } from '../guest/functions.ts';
 import type { GuestTypes } from '../guest/node.ts';
 import { type CallInvariant, guestOptions } from '../guest/options.ts';
@@ -78,7 +78,7 @@ export interface Judge {
   readonly fields: Readonly<Record<string, unknown>>;
 }
 
-const parseJudge = (program: Program): v.InferOutput<typeof JUDGE> => {
+const parseJudge = (program: SandboxedProgram): v.InferOutput<typeof JUDGE> => {
   const { default: definition } = outlineOf(program);
   if (typeof definition !== 'object' || definition === null)
     throw new CodeError('The judge must contain: export default { … }.');
@@ -92,7 +92,11 @@ const parseJudge = (program: Program): v.InferOutput<typeof JUDGE> => {
  * Reads a judge for the protocol with this ID. Its functions keep running in its own sandbox.
  * @throws CodeError or LabError
  */
-export const readJudge = async (program: Program, id: string, parts: LabParts): Promise<Judge> => {
+export const readJudge = async (
+  program: SandboxedProgram,
+  id: string,
+  parts: LabParts,
+): Promise<Judge> => {
   const { isBuiltIn, title } = parts;
   const judge = parseJudge(program);
   const call = isBuiltIn

@@ -1,7 +1,7 @@
 import { FAULT_KINDS, type Variety } from '../../hunt/bounds.ts';
 import { unknownName } from '../../story/names.ts';
 import type { LabSearch } from '../lab.ts';
-import { type Block, refuseLine } from './blocks.ts';
+import { type LabFileBlock, refuseLine } from './blocks.ts';
 import { MAX_SERVERS, readCount, readDuration, readPoints } from './values.ts';
 
 const MAX_RUNS = 100_000;
@@ -58,7 +58,7 @@ const SETTINGS: Readonly<Record<string, Setting>> = {
  * Applies a `search` block, which has one setting on each line, to the default settings.
  * @throws LabError
  */
-export const readSearch = (block: Block | undefined, defaults: LabSearch): LabSearch => {
+export const readSearch = (block: LabFileBlock | undefined, defaults: LabSearch): LabSearch => {
   if (block === undefined) return defaults;
   if (block.options !== '')
     refuseLine(block.line, 'Put each setting of the search on its own line inside the block.');

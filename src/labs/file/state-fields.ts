@@ -5,7 +5,7 @@ import { guestNode } from '../guest/node.ts';
 import { wordsIn } from './judge-syntax.ts';
 
 /** The fields of the state of a server that a lab file contains. */
-export interface StateFields {
+export interface LabStateFields {
   readonly required: readonly string[];
   /** The fields that only some servers start with, or that a handler adds. */
   readonly optional: readonly string[];
@@ -18,7 +18,7 @@ const isOptional = (name: string, code: string): boolean =>
   (/^\w+$/.test(name) && new RegExp(String.raw`\b${name}(\?:|:\s*undefined\b)`).test(code));
 
 /** Returns the fields of a starter or a supplied server. A starter need not run, and any of its words may then be one. */
-export const readStateFields = async (code: string): Promise<StateFields> => {
+export const readStateFields = async (code: string): Promise<LabStateFields> => {
   const words = [...new Set(wordsIn(code))];
   try {
     const { initialState } = guestNode(await loadProgram(code));

@@ -1,13 +1,13 @@
 import { splitEntry } from '../../kit/node/handler-syntax.ts';
-import type { NodeBehaviour, NodeContext, Targets } from '../../kit/node/types.ts';
+import type { NodeBehaviour, NodeContext, TargetStates } from '../../kit/node/types.ts';
 import { CodeError } from '../../sandbox/errors.ts';
-import type { Program, Response } from '../../sandbox/lab/program.ts';
+import type { Response, SandboxedProgram } from '../../sandbox/lab/program.ts';
 import { decode } from '../../sim/data/tagged-json.ts';
 import { excerpt } from '../../text/characters.ts';
 import { outlineOf } from '../guest/functions.ts';
 import { type GuestTypes, guestNode } from '../guest/node.ts';
 import { noteCall } from '../guest/notes.ts';
-import { type Block, type CodeBlock, mistakeIn, refuseLine } from './blocks.ts';
+import { type CodeBlock, type LabFileBlock, mistakeIn, refuseLine } from './blocks.ts';
 
 /** A lecturer's server: it runs either on some servers, or on all of them around the student's functions. */
 export interface SuppliedServer {
@@ -19,13 +19,13 @@ export interface SuppliedServer {
 type Behaviour = NodeBehaviour<GuestTypes>;
 type Node = NodeContext<GuestTypes>;
 type Handler = (node: Node, event: never) => void;
-type Handlers = Readonly<Record<string, Handler | readonly [Handler, Targets<string>]>>;
+type Handlers = Readonly<Record<string, Handler | readonly [Handler, TargetStates<string>]>>;
 
 /**
  * Reads a block such as `server on n1` or `server calls merge`.
  * @throws LabError
  */
-export const readServer = ({ line, options, text }: Block): SuppliedServer => {
+export const readServer = ({ line, options, text }: LabFileBlock): SuppliedServer => {
   const [mode, ...names] = options.split(' ');
   const block = { line, text };
   if (/^on( n[1-9]\d*)+$/.test(options)) return { block, on: names, calls: [] };
@@ -46,7 +46,11 @@ const blame = (error: CodeError, block: CodeBlock): Error =>
  * Returns a lecturer's program whose `node.call` runs the student's functions. The two sandboxes exchange
  * only JSON, and a line in an error is always one of the student's.
  */
-const calling = (server: Program, student: Program, { block, calls }: SuppliedServer): Program => ({
+const calling = (
+  server: SandboxedProgram,
+  student: SandboxedProgram,
+  { block, calls }: SuppliedServer,
+): SandboxedProgram => ({
   file: server.file,
   traces: false,
   assertUsable: server.assertUsable,
@@ -90,7 +94,10 @@ const sideBySide = (supplied: Behaviour, own: Behaviour, ids: readonly string[])
     Object.fromEntries(
       types.map((type) => {
         const [[first], [second, targets = {}]] = [[theirs[type]].flat(), [mine[type]].flat()];
-        return [type, [choose(first as Handler, second as Handler), targets as Targets<string>]];
+        return [
+          type,
+          [choose(first as Handler, second as Handler), targets as TargetStates<string>],
+        ];
       }),
     );
   const durableOf = ({ durable }: Behaviour) => durable as readonly string[]; // a program can only give a list
@@ -128,8 +135,8 @@ const sideBySide = (supplied: Behaviour, own: Behaviour, ids: readonly string[])
  */
 export const suppliedNode = (
   supplied: SuppliedServer,
-  server: Program,
-  student: Program,
+  server: SandboxedProgram,
+  student: SandboxedProgram,
 ): Behaviour => {
   // Unwrapped first, so that a mistake keeps the lecturer's line.
   const { enter = {}, states } = guestNode(server);
@@ -147,7 +154,7 @@ export const suppliedNode = (
 export const withStudent = (
   { calls, on }: SuppliedServer,
   supplied: Behaviour,
-  student: Program,
+  student: SandboxedProgram,
   ownNode: () => Behaviour,
 ): Behaviour => {
   if (on.length > 0) return sideBySide(supplied, ownNode(), on);

@@ -4,18 +4,18 @@ import { guaranteedProperties } from '../../hunt/guarantees.ts';
 import { seedOf } from '../../hunt/handler.ts';
 import { isAboutProgress } from '../../hunt/orders/plan.ts';
 import { CodeError, SandboxError } from '../../sandbox/errors.ts';
-import type { Program } from '../../sandbox/lab/program.ts';
+import type { SandboxedProgram } from '../../sandbox/lab/program.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run, type RunOptions } from '../../sim/run/run.ts';
 import { FloodError, ProtocolError, ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { diagnose } from '../diagnosis/warnings.ts';
-import { type LabCheck, LabError, type Requirement } from '../lab.ts';
+import { type LabCheck, LabError, type LabRequirement } from '../lab.ts';
 import { redrawing, usuallySucceeds } from '../search/luck.ts';
-import type { Failure } from './result.ts';
+import type { LabRunFailure } from './result.ts';
 import { skipWaits } from './skip-waits.ts';
 
-type Finding = Omit<Failure, 'scenario'>;
+type Finding = Omit<LabRunFailure, 'scenario'>;
 
 const findingOf = (error: unknown, run: Run | null): Finding => {
   if (!(error instanceof ScenarioError)) throw error;
@@ -32,7 +32,7 @@ const findingOf = (error: unknown, run: Run | null): Finding => {
   };
 };
 
-const judge = (run: Run, requires: readonly Requirement[]): Finding | null => {
+const judge = (run: Run, requires: readonly LabRequirement[]): Finding | null => {
   const { nowMicros, protocol, scenario } = run;
   const expected = (scenario.expectations ?? []).flatMap(({ holds, verdict }) =>
     holds ? verdict : [],
@@ -76,10 +76,10 @@ const judge = (run: Run, requires: readonly Requirement[]): Finding | null => {
 export const runCheck = (
   protocol: Protocol,
   scenario: Scenario,
-  requires: readonly Requirement[] = [],
-  program?: Program,
+  requires: readonly LabRequirement[] = [],
+  program?: SandboxedProgram,
   options?: RunOptions,
-): Failure | null => {
+): LabRunFailure | null => {
   let run: Run | null = null;
   try {
     run = Run.start(protocol, scenario, options);
@@ -109,8 +109,8 @@ export const runCheck = (
 const violationWithoutWaits = (
   protocol: Protocol,
   scenario: Scenario,
-  program?: Program,
-): Failure | null => {
+  program?: SandboxedProgram,
+): LabRunFailure | null => {
   const hurried = skipWaits(protocol, scenario);
   const failure = hurried && runCheck(protocol, hurried, [], program);
   if (!failure?.property) return null;
@@ -124,8 +124,8 @@ export const runNamedCheck = (
   protocol: Protocol,
   story: Scenario,
   { requires, seeds = 1, skipsWaits = false }: Partial<LabCheck> = {},
-  program?: Program,
-): Failure | null => {
+  program?: SandboxedProgram,
+): LabRunFailure | null => {
   for (let number = 0; number < seeds; number++) {
     const scenario = { ...story, seed: seedOf(story, number) };
     const played = runCheck(protocol, scenario, requires, program);

@@ -2,10 +2,10 @@ import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { LabError } from '../lab.ts';
 import { labAddress } from '../link.ts';
 import type { Submission } from '../submission.ts';
-import type { Failure } from './result.ts';
+import type { LabRunFailure } from './result.ts';
 
 /** Returns the hash that opens a failing run with its code, or null if that is too long for a link. */
-export const failureLink = (submission: Submission, failure: Failure): string | null => {
+export const failureLink = (submission: Submission, failure: LabRunFailure): string | null => {
   const { atMicros, scenario } = failure;
   const run = encodeLink({ scenario, atMicros, eventCount: null }, []);
   try {

@@ -8,11 +8,18 @@ import { inLanguageOf } from '../python/sentences.ts';
 import type { Submission } from '../submission.ts';
 import type { LabApi } from './handlers.ts';
 import { weightOf } from './points.ts';
-import { type CheckResult, type Failure, type Grade, ORDERS, OUTAGES, SEARCH } from './result.ts';
+import {
+  type Grade,
+  type LabCheckResult,
+  type LabRunFailure,
+  ORDERS,
+  OUTAGES,
+  SEARCH,
+} from './result.ts';
 import { groupBySkill, skillOf } from './skills.ts';
 
 /** The part of a lab to grade. Anything less than the whole lab cannot pass. */
-export interface Selection {
+export interface GradingSelection {
   /** The IDs of the checks to run. By default, all of them. */
   readonly only?: readonly string[] | undefined;
   /** The number of runs to search. By default, the lab's. */
@@ -23,7 +30,7 @@ export interface Selection {
 export interface GradeOptions extends Pool<LabApi> {
   readonly lab: Pick<Lab, 'checks' | 'search' | 'credit'>;
   readonly submission: Submission;
-  readonly selection?: Selection;
+  readonly selection?: GradingSelection;
   /** Whether to skip the other checks once a required one has failed. They could earn no points. */
   readonly stopsEarly?: boolean;
   readonly onProgress?: (grade: Grade) => void;
@@ -36,7 +43,7 @@ const LIMIT_MILLIS = 15 * 60_000;
 /** Fewer than the runs of a search, so that a failure costs less than a pass. */
 const MAX_SHRINKING_REPLAYS = 500;
 
-type Row = Pick<CheckResult, 'id' | 'title' | 'kind' | 'skill'>;
+type Row = Pick<LabCheckResult, 'id' | 'title' | 'kind' | 'skill'>;
 
 const OUTAGES_ROW: Row = {
   id: OUTAGES,
@@ -54,7 +61,7 @@ const ORDERS_ROW: Row = {
 /** Returns the grade of a lab before any check has run. */
 export const startingGrade = (
   lab: GradeOptions['lab'],
-  { only, runs = lab.search.runs }: Selection = {},
+  { only, runs = lab.search.runs }: GradingSelection = {},
 ): Grade => {
   const { checks, search } = lab;
   const named = ['scenario', 'budget']
@@ -114,7 +121,7 @@ class Grading {
     if (prepared.kind !== 'ready') return { outcome: prepared.kind, problem: prepared.problem };
     const selected = this.grade.checks.filter(({ status }) => status === 'waiting');
     const named = selected.filter(({ kind }) => kind !== 'search');
-    const runNamed = (checks: readonly CheckResult[]) =>
+    const runNamed = (checks: readonly LabCheckResult[]) =>
       runTasks(this.#options, checks, async (worker, { id }) =>
         this.#record(id, await worker.call('checkLab', { submission, check: id })),
       );
@@ -196,9 +203,14 @@ class Grading {
     );
   }
 
-  #record(id: string, failure: Failure | null, search = this.grade.search, extent?: string): void {
+  #record(
+    id: string,
+    failure: LabRunFailure | null,
+    search = this.grade.search,
+    extent?: string,
+  ): void {
     const status = failure === null ? 'passed' : 'failed';
-    const record = (check: CheckResult): CheckResult =>
+    const record = (check: LabCheckResult): LabCheckResult =>
       check.id === id ? { ...check, status, failure, ...(extent && { extent }) } : check;
     this.#update({ checks: this.grade.checks.map(record), search });
   }
@@ -231,7 +243,7 @@ export const gradeLab = async (options: GradeOptions): Promise<Grade> => {
     grading.run().then(resolve, ({ message }: Error) => resolve(notGraded(message)));
   });
   stopping.abort();
-  const skip = (check: CheckResult): CheckResult =>
+  const skip = (check: LabCheckResult): LabCheckResult =>
     check.status === 'waiting' ? { ...check, status: 'skipped' } : check;
   const grade = { ...grading.grade, ...result, checks: grading.grade.checks.map(skip) };
   return inLanguageOf(options.submission, grade);

@@ -1,6 +1,6 @@
 import { type PoolWorker, stopPool } from '../../workers/pool.ts';
 import type { Submission } from '../submission.ts';
-import type { GradeOptions, Selection } from './grade.ts';
+import type { GradeOptions, GradingSelection } from './grade.ts';
 import type { LabApi } from './handlers.ts';
 import type { Grade } from './result.ts';
 
@@ -8,7 +8,7 @@ import type { Grade } from './result.ts';
 export type GradeCode = (
   lab: GradeOptions['lab'],
   submission: Submission,
-  selection?: Selection,
+  selection?: GradingSelection,
 ) => Promise<Grade>;
 
 /**

@@ -14,7 +14,7 @@ import { isBadLuck } from '../search/luck.ts';
 import { searchOutages } from '../search/outages.ts';
 import { type LoadedSubmission, loadSubmission, type Submission } from '../submission.ts';
 import { runCheck, runNamedCheck } from './check.ts';
-import { type CheckResult, type Failure, ORDERS, type Problem } from './result.ts';
+import { type GradingProblem, type LabCheckResult, type LabRunFailure, ORDERS } from './result.ts';
 import { tryLab } from './try-lab.ts';
 
 type WithSubmission<Name extends keyof HuntApi> = (
@@ -29,7 +29,7 @@ type WithSubmission<Name extends keyof HuntApi> = (
 /** The search to make for code that loads, or the reason why it does not. */
 export type Preparation =
   | { readonly kind: 'ready'; readonly request: HuntRequest; readonly runs: number }
-  | { readonly kind: 'invalid' | 'failed'; readonly problem: Problem };
+  | { readonly kind: 'invalid' | 'failed'; readonly problem: GradingProblem };
 
 /** The worker handlers that grade a lab. They reject if the sandbox gives up, or the lab has a mistake. */
 export type LabApi = {
@@ -39,13 +39,13 @@ export type LabApi = {
     readonly submission: Submission;
     readonly check: string;
     readonly scenario?: Scenario;
-  }) => Promise<Failure | null>;
+  }) => Promise<LabRunFailure | null>;
   /** Makes a share of the search by order, or of the long outages. */
   readonly probeLab: (task: {
     readonly submission: Submission;
     readonly check: string;
     readonly share: number;
-  }) => Promise<Pick<CheckResult, 'failure' | 'extent'>>;
+  }) => Promise<Pick<LabCheckResult, 'failure' | 'extent'>>;
   readonly searchLab: WithSubmission<'search'>;
   readonly shrinkLab: WithSubmission<'shrink'>;
 };

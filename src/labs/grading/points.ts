@@ -1,7 +1,7 @@
 import { sum } from '../../sim/data/arithmetic.ts';
 import type { Lab, LabCheck, Skill } from '../lab.ts';
 import type { LabLink } from '../link.ts';
-import { type CheckResult, type Grade, SEARCH, type Weight } from './result.ts';
+import { type Grade, type LabCheckResult, SEARCH, type Weight } from './result.ts';
 import { groupBySkill, SKILLS, type SkillGroup } from './skills.ts';
 
 type Graded = Pick<Lab, 'checks' | 'search' | 'credit' | 'keyChecks' | 'skillPoints'>;
@@ -52,8 +52,8 @@ export interface Points {
 }
 
 /** The points of a grade, in all and for each check. */
-export interface Score extends Points {
-  readonly checks: readonly (CheckResult & Points)[];
+export interface LabScore extends Points {
+  readonly checks: readonly (LabCheckResult & Points)[];
   /** Empty unless points go by skill. The checks then have none. */
   readonly skills: readonly (Points & { readonly skill: Skill; readonly title: string })[];
   /** The title of a required check that failed, and so cost every point. */
@@ -66,7 +66,7 @@ export interface Score extends Points {
 export const STARTER_SHARE = 0.1;
 
 /** Returns the key checks if the code fails all of them. */
-const failedKeyChecks = ({ keyChecks }: Graded, grade: Grade): readonly CheckResult[] => {
+const failedKeyChecks = ({ keyChecks }: Graded, grade: Grade): readonly LabCheckResult[] => {
   const keys = publicPart(grade).checks.filter(
     ({ id, kind, skill }) => keyChecks?.includes(id) ?? (kind !== 'search' && skill === 'safety'),
   );
@@ -80,7 +80,7 @@ const passRate = ({ checks }: Grade, skill: Skill): number => {
 };
 
 /** Speed and thrift are easy without safety, so unsafe code completes no further skill. */
-const scoreSkills = (lab: Graded, grade: Grade): Pick<Score, 'limit' | 'skills'> => {
+const scoreSkills = (lab: Graded, grade: Grade): Pick<LabScore, 'limit' | 'skills'> => {
   const groups = groupBySkill(grade.checks);
   const total = sum(groups.map(({ skill }) => skillWeightOf(lab, skill)));
   const isUnsafe = groups.some(({ hasFailed, skill }) => skill === 'safety' && hasFailed);
@@ -113,9 +113,9 @@ const scoreSkills = (lab: Graded, grade: Grade): Pick<Score, 'limit' | 'skills'>
 };
 
 /** Returns the points of a finished grade, or null if the code was not graded on the whole lab. */
-export const scoreOf = (lab: Graded, grade: Grade): Score | null => {
+export const scoreOf = (lab: Graded, grade: Grade): LabScore | null => {
   if (grade.isSelection || !['passed', 'failed', 'invalid'].includes(grade.outcome)) return null;
-  const weightFor = (check: CheckResult): Weight => check.private ?? weightOf(lab, check.id);
+  const weightFor = (check: LabCheckResult): Weight => check.private ?? weightOf(lab, check.id);
   const failed = grade.checks.find(
     (check) => check.status === 'failed' && weightFor(check).isRequired,
   );
@@ -157,7 +157,12 @@ export const publicPart = (grade: Grade): Grade => ({
 });
 
 /** Formats a score: `12 of 20 points.` */
-export const scoreSentence = ({ failedRequirement, limit, maxPoints, points }: Score): string => {
+export const scoreSentence = ({
+  failedRequirement,
+  limit,
+  maxPoints,
+  points,
+}: LabScore): string => {
   const total = `${points} of ${pointsText(maxPoints)}`;
   const reason =
     failedRequirement === null ? limit : `no check counts until “${failedRequirement}” passes`;

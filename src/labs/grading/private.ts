@@ -4,7 +4,7 @@ import type { Submission } from '../submission.ts';
 import { startingGrade } from './grade.ts';
 import type { GradeCode } from './grader.ts';
 import { weightOf } from './points.ts';
-import type { CheckResult, Grade } from './result.ts';
+import type { Grade, LabCheckResult } from './result.ts';
 
 /** The first of these that either half of a grade has is the outcome of the whole. */
 const PRECEDENCE = ['cancelled', 'not graded', 'invalid', 'failed'] as const;
@@ -41,7 +41,7 @@ export const gradeWithPrivateChecks = async (
   const rows = hidden.checks
     .filter(({ kind }) => hasSearch || kind !== 'search')
     .map(
-      (check): CheckResult => ({
+      (check): LabCheckResult => ({
         ...check,
         ...(check.kind === 'search' && { id: `private-${check.id}` }),
         private: weightOf(extra, check.id),

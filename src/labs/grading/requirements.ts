@@ -1,11 +1,11 @@
 import { formatCount, formatInteger, formatTime } from '../../kit/presentation/words.ts';
 import { operationText } from '../../sim/clients/operation.ts';
 import type { Micros } from '../../sim/data/time.ts';
-import type { Requirement } from '../lab.ts';
+import type { LabRequirement } from '../lab.ts';
 
 /** Requires that every operation which starts in a period succeeds. By default, the period is the whole run. */
 export const allSucceed =
-  (fromMicros: Micros = 0, untilMicros: Micros = Number.POSITIVE_INFINITY): Requirement =>
+  (fromMicros: Micros = 0, untilMicros: Micros = Number.POSITIVE_INFINITY): LabRequirement =>
   ({ nowMicros, operations }) => {
     const missed = operations.find(
       ({ invokedAtMicros, outcome }) =>
@@ -26,7 +26,7 @@ const isServer = (id: string): boolean => id.startsWith('n');
 
 /** Requires that the servers send each other at most this many messages in the run. */
 export const atMostMessages =
-  (budget: number): Requirement =>
+  (budget: number): LabRequirement =>
   ({ records }) => {
     const sends = [...records].flatMap(({ atMicros, index, sent }) =>
       sent.flatMap(({ copy, from, to }) =>

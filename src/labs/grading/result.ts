@@ -3,7 +3,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Complaint, Skill } from '../lab.ts';
 
 /** A run in which the code failed. */
-export interface Failure extends Complaint {
+export interface LabRunFailure extends Complaint {
   readonly scenario: Scenario;
   /** The violated property, or null for an exception or an unmet requirement. */
   readonly property: string | null;
@@ -16,7 +16,7 @@ export interface Failure extends Complaint {
 }
 
 /** States the size of the cluster that failed, which a search varies. */
-export const sizeSentence = ({ scenario }: Failure): string =>
+export const sizeSentence = ({ scenario }: LabRunFailure): string =>
   `This run has ${formatCount(scenario.nodes, 'server')}.`;
 
 /** The ID of the check that is the random search. */
@@ -33,13 +33,13 @@ export interface Weight {
 }
 
 /** The state of one check. A search is `skipped` if it can no longer change the points. */
-export interface CheckResult {
+export interface LabCheckResult {
   readonly id: string;
   readonly title: string;
   readonly kind: 'scenario' | 'budget' | 'search';
   readonly skill: Skill;
   readonly status: 'waiting' | 'passed' | 'failed' | 'skipped';
-  readonly failure: Failure | null;
+  readonly failure: LabRunFailure | null;
   /** For a search that passed, how far it went. */
   readonly extent?: string;
   /** Set for a check that was added when marking, which the lab itself does not know. */
@@ -47,7 +47,7 @@ export interface CheckResult {
 }
 
 /** A reason why no check could run, or why grading stopped. */
-export interface Problem {
+export interface GradingProblem {
   readonly sentence: string;
   readonly line: number | null;
 }
@@ -66,8 +66,8 @@ export interface Grade {
     | 'invalid'
     | 'not graded'
     | 'cancelled';
-  readonly problem: Problem | null;
-  readonly checks: readonly CheckResult[];
+  readonly problem: GradingProblem | null;
+  readonly checks: readonly LabCheckResult[];
   /** Set if checks were left out on request. */
   readonly isSelection?: true;
   /** The searched runs so far and at most, and whether a failing one is being shrunk. */

@@ -1,6 +1,6 @@
 import type { Lab, LabCheck, Skill } from '../lab.ts';
 import type { LabLink } from '../link.ts';
-import type { CheckResult, Failure } from './result.ts';
+import type { LabCheckResult, LabRunFailure } from './result.ts';
 
 /** The skills in the order of learning, with their titles and default points. */
 export const SKILLS = [
@@ -24,11 +24,11 @@ export const skillOf = ({ kind, skill }: LabCheck): Skill =>
   skill ?? (kind === 'scenario' ? 'safety' : 'progress');
 
 /** A violation of safety counts against safety in any check, and a missed deadline does not. */
-const blame = (own: Skill, { concerns }: Failure): Skill =>
+const blame = (own: Skill, { concerns }: LabRunFailure): Skill =>
   own !== 'basics' && (concerns === 'safety' || own === 'safety') ? (concerns ?? own) : own;
 
 /** The results that count for one skill. */
-export interface SkillGroup<Check extends CheckResult = CheckResult> {
+export interface SkillGroup<Check extends LabCheckResult = LabCheckResult> {
   readonly skill: Skill;
   readonly title: string;
   readonly hasFailed: boolean;
@@ -36,7 +36,7 @@ export interface SkillGroup<Check extends CheckResult = CheckResult> {
 }
 
 /** Groups results by the skills that the lab tests. Failed groups come first, and so do a group's failures. */
-export const groupBySkill = <Check extends CheckResult>(
+export const groupBySkill = <Check extends LabCheckResult>(
   checks: readonly Check[],
 ): readonly SkillGroup<Check>[] => {
   const tested = new Set(checks.map(({ skill }) => skill));

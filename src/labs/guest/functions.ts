@@ -1,11 +1,11 @@
 import * as v from 'valibot';
 import { CodeError } from '../../sandbox/errors.ts';
-import type { Program } from '../../sandbox/lab/program.ts';
+import type { SandboxedProgram } from '../../sandbox/lab/program.ts';
 import { decode } from '../../sim/data/tagged-json.ts';
 import { type NoteTaker, noteCall } from './notes.ts';
 
 /** Returns a program's exports, with `'$function'` in place of each function. */
-export const outlineOf = (program: Program): Readonly<Record<string, unknown>> =>
+export const outlineOf = (program: SandboxedProgram): Readonly<Record<string, unknown>> =>
   JSON.parse(program.run({ kind: 'outline' }).results[0] ?? '{}');
 
 /** The result that a function must return: a schema, and its description, such as `true or false`. */
@@ -22,7 +22,7 @@ const SHOWN_CHARACTERS = 80;
  * @throws CodeError if it is not exported. The returned function throws one if the call or its result is wrong
  */
 export const guestFunction = <Args extends readonly unknown[], Result>(
-  program: Program,
+  program: SandboxedProgram,
   name: string,
   returns: Returns<Result>,
 ): ((node: NoteTaker | null, ...args: Args) => Result) => {

@@ -2,7 +2,7 @@ import { mapValues } from 'es-toolkit/object';
 import type { AnyState, NodeBehaviour, NodeContext, NodeTypes } from '../../kit/node/types.ts';
 import { isSameList } from '../../kit/node/values.ts';
 import { CodeError } from '../../sandbox/errors.ts';
-import type { Program, Response } from '../../sandbox/lab/program.ts';
+import type { Response, SandboxedProgram } from '../../sandbox/lab/program.ts';
 import { decode, encode } from '../../sim/data/tagged-json.ts';
 import { noteCall } from './notes.ts';
 import { type DefinitionOutline, definitionOf } from './outline.ts';
@@ -39,7 +39,7 @@ const applyEffects = (node: Node, { effects }: Response): void => {
 };
 
 /** Returns a handler factory. Fields keep their identity unless their JSON changes, so unchanged ones are not stored again. */
-const handlersOf = (program: Program) => {
+const handlersOf = (program: SandboxedProgram) => {
   const texts = new WeakMap<object, string>();
   const textOf = (value: unknown): string => {
     if (typeof value !== 'object' || value === null) return encode(value);
@@ -92,7 +92,7 @@ const handlersOf = (program: Program) => {
  * lab's own `defineProtocol`. Only the handlers and `durable` are taken, so the code cannot affect its judging.
  * @throws CodeError if the definition is missing or malformed
  */
-export const guestNode = (program: Program): NodeBehaviour<GuestTypes> => {
+export const guestNode = (program: SandboxedProgram): NodeBehaviour<GuestTypes> => {
   const definition = definitionOf(program);
   const { durable = [], enter = {}, inEveryState = {}, initial, start, states = {} } = definition;
   if (definition.initialState === undefined)

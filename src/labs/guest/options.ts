@@ -1,7 +1,7 @@
 import { checkInvariantResult } from '../../kit/diagnosis/invariant-result.ts';
 import type { ProtocolOptions } from '../../kit/protocol/definition.ts';
 import type { NodeSnapshot } from '../../kit/protocol/invariant.ts';
-import type { Program } from '../../sandbox/lab/program.ts';
+import type { SandboxedProgram } from '../../sandbox/lab/program.ts';
 import { decode } from '../../sim/data/tagged-json.ts';
 import type { GuestTypes } from './node.ts';
 import { type DefinitionOutline, definitionOf } from './outline.ts';
@@ -20,7 +20,7 @@ export type CallInvariant = (
 ) => unknown;
 
 const callIn =
-  (program: Program): CallInvariant =>
+  (program: SandboxedProgram): CallInvariant =>
   (index, member, nodes, checkResult) => {
     const path = ['default', 'invariants', `${index}`, member];
     const result = decode(program.run({ kind: 'call', path, args: [nodes] }).results[0] ?? '');
@@ -37,7 +37,7 @@ const withoutSelf = (nodes: Nodes): Nodes =>
  * @throws CodeError if the definition is missing or malformed
  */
 export const guestOptions = (
-  program: Program,
+  program: SandboxedProgram,
   definition: DefinitionOutline = definitionOf(program),
   callInvariant = callIn(program),
 ): GuestOptions => {

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { CodeError } from '../../sandbox/errors.ts';
-import type { Program } from '../../sandbox/lab/program.ts';
+import type { SandboxedProgram } from '../../sandbox/lab/program.ts';
 import { outlineOf } from './functions.ts';
 
 export const FUNCTION = v.literal('$function', 'must be a function');
@@ -72,7 +72,7 @@ export type DefinitionOutline = v.InferOutput<typeof DEFINITION>;
  * Reads the definition that a program exports by default.
  * @throws CodeError if there is none, or if a member is unknown or has the wrong type
  */
-export const definitionOf = (program: Program): DefinitionOutline => {
+export const definitionOf = (program: SandboxedProgram): DefinitionOutline => {
   const { default: definition } = outlineOf(program);
   if (typeof definition !== 'object' || definition === null)
     throw new CodeError('The code must contain: export default defineProtocol({ … }).');

@@ -1,5 +1,5 @@
 /** A check that wrong code must fail, and the sentence that it must give. */
-export type Reason = readonly [check: string, sentence: RegExp];
+export type ExpectedFailureReason = readonly [check: string, sentence: RegExp];
 
 /** The answers against which a lab is tested. They are in `.testing.ts` files, which the site never imports. */
 export interface LabAnswers {
@@ -7,13 +7,13 @@ export interface LabAnswers {
   readonly solutions: Readonly<Record<string, string>>;
   /** Further correct designs. The benchmark grades them, and so does `soak`. */
   readonly designs?: Readonly<Record<string, string>>;
-  readonly starter: Reason;
+  readonly starter: ExpectedFailureReason;
   /** Code that does nothing, and so could satisfy every safety property. */
-  readonly silent: readonly [source: string, ...Reason];
+  readonly silent: readonly [source: string, ...ExpectedFailureReason];
   /** The name of a small mistake, which must earn clearly more than the starter. */
   readonly nearlyRight: string;
   /** At least four classic mistakes, by name. */
-  readonly mistakes: Readonly<Record<string, readonly [source: string, ...Reason]>>;
+  readonly mistakes: Readonly<Record<string, readonly [source: string, ...ExpectedFailureReason]>>;
 }
 
 /** Returns a solution with one passage replaced. Throws unless the passage occurs exactly once. */

@@ -8,7 +8,7 @@ import type { Lab } from '../lab.ts';
 import { loadLab } from '../load.ts';
 import { pythonStarterOf } from '../python/starters/index.ts';
 import { loadSubmission } from '../submission.ts';
-import type { LabAnswers, Reason } from './answers.ts';
+import type { ExpectedFailureReason, LabAnswers } from './answers.ts';
 import { creditBound, gradeHere, gradeShortcut } from './grade-here.ts';
 
 export { edited, type LabAnswers } from './answers.ts';
@@ -23,7 +23,7 @@ const failuresOf = ({ checks, problem }: Grade): Record<string, string> => ({
   ),
 });
 
-const expectFailure = (grade: Grade, ...[check, sentence]: Reason): void => {
+const expectFailure = (grade: Grade, ...[check, sentence]: ExpectedFailureReason): void => {
   const failures = failuresOf(grade);
   expect(failures[check] ?? '', JSON.stringify(failures, null, 1)).toMatch(sentence);
   expect(grade.outcome).toBe('failed');

@@ -2,7 +2,7 @@ import type { PoolWorker } from '../../workers/pool.ts';
 import { gradeLab, startingGrade } from '../grading/grade.ts';
 import { type LabApi, labHandlers } from '../grading/handlers.ts';
 import { creditOf } from '../grading/points.ts';
-import { type CheckResult, type Grade, SEARCH } from '../grading/result.ts';
+import { type Grade, type LabCheckResult, SEARCH } from '../grading/result.ts';
 import { withScheme } from '../grading/skills.ts';
 import type { Lab } from '../lab.ts';
 import { type LabSource, loadLab } from '../load.ts';
@@ -55,7 +55,7 @@ export const creditBound = (given: Lab, grade: Grade, bound: 'most' | 'least'): 
   const superseded = grade.checks.find(
     ({ failure, id }) => failure && !whole.checks.some((check) => check.id === id),
   );
-  const checks = whole.checks.map((check): CheckResult => {
+  const checks = whole.checks.map((check): LabCheckResult => {
     const { failure = null, status = bound === 'most' ? 'passed' : 'failed' } =
       grade.checks.find((each) => each.id === check.id && each.status !== 'skipped') ??
       (check.id === SEARCH ? superseded : undefined) ??

@@ -12,7 +12,7 @@ import { descriptionOf } from '../cluster/descriptions.ts';
 import { withoutRoutine } from '../cluster/routine-messages.ts';
 import { describeChanges, listSends } from '../messages/reaction.ts';
 import type { OutcomeKind } from '../model/outcome.ts';
-import { HEADLINE_CHARACTERS, type Stop } from '../model/stop.ts';
+import { HEADLINE_CHARACTERS, type NarrationStop } from '../model/stop.ts';
 import { lossText, narration } from '../text/events.ts';
 import { nameMessage } from '../text/message-name.ts';
 import { timerName } from '../waits/timer-names.ts';
@@ -25,7 +25,7 @@ export interface MoveFacts {
   readonly actions: readonly InterventionRecord[];
   readonly records: readonly EventRecord[];
   /** The outcomes of those actions and events. */
-  readonly outcomes: readonly Stop[];
+  readonly outcomes: readonly NarrationStop[];
   /** A sentence about the most serious harm that the move has done to a request, if any. */
   readonly harm: string | undefined;
   /**

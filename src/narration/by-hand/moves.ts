@@ -9,7 +9,7 @@ import { timerName } from '../waits/timer-names.ts';
 import { listWaiting, messagesByAge } from './waiting.ts';
 
 /** Something that the user can do in By hand mode, with the label of its button. */
-export interface Move {
+export interface ByHandMove {
   readonly label: string;
   readonly action: Intervention;
 }
@@ -29,7 +29,7 @@ export const deliveryOf = (message: MessageInFlight): Intervention => ({
   message: messageIdOf(message),
 });
 
-interface StoppedTimer extends Move {
+interface StoppedTimer extends ByHandMove {
   readonly node: NodeId;
   /** The timer's name: `n1’s election timeout`. */
   readonly name: string;
@@ -63,7 +63,7 @@ const nextMessageOf = (run: Run): MessageInFlight | undefined => {
 };
 
 /** Returns the move of the main button: a delivery, or else a wait for the next timer. Null if nothing can happen. */
-export const nextMoveOf = (run: Run): Move | null => {
+export const nextMoveOf = (run: Run): ByHandMove | null => {
   const message = nextMessageOf(run);
   if (message) {
     const { label } = run.protocol.describeMessage(message.message);

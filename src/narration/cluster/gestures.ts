@@ -17,7 +17,7 @@ interface Timed {
  * A gesture: one thing that the user did, which may take several script entries, such as crashing two servers or
  * cutting both directions of a link.
  */
-export interface Gesture<Item> {
+export interface UserActionGroup<Item> {
   /** The kind of the main actions, or `move` if the gesture only moves clients to another side of a partition. */
   readonly kind: Intervention['kind'] | 'move';
   readonly items: readonly Item[];
@@ -92,7 +92,7 @@ export const listGestures = <Item extends Timed>(
   scenario: Scenario,
   items: readonly Item[],
   interventionOf: (item: Item) => Intervention,
-): readonly Gesture<Item>[] => {
+): readonly UserActionGroup<Item>[] => {
   const instants = listInstants(
     items.map((item) => ({ item, atMicros: item.atMicros, intervention: interventionOf(item) })),
   );
@@ -124,7 +124,7 @@ export const listGestures = <Item extends Timed>(
         .find((each) => each?.intervention.kind === 'kill');
       return keyOf(crash ?? own[0]);
     });
-    return joined.map((group): Gesture<Item> => {
+    return joined.map((group): UserActionGroup<Item> => {
       const entries = group.flat();
       const leading = entries.filter(
         (each) => !moves.has(each) && !scenery.has(each) && each.intervention.kind !== 'drop',

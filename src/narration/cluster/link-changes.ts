@@ -1,12 +1,12 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import {
+  type ClusterMembers,
   type Cuts,
   connected,
   type LinkKey,
   linkKey,
   linksOf,
-  type Members,
   type NetworkComponent,
 } from './partitions.ts';
 
@@ -26,7 +26,7 @@ const endsOf = (key: LinkKey): readonly [NodeId, NodeId] => {
  * the one with the most servers may be omitted if it has no clients. The listed groups are then the
  * isolated ones.
  */
-const asPartition = (members: Members, cuts: Cuts): Intervention | null => {
+const asPartition = (members: ClusterMembers, cuts: Cuts): Intervention | null => {
   const links = linksOf(members);
   const groups = connected([...members.servers, ...members.clients], links, cuts);
   if (groups.length < 2) return null;
@@ -48,7 +48,7 @@ const asPartition = (members: Members, cuts: Cuts): Intervention | null => {
  * otherwise one per changed link.
  */
 export const planLinkChanges = (
-  members: Members,
+  members: ClusterMembers,
   cuts: Cuts,
   wanted: Cuts,
 ): readonly Intervention[] => {
@@ -89,7 +89,7 @@ export const withoutLinks = (
 
 /** Lists the links between two components, including those of their clients. */
 export const linksAcross = (
-  members: Members,
+  members: ClusterMembers,
   one: NetworkComponent,
   other: NetworkComponent,
 ): readonly (readonly [NodeId, NodeId])[] => {

@@ -9,7 +9,7 @@ export type LinkKey = `${NodeId}>${NodeId}`;
 export const linkKey = (from: NodeId, to: NodeId): LinkKey => `${from}>${to}`;
 
 /** The servers and clients of a cluster. */
-export interface Members {
+export interface ClusterMembers {
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
 }
@@ -24,7 +24,7 @@ export interface NetworkComponent {
 }
 
 /** Lists the nodes that have not been removed. */
-export const membersOf = (world: Pick<WorldView, 'nodeIds' | 'node'>): Members => {
+export const membersOf = (world: Pick<WorldView, 'nodeIds' | 'node'>): ClusterMembers => {
   const present = world.nodeIds
     .map((id) => world.node(id))
     .filter(({ status }) => status !== 'removed');
@@ -34,7 +34,10 @@ export const membersOf = (world: Pick<WorldView, 'nodeIds' | 'node'>): Members =
 };
 
 /** Returns the directed links between members that are currently cut. */
-export const cutsOf = (world: Pick<WorldView, 'cutLinks'>, { servers, clients }: Members): Cuts => {
+export const cutsOf = (
+  world: Pick<WorldView, 'cutLinks'>,
+  { servers, clients }: ClusterMembers,
+): Cuts => {
   const serverIds = new Set(servers);
   const clientIds = new Set(clients);
   const isDrawn = ({ from, to }: { readonly from: NodeId; readonly to: NodeId }): boolean =>
@@ -57,7 +60,7 @@ export const linkCount = (servers: number): number => (servers * (servers - 1)) 
  * topology.
  */
 export const linksOf = (
-  { servers, clients }: Members,
+  { servers, clients }: ClusterMembers,
   existing: readonly ServerLink[] | null = null,
 ): readonly (readonly [NodeId, NodeId])[] => [
   ...(existing ??
@@ -96,7 +99,7 @@ export const connected = (
  * if it reaches only that group; clients never connect groups.
  */
 export const connectedComponents = (
-  members: Members,
+  members: ClusterMembers,
   cuts: Cuts,
   existing: readonly ServerLink[] | null = null,
 ): readonly NetworkComponent[] => {

@@ -16,7 +16,7 @@ export interface ValueGroup {
 }
 
 /** The replicas grouped by their value of one key, or by their whole state. One group means that they agree. */
-export interface Comparison {
+export interface ReplicaValueGroups {
   readonly key: string | null;
   readonly groups: readonly ValueGroup[];
 }
@@ -53,7 +53,7 @@ export class ReplicaComparer {
    * Returns a comparison that shows a difference, preferably in `key`, or else one that shows agreement. Returns null
    * if there are fewer than two replicas.
    */
-  compare(servers: readonly ModelNode[], key: string | null): Comparison | null {
+  compare(servers: readonly ModelNode[], key: string | null): ReplicaValueGroups | null {
     const replicas = this.#replicas(servers);
     if (replicas.length < 2) return null;
     const keys = new Set(replicas.flatMap((node) => [...this.#contentOf(node).values.keys()]));
@@ -85,7 +85,7 @@ export class ReplicaComparer {
    * Finds a key whose values differ in the store of a user's protocol. It is used when the replicas' whole states are
    * too long to quote, or one of them is empty.
    */
-  #byDeclaredStore(replicas: readonly ModelNode[]): Comparison | undefined {
+  #byDeclaredStore(replicas: readonly ModelNode[]): ReplicaValueGroups | undefined {
     const { builtInId, comparedFields } = this.#protocol;
     if (builtInId || comparedFields === undefined) return undefined;
     const storeOf = memoizeWeakly(({ state }: ModelNode): Content['values'] => {
@@ -104,7 +104,7 @@ export class ReplicaComparer {
     replicas: readonly ModelNode[],
     key: string,
     valuesOf = (node: ModelNode): Content['values'] => this.#contentOf(node).values,
-  ): Comparison {
+  ): ReplicaValueGroups {
     const holder = replicas.find((node) => valuesOf(node).has(key));
     const owners = holder && this.#protocol.replicasOfKey?.(holder.state, key);
     const groups = groupBy(
@@ -120,7 +120,7 @@ export class ReplicaComparer {
     };
   }
 
-  #byState(replicas: readonly ModelNode[]): Comparison {
+  #byState(replicas: readonly ModelNode[]): ReplicaValueGroups {
     const groups = groupBy(replicas, (node) => this.#contentOf(node).hash ?? '').map(
       ([, nodes]) => ({
         nodes: idsOf(nodes),

@@ -7,7 +7,7 @@ import {
   type ReplicaStatus,
   readReplicas,
 } from '../../check/replicas/comparison.ts';
-import type { Conflict } from '../../check/replicas/difference.ts';
+import type { ReplicaConflict } from '../../check/replicas/difference.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -121,10 +121,10 @@ const isOnItsWay = (
 
 /** Leaves out the conflicts between concurrent states that merge, such as counters. */
 export const withoutMergeable = (
-  conflicts: readonly Conflict[],
+  conflicts: readonly ReplicaConflict[],
   protocol: Protocol,
   servers: readonly ComparedServer[],
-): readonly Conflict[] => {
+): readonly ReplicaConflict[] => {
   if (conflicts.length === 0) return conflicts;
   const stores = ofKind(readReplicas(protocol, servers), 'versions');
   return conflicts.filter(

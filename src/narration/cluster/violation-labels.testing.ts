@@ -2,7 +2,7 @@ import { isSameValue } from '../../kit/internal.ts';
 import { serversOf } from '../../protocols/testing/scenario-runs.ts';
 import type { Holdings, Place } from '../../sim/protocol/copies.ts';
 import type { EvidencePlace } from '../../sim/protocol/monitor.ts';
-import type { Finding } from '../../sim/run/monitoring.ts';
+import type { MonitorFinding } from '../../sim/run/monitoring.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { holdingsAt } from './copies.ts';
 
@@ -39,7 +39,7 @@ const isReal = (run: Run, atEvent: number, { node, place }: EvidencePlace): bool
 
 const problemsOf = (
   run: Run,
-  { atEvent, violation: { at, label } }: Finding,
+  { atEvent, violation: { at, label } }: MonitorFinding,
 ): readonly string[] => [
   ...(PLAIN_LABEL.test(label ?? '') ? [] : [`has the label ${JSON.stringify(label)}`]),
   ...(at

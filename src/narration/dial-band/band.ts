@@ -34,7 +34,7 @@ export interface BandRequest {
 }
 
 /** The result of one run: what became of its request, and of its cluster. */
-export interface Trial {
+export interface DialTrialResult {
   /** The request's result in a word or two. Null in a protocol without requests. */
   readonly label: string | null;
   readonly isDone: boolean;
@@ -64,7 +64,7 @@ export interface Trial {
 }
 
 /** The trials, indexed by strength and then by seed. The first strength is 0. */
-export type Trials = readonly (readonly Trial[])[];
+export type Trials = readonly (readonly DialTrialResult[])[];
 
 /** The worker's handler for dials. */
 export type DialApi = {

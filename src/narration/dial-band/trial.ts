@@ -24,7 +24,7 @@ import { hasTakenEffect } from '../model/result.ts';
 import { violationsOf } from '../outcomes/run-outcomes.ts';
 import { timeoutScaleOf } from '../setup/timeouts.ts';
 import { advanceToEnding, openCluster, sendRequest } from '../what-if/baseline.ts';
-import { type BandRequest, SEEDS, type Trial, type Trials } from './band.ts';
+import { type BandRequest, type DialTrialResult, SEEDS, type Trials } from './band.ts';
 
 /**
  * How long the network is bad before the request is sent. `AFTER_MICROS` is how long the simulation continues after
@@ -33,7 +33,7 @@ import { type BandRequest, SEEDS, type Trial, type Trials } from './band.ts';
 const BEFORE_MICROS = seconds(1);
 const AFTER_MICROS = seconds(4);
 
-const UNFINISHED: Trial = {
+const UNFINISHED: DialTrialResult = {
   label: null,
   isDone: false,
   isRefused: false,
@@ -94,7 +94,7 @@ const spreadMicrosOf = (
 const damageOf = (
   run: Run,
   state: FinalState,
-): Pick<Trial, 'anomaly' | 'harm' | 'isExpected' | 'violation'> => {
+): Pick<DialTrialResult, 'anomaly' | 'harm' | 'isExpected' | 'violation'> => {
   const { allows, condition, fates, isMild } = state;
   const broken = state.violation ?? state.lapse;
   const label = broken && (broken.violation.label || `Violates “${broken.monitor.title}”`);
@@ -117,7 +117,7 @@ export const runTrial = (
   request: BandRequest,
   strength: number,
   seed: number,
-): Trial => {
+): DialTrialResult => {
   const { down, setup } = request;
   const run = openCluster(protocol, { ...setup, seed });
   crashServers(run, down);
@@ -158,7 +158,7 @@ export const runTrial = (
 };
 
 /** Like `runTrial`, but returns an error in the user's code as the trial's result instead of throwing it. */
-const tryTrial = (...input: Parameters<typeof runTrial>): Trial => {
+const tryTrial = (...input: Parameters<typeof runTrial>): DialTrialResult => {
   try {
     return runTrial(...input);
   } catch (error) {

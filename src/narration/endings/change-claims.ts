@@ -1,7 +1,7 @@
 import { findStall } from '../../check/changed/stall.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { Claim } from '../model/claim.ts';
+import type { CaptionClaim } from '../model/claim.ts';
 import { formatFailure } from '../text/failure.ts';
 
 /** The facts about a run with a changed formula at an ending (the last stop after an action). */
@@ -19,7 +19,7 @@ interface ChangedEnding {
 export const describeEffectOfChange = (
   protocol: Protocol,
   { hasDecidingStep, hasUnansweredRequest, scenario }: ChangedEnding,
-): readonly Claim[] => {
+): readonly CaptionClaim[] => {
   if (!hasDecidingStep) {
     const text = 'So far, your change has decided as the paper does.';
     return [{ source: 'plain', kind: 'undiverged', text }];

@@ -4,9 +4,9 @@
  */
 
 import { isRead } from '../../sim/clients/operation.ts';
-import type { Claim } from '../model/claim.ts';
+import type { CaptionClaim } from '../model/claim.ts';
 import { harmOf, isLasting, rankClaims } from '../model/harm.ts';
-import { HEADLINE_CHARACTERS, type Stop } from '../model/stop.ts';
+import { HEADLINE_CHARACTERS, type NarrationStop } from '../model/stop.ts';
 
 /**
  * The higher limit on a headline's length, in characters, that applies when it adds a new condition of the cluster,
@@ -24,7 +24,7 @@ const MAX_SENTENCES = 2;
 type Sentences = readonly string[];
 
 /** A claim (one statement of the ending), split into sentences. */
-interface Passage extends Claim {
+interface Passage extends CaptionClaim {
   /** The first sentence, which states the fact. Any others elaborate. */
   readonly fact: Sentences;
   readonly whole: Sentences;
@@ -54,7 +54,7 @@ interface Offer {
 interface Extras {
   readonly violation: Sentences;
   /** The step just before the ending. `step` is its first sentence. */
-  readonly lastStep: Stop | undefined;
+  readonly lastStep: NarrationStop | undefined;
   readonly step: Sentences;
   /** A sentence about acknowledged writes that will be lost. `earlierLoss` is about a write that was lost earlier. */
   readonly comingLoss: Sentences;
@@ -75,17 +75,17 @@ const essenceOf = (passage: Passage | undefined): Sentences =>
  * Whether two writes have succeeded in the same way. The headline then mentions only one, since the rows of What
  * happened show both.
  */
-const isSameSuccess = (one: Claim, other: Claim): boolean =>
+const isSameSuccess = (one: CaptionClaim, other: CaptionClaim): boolean =>
   one.kind === other.kind &&
   [one, other].every(
     (each) => each.result?.value === null && each.result.reply === 'ok' && !harmOf(each),
   );
 
-const isGoodRead = (claim: Claim): boolean =>
+const isGoodRead = (claim: CaptionClaim): boolean =>
   claim.request?.outcome === 'ok' && isRead(claim.request.operation.kind) && !harmOf(claim);
 
 const listPassages = (
-  claims: readonly Claim[],
+  claims: readonly CaptionClaim[],
   split: (text: string) => Sentences,
 ): readonly Passage[] =>
   rankClaims(claims)
@@ -206,7 +206,10 @@ const fill = (result: Sentences, offers: readonly Offer[], isAnswer: boolean): S
 };
 
 /** Whether a claim about a request already reports everything that a step has discarded. */
-const tellsDiscard = ({ request, result }: Claim, step: Stop | undefined): boolean => {
+const tellsDiscard = (
+  { request, result }: CaptionClaim,
+  step: NarrationStop | undefined,
+): boolean => {
   const evidence = step?.claim?.evidence;
   return (
     result?.effect === 'discarded' &&
@@ -215,7 +218,7 @@ const tellsDiscard = ({ request, result }: Claim, step: Stop | undefined): boole
   );
 };
 
-const startOf = ({ request }: Claim): number => request?.invokedByEvent ?? 0;
+const startOf = ({ request }: CaptionClaim): number => request?.invokedByEvent ?? 0;
 
 /**
  * Puts successful reads in order of time, since any other order would suggest a different history. A read that came
@@ -250,7 +253,7 @@ const arrange = (chosen: Sentences, passages: readonly Passage[], extras: Extras
 
 /** Returns the sentences of a headline, in reading order. `split` divides a text into sentences. */
 export const chooseSentences = (
-  claims: readonly Claim[],
+  claims: readonly CaptionClaim[],
   extras: Extras,
   split: (text: string) => Sentences,
 ): Sentences => {

@@ -10,8 +10,8 @@ import type { Phases } from '../../sim/protocol/phases.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import { notesBetween } from '../lookahead/notes.ts';
-import type { Claim } from '../model/claim.ts';
-import type { Stop } from '../model/stop.ts';
+import type { CaptionClaim } from '../model/claim.ts';
+import type { NarrationStop } from '../model/stop.ts';
 import { createClassifier } from '../phases/occurrences.ts';
 
 /**
@@ -19,10 +19,10 @@ import { createClassifier } from '../phases/occurrences.ts';
  * wins an election afterwards.
  */
 export const describeFailedElection = (
-  firstStop: Stop | undefined,
+  firstStop: NarrationStop | undefined,
   phases: Phases<never>,
   { fromEvent, log, notes }: Lookahead,
-): Claim | null => {
+): CaptionClaim | null => {
   const action = firstStop?.action?.intervention;
   if (action?.kind !== 'fireTimer') return null;
   const later = notes.filter(({ record }) => record.index >= fromEvent);
@@ -46,10 +46,10 @@ export const describeFailedElection = (
 };
 
 interface Episode {
-  readonly firstStop: Stop | undefined;
+  readonly firstStop: NarrationStop | undefined;
   readonly lookahead: Lookahead;
   /** The requests' fates (what had become of each) just before the action. */
-  readonly earlier: readonly Claim[];
+  readonly earlier: readonly CaptionClaim[];
 }
 
 /**
@@ -57,9 +57,9 @@ interface Episode {
  * if the new leader has overwritten a copy of an undecided write.
  */
 export const describeTakeover = (
-  fates: readonly Claim[],
+  fates: readonly CaptionClaim[],
   { earlier, lookahead: { fromEvent, log, notes, world }, firstStop }: Episode,
-): readonly Claim[] => {
+): readonly CaptionClaim[] => {
   if (fates.length === 0 || !log.protocol.needsLeader) return [];
   const win = notesBetween(notes, fromEvent, world.eventCount).findLast(
     ({ effect }) => effect.outcome === 'elected',

@@ -1,15 +1,15 @@
 import { formatCount } from '../../kit/presentation/words.ts';
 import { formatTurn } from '../../scenario/wording.ts';
 import type { UserTurn } from '../../sim/protocol/free-play.ts';
-import type { Claim } from '../model/claim.ts';
+import type { CaptionClaim } from '../model/claim.ts';
 import { harmOf } from '../model/harm.ts';
-import type { Stop } from '../model/stop.ts';
+import type { NarrationStop } from '../model/stop.ts';
 
 /**
  * Joins the sentences of some claims, without repeats. If several requests have the same sentence, it says how many
  * more there are.
  */
-const join = (claims: readonly Claim[]): string =>
+const join = (claims: readonly CaptionClaim[]): string =>
   [...new Set(claims.map(({ text }) => text))]
     .map((text) => {
       const others = claims.filter((each) => each.request && each.text === text).length - 1;
@@ -20,7 +20,10 @@ const join = (claims: readonly Claim[]): string =>
     .join(' ');
 
 /** Appends an experiment's prompt for the user's next action to a stop's caption, if there is such a prompt. */
-export const withTurn = (stop: Stop<'scene' | 'ending'>, turn: UserTurn | undefined): Stop =>
+export const withTurn = (
+  stop: NarrationStop<'scene' | 'ending'>,
+  turn: UserTurn | undefined,
+): NarrationStop =>
   turn === undefined ? stop : { ...stop, turn, text: `${stop.text} ${formatTurn(turn)}` };
 
 /**
@@ -28,9 +31,9 @@ export const withTurn = (stop: Stop<'scene' | 'ending'>, turn: UserTurn | undefi
  * then the requests' results, the servers that have returned, and the cluster's condition.
  */
 export const wordEnding = (
-  news: readonly Claim[],
-): { readonly claims: readonly Claim[]; readonly text: string } => {
-  const rank = (claim: Claim): number =>
+  news: readonly CaptionClaim[],
+): { readonly claims: readonly CaptionClaim[]; readonly text: string } => {
+  const rank = (claim: CaptionClaim): number =>
     claim.source === 'answer' ? 0 : harmOf(claim) === 'damage' ? 1 : 2;
   // A condition that goes without saying (`isImplied`) is stated only if it is the only claim, or to conclude a caption
   // about a recovery or a fault.

@@ -7,14 +7,14 @@ import { uncapitalised } from '../../scenario/wording.ts';
 import type { ClusterView } from '../../sim/protocol/phases.ts';
 import { underRules } from '../../sim/protocol/under-rules.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
-import type { Claim } from '../model/claim.ts';
+import type { CaptionClaim } from '../model/claim.ts';
 import { harmOf } from '../model/harm.ts';
 
 /**
  * Prefixes a condition's sentence with “For now”. A sentence that begins with a name such as G3 or NACK keeps its
  * capital.
  */
-export const qualify = (condition: Claim): Claim => {
+export const qualify = (condition: CaptionClaim): CaptionClaim => {
   const { text } = condition;
   return {
     ...condition,
@@ -29,7 +29,7 @@ export const qualify = (condition: Claim): Claim => {
  * servers down, for example, the block is permanent.
  */
 export const mayUnblock = (
-  condition: Claim,
+  condition: CaptionClaim,
   { reachableFrom, running, servers, world }: ClusterView<never>,
   { fromMicros, log: { protocol, scenario }, records, untilMicros }: Lookahead,
 ): boolean => {

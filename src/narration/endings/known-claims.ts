@@ -4,10 +4,10 @@
  */
 
 import type { ClusterView, Phases } from '../../sim/protocol/phases.ts';
-import type { Claim } from '../model/claim.ts';
+import type { CaptionClaim } from '../model/claim.ts';
 import { harmOf } from '../model/harm.ts';
 import { judge } from '../model/result.ts';
-import type { Stop } from '../model/stop.ts';
+import type { NarrationStop } from '../model/stop.ts';
 import { conditionOf } from './fates.ts';
 
 const hasFault = ({ running, servers, world }: ClusterView<never>): boolean =>
@@ -23,8 +23,8 @@ const hasFault = ({ running, servers, world }: ClusterView<never>): boolean =>
 export const earlierConditionOf = (
   phases: Phases<never>,
   before: ClusterView<never>,
-  [firstStop, step]: readonly Stop[],
-): Claim | null => {
+  [firstStop, step]: readonly NarrationStop[],
+): CaptionClaim | null => {
   if (!hasFault(before) || (step && firstStop?.kind !== 'request')) return null;
   // Some conditions, such as Casper's, are reported only once there has been progress since the last action. So try
   // again, counting from the first action.
@@ -38,7 +38,7 @@ export const earlierConditionOf = (
  * Returns a key for comparing claims. Two claims about a request get the same key if they differ only in which servers
  * store it.
  */
-const identify = (claim: Claim): string => {
+const identify = (claim: CaptionClaim): string => {
   const { request, result, text } = claim;
   return request
     ? [request.id, result?.reply, judge(result).status, harmOf(claim), result?.isIncomplete].join()
@@ -47,10 +47,10 @@ const identify = (claim: Claim): string => {
 
 /** Returns the claims that repeat one of the `fates` or the `condition` from before the action. */
 export const findKnown = (
-  claims: readonly Claim[],
-  fates: readonly Claim[],
-  condition: Claim | null,
-): readonly Claim[] => {
+  claims: readonly CaptionClaim[],
+  fates: readonly CaptionClaim[],
+  condition: CaptionClaim | null,
+): readonly CaptionClaim[] => {
   const earlier = (condition ? [...fates, condition] : fates).map(identify);
   return claims.filter((claim) => earlier.includes(identify(claim)));
 };
@@ -61,14 +61,14 @@ export const findKnown = (
  * since a split brain that persists alongside a success is the lesson.
  */
 export const withoutKnown = (
-  claims: readonly Claim[],
-  known: readonly Claim[],
-): readonly Claim[] => {
+  claims: readonly CaptionClaim[],
+  known: readonly CaptionClaim[],
+): readonly CaptionClaim[] => {
   const hasReturn = claims.some(({ source }) => source === 'recovery');
   const isRefused = claims.some(
     ({ result }) => result?.effect === 'refused' && result.reply === 'fail',
   );
-  const isDispensable = (claim: Claim): boolean =>
+  const isDispensable = (claim: CaptionClaim): boolean =>
     claim.request ? hasReturn : isRefused && harmOf(claim) !== 'blocked' && !claim.advice;
   return claims.filter((claim) => !(known.includes(claim) && isDispensable(claim)));
 };

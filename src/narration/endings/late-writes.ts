@@ -9,7 +9,7 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import { holdingsOf, requestCopies } from '../cluster/copies.ts';
 import { causesOf } from '../lookahead/causes.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
-import type { Claim } from '../model/claim.ts';
+import type { CaptionClaim } from '../model/claim.ts';
 import { hasTakenEffect, type RequestResult } from '../model/result.ts';
 
 /** A request that succeeds at its first attempt within this many message delays does not count as delayed. */
@@ -52,7 +52,10 @@ const succeedsByRetry = (
  * Returns the requests that a partition has delayed until the heal at which the lookahead starts. `earlier` are their
  * results before the heal.
  */
-export const findLateWrites = (lookahead: Lookahead, earlier: readonly Claim[]): LateWrites => {
+export const findLateWrites = (
+  lookahead: Lookahead,
+  earlier: readonly CaptionClaim[],
+): LateWrites => {
   const { fromEvent, log, requests } = lookahead;
   return new Map(
     requests.flatMap((request): readonly [OperationId, { isByRetry: boolean }][] => {

@@ -12,7 +12,7 @@ import type { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { episodeAt } from '../index.ts';
 import { wordOf } from '../model/report.ts';
-import type { Stop } from '../model/stop.ts';
+import type { NarrationStop } from '../model/stop.ts';
 import { describeInability } from '../news/play-captions.ts';
 import { headlineOf } from './headline.ts';
 import { fatesAt } from './rows.ts';
@@ -52,7 +52,7 @@ const drawFaults = ({ run }: FreePlay, pick: Pick): Record<string, readonly Inte
 };
 
 /** Checks that an action's caption gives no ability to a lone side with a cut link inside it. */
-const checkAbility = ({ claim, text }: Stop, { world }: Run): void => {
+const checkAbility = ({ claim, text }: NarrationStop, { world }: Run): void => {
   const [side, other] = claim?.evidence?.kind === 'ability' ? claim.evidence.sides : [];
   const hasCut = world
     .cutLinks()
@@ -73,7 +73,7 @@ export const tests: SharedTests = async (protocol) => {
       for (const seed of seeds) {
         const pick = createPick(streamKey(seed, protocol.id));
         const captions: string[] = [];
-        const check = (stop: Stop, run: Run): void => {
+        const check = (stop: NarrationStop, run: Run): void => {
           captions.push(headlineOf(stop));
           checkAbility(stop, run);
           if (stop.ending) checkStop(stop, run, checks);

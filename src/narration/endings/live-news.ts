@@ -10,9 +10,9 @@ import type { Run } from '../../sim/run/run.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 import { isUpdate } from '../cluster/updates.ts';
 import { complete } from '../lookahead/task.ts';
-import type { Claim, FateClaim } from '../model/claim.ts';
+import type { CaptionClaim, FateClaim } from '../model/claim.ts';
 import { isDropped, judge } from '../model/result.ts';
-import { PLAIN_STOP, type Stop } from '../model/stop.ts';
+import { type NarrationStop, PLAIN_STOP } from '../model/stop.ts';
 import { viewAt } from './current-view.ts';
 import { phasesFor } from './factual-phases.ts';
 import { conditionOf } from './fates.ts';
@@ -20,8 +20,8 @@ import { describeAlike } from './recap.ts';
 import { followResults } from './result-history.ts';
 
 /** The moment at which some writes were dropped, or at which a failover made their loss certain. */
-export interface Loss {
-  readonly stop: Stop<'outcome'>;
+export interface WriteLossEvent {
+  readonly stop: NarrationStop<'outcome'>;
   readonly fates: readonly FateClaim[];
 }
 
@@ -42,7 +42,11 @@ const isNewLoss = ({ request, result }: FateClaim, before: FateClaim | undefined
 };
 
 /** Returns the losses from an event up to the moment shown. */
-export const findLosses = (run: Run, phases: Phases<never>, fromEvent: number): readonly Loss[] => {
+export const findLosses = (
+  run: Run,
+  phases: Phases<never>,
+  fromEvent: number,
+): readonly WriteLossEvent[] => {
   const histories = complete(followResults(run, phases, run.eventCount));
   const losses = [...histories.values()].flatMap((changes) =>
     changes.filter(
@@ -58,7 +62,7 @@ export const findLosses = (run: Run, phases: Phases<never>, fromEvent: number): 
   ).flatMap((group) => {
     const fates = group.map(({ fate }) => fate);
     return group.slice(0, 1).map(
-      ({ atMicros, event }): Loss => ({
+      ({ atMicros, event }): WriteLossEvent => ({
         fates,
         stop: {
           ...PLAIN_STOP,
@@ -74,7 +78,7 @@ export const findLosses = (run: Run, phases: Phases<never>, fromEvent: number): 
 };
 
 /** Returns the protocol's report of a split brain at the moment shown, if there is one. */
-export const findSplitBrain = (run: Run, phases: Phases<never>): Claim | null => {
+export const findSplitBrain = (run: Run, phases: Phases<never>): CaptionClaim | null => {
   const { protocol, world } = run;
   const leaders = world.nodeIds.filter(isServerId).filter((id) => {
     const { state, status } = world.node(id);

@@ -1,16 +1,16 @@
 import type { Lookahead } from '../lookahead/lookahead.ts';
-import type { Claim } from '../model/claim.ts';
+import type { CaptionClaim } from '../model/claim.ts';
 import { holdsIn } from '../model/evidence.ts';
 import { harmOf } from '../model/harm.ts';
-import type { Stop } from '../model/stop.ts';
+import type { NarrationStop } from '../model/stop.ts';
 
 /** The facts about an action that its ending (the last stop after it) needs. */
-export interface ActionContext {
+export interface EndingActionContext {
   /** The first stop after the action, whose caption describes the action itself. */
-  readonly firstStop: Stop | undefined;
+  readonly firstStop: NarrationStop | undefined;
   /** True if no step follows the action's own stop. */
   readonly isQuiet: boolean;
-  readonly earlierCondition: Claim | null;
+  readonly earlierCondition: CaptionClaim | null;
 }
 
 /**
@@ -20,10 +20,10 @@ export interface ActionContext {
  * that writes have stopped.
  */
 export const describeLostAbility = (
-  { earlierCondition: earlier, isQuiet, firstStop: fault }: ActionContext,
+  { earlierCondition: earlier, isQuiet, firstStop: fault }: EndingActionContext,
   { log: { protocol, scenario }, world }: Lookahead,
-  others: readonly Claim[],
-): readonly Claim[] => {
+  others: readonly CaptionClaim[],
+): readonly CaptionClaim[] => {
   const evidence = fault?.claim?.evidence;
   const text = fault?.action?.consequence;
   if (fault?.kind !== 'fault' || evidence?.kind !== 'ability' || !text) return [];

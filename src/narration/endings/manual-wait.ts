@@ -1,7 +1,7 @@
 import { formatServers } from '../../kit/presentation/words.ts';
 import type { ClusterView } from '../../sim/protocol/phases.ts';
 import { isManualWait } from '../../sim/scenario/manual-timeouts.ts';
-import type { Claim } from '../model/claim.ts';
+import type { CaptionClaim } from '../model/claim.ts';
 import { harmOf } from '../model/harm.ts';
 
 /**
@@ -9,10 +9,10 @@ import { harmOf } from '../model/harm.ts';
  * fire a timeout. The protocol's own explanation would assume that its timeouts had fired.
  */
 export const withManualWait = (
-  condition: Claim,
+  condition: CaptionClaim,
   { running, world }: ClusterView<never>,
-  failure: Claim | null,
-): Claim => {
+  failure: CaptionClaim | null,
+): CaptionClaim => {
   if (harmOf(condition) !== 'blocked') return condition;
   const timers = running.flatMap(({ id }) =>
     world

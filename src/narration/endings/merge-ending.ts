@@ -1,5 +1,5 @@
 import type { Run } from '../../sim/run/run.ts';
-import { MIN_GAP_MICROS, type Stop } from '../model/stop.ts';
+import { MIN_GAP_MICROS, type NarrationStop } from '../model/stop.ts';
 import { joinSubjects } from '../model/subjects.ts';
 import { headlineOf, isFutile } from './headline.ts';
 
@@ -8,7 +8,10 @@ import { headlineOf, isFutile } from './headline.ts';
  * of the change if an action or the run's end comes first, or if the run stands at that very time, as it can after
  * opening a link.
  */
-const withoutWait = ({ nowMicros, scenario: { script, untilMicros } }: Run, stop: Stop): Stop => {
+const withoutWait = (
+  { nowMicros, scenario: { script, untilMicros } }: Run,
+  stop: NarrationStop,
+): NarrationStop => {
   const { atMicros, changedAtMicros } = stop;
   if (changedAtMicros === undefined) return stop;
   const isCutShort =
@@ -23,7 +26,10 @@ const withoutWait = ({ nowMicros, scenario: { script, untilMicros } }: Run, stop
  * does not pause twice on the same view. An action, a message's arrival, a violation and an experiment's answer keep
  * their own stops. So do the steps of a `processEvent` action, since they are its whole result.
  */
-export const mergeEnding = (run: Run, planned: readonly Stop[]): readonly Stop[] => {
+export const mergeEnding = (
+  run: Run,
+  planned: readonly NarrationStop[],
+): readonly NarrationStop[] => {
   const { scenario } = run;
   const stops = planned.map((stop) => withoutWait(run, stop));
   const index = stops.findIndex(({ ending }) => ending);
@@ -49,7 +55,7 @@ export const mergeEnding = (run: Run, planned: readonly Stop[]): readonly Stop[]
   const isStep = (step.beganAtMicros ?? step.claim ?? step.retry) !== undefined;
   if (!isStill || !isStep) return stops;
   const { kind, node, proof } = ending.proof ? ending : step;
-  const merged: Stop = {
+  const merged: NarrationStop = {
     ...ending,
     kind,
     node,

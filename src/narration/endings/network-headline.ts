@@ -1,19 +1,19 @@
-import { type Claim, firstSentenceOf, isAllClear } from '../model/claim.ts';
+import { type CaptionClaim, firstSentenceOf, isAllClear } from '../model/claim.ts';
 import { harmOf, isGrave, selectResult } from '../model/harm.ts';
-import { HEADLINE_CHARACTERS, type Stop } from '../model/stop.ts';
+import { HEADLINE_CHARACTERS, type NarrationStop } from '../model/stop.ts';
 
 /**
  * Returns the sentence that states a claim's fact. A write at risk gets its full text, because its first sentence says
  * only that it was stored.
  */
-const factOf = (claim: Claim): string =>
+const factOf = (claim: CaptionClaim): string =>
   harmOf(claim) === 'at-risk' ? (claim.brief ?? claim.text) : firstSentenceOf(claim);
 
 /**
  * Describes a request that did not succeed. If its client gave up, that is added, because the first sentence may say
  * only that the request took effect.
  */
-const describeFailure = (fate: Claim): string => {
+const describeFailure = (fate: CaptionClaim): string => {
   const { mentionsReply, request, source, text } = fate;
   if (request?.outcome !== 'unknown' || source !== 'fate') return factOf(fate);
   return mentionsReply
@@ -25,7 +25,10 @@ const describeFailure = (fate: Claim): string => {
  * Returns the sentences that give an action's result on a lossy or slow network, to be followed by the network's
  * reason. A failed request comes first, and damage is never left out.
  */
-export const describeNetworkResult = ({ ending, lastStep }: Stop<'ending'>): readonly string[] => {
+export const describeNetworkResult = ({
+  ending,
+  lastStep,
+}: NarrationStop<'ending'>): readonly string[] => {
   const { claims, fate } = selectResult(ending.claims.filter((claim) => !isAllClear(claim)));
   const damage = claims.find((claim) => harmOf(claim) === 'damage');
   const broken = ending.violation ?? (damage && factOf(damage));

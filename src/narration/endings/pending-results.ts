@@ -5,7 +5,7 @@
 import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { lacksOlderLog, readOlderLog } from '../lookahead/older-log.ts';
-import type { Task } from '../lookahead/task.ts';
+import type { InterruptibleTask } from '../lookahead/task.ts';
 import { outcomeLogOf } from '../outcomes/run-outcomes.ts';
 import { countFollowedEvents, followResults, resultsOf } from './result-history.ts';
 
@@ -18,7 +18,7 @@ const MAX_UNREAD = 24;
 interface Backlog {
   readonly eventCount: number;
   readonly revision: number;
-  steps: Task<void> | null;
+  steps: InterruptibleTask<void> | null;
 }
 
 const backlogs = new WeakMap<Run, Backlog>();
@@ -33,7 +33,7 @@ const isFarBehind = (run: Run): boolean => {
   return actions.length + requests.length > MAX_UNREAD;
 };
 
-function* catchUp(run: Run, phases: Phases<never>, backlog: Backlog): Task<void> {
+function* catchUp(run: Run, phases: Phases<never>, backlog: Backlog): InterruptibleTask<void> {
   try {
     yield* followResults(run, phases, backlog.eventCount);
     yield* readOlderLog(run, outcomeLogOf(run));
@@ -45,7 +45,10 @@ function* catchUp(run: Run, phases: Phases<never>, backlog: Backlog): Task<void>
 }
 
 /** Returns a task that finishes computing the results at the moment shown, or null if they can be read at once. */
-export const pendingResultsOf = (run: Run, phases: Phases<never>): Task<void> | null => {
+export const pendingResultsOf = (
+  run: Run,
+  phases: Phases<never>,
+): InterruptibleTask<void> | null => {
   const { eventCount } = run;
   const { revision } = run.records;
   const known = backlogs.get(run);

@@ -4,7 +4,7 @@ import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { createRunJudge, indexDurability } from '../lookahead/durability.ts';
 import { MAX_PAST_EVENTS, retainEvents, retainedSoFar } from '../lookahead/retained-events.ts';
-import { complete, type Task } from '../lookahead/task.ts';
+import { complete, type InterruptibleTask } from '../lookahead/task.ts';
 import type { FateClaim } from '../model/claim.ts';
 import { hasWorkload } from '../outcomes/run-outcomes.ts';
 import {
@@ -55,7 +55,7 @@ export function* followResults(
   run: Run,
   phases: Phases<never>,
   eventCount: number,
-): Task<ReadonlyMap<OperationId, readonly FoundChange[]>> {
+): InterruptibleTask<ReadonlyMap<OperationId, readonly FoundChange[]>> {
   yield* indexDurability(run, eventCount);
   const events = yield* retainEvents(run, eventCount);
   const [known, inheritance] = [logs.get(run), inheritances.get(run)];

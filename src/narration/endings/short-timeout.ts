@@ -1,6 +1,6 @@
 import { shortTimeoutsOf } from '../../scenario/timeout-notices.ts';
 import type { Run } from '../../sim/run/run.ts';
-import type { Claim } from '../model/claim.ts';
+import type { CaptionClaim } from '../model/claim.ts';
 import { needsScaling } from '../setup/timeouts.ts';
 
 /**
@@ -10,7 +10,7 @@ import { needsScaling } from '../setup/timeouts.ts';
 export const describeShortTimeout = (
   { protocol, scenario }: Run,
   hasFault: boolean,
-): readonly Claim[] =>
+): readonly CaptionClaim[] =>
   shortTimeoutsOf(protocol, scenario)
     .slice(0, 1)
     .map(({ fact }) => ({

@@ -1,6 +1,6 @@
 import { isRead } from '../../sim/clients/operation.ts';
-import type { Claim, FateClaim } from '../model/claim.ts';
-import type { Stop } from '../model/stop.ts';
+import type { CaptionClaim, FateClaim } from '../model/claim.ts';
+import type { NarrationStop } from '../model/stop.ts';
 import { omittedFrom } from './headline.ts';
 import { fatesAt } from './rows.ts';
 
@@ -11,14 +11,14 @@ export interface SpokenRest {
   readonly fates: readonly FateClaim[];
 }
 
-const isAboutWrite = ({ request }: Claim): boolean =>
+const isAboutWrite = ({ request }: CaptionClaim): boolean =>
   request !== undefined && !isRead(request.operation.kind);
 
 /**
  * Returns what a stop's shortened caption leaves out, giving each request's result only once. If the caption is a recap
  * after a heal, it already covers every write.
  */
-export const spokenRestOf = (stop: Stop): SpokenRest => {
+export const spokenRestOf = (stop: NarrationStop): SpokenRest => {
   const { claims = [], recap } = stop.ending ?? {};
   const recapped = recap ? [stop.lastStep ?? [], claims.filter(isAboutWrite)].flat() : [];
   return {

@@ -10,11 +10,11 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
 import { sentencesOf } from '../../text/prose.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
-import type { Claim } from '../model/claim.ts';
-import type { Stop } from '../model/stop.ts';
+import type { CaptionClaim } from '../model/claim.ts';
+import type { NarrationStop } from '../model/stop.ts';
 
 /** A server that is not down, and whose description says that it leads. */
-export interface Leader {
+export interface UserProtocolLeader {
   readonly id: NodeId;
   /** The name of the leader's role in the user's file, in lower case: `primary`. */
   readonly role: string;
@@ -26,14 +26,18 @@ export interface Leader {
 export const listUserLeaders = (
   protocol: Protocol,
   { servers, world }: ClusterView,
-): readonly Leader[] =>
+): readonly UserProtocolLeader[] =>
   (isUserProtocol(protocol) ? servers : []).flatMap(({ id, status }) => {
     if (status === 'down') return [];
     const { epoch, leads, role } = descriptionOf(protocol, world.node(id).state);
     return leads ? { id, epoch, role: role.toLowerCase(), isPaused: status === 'paused' } : [];
   });
 
-const claimLeaders = (kind: string, leaders: readonly Leader[], text: string): Claim => ({
+const claimLeaders = (
+  kind: string,
+  leaders: readonly UserProtocolLeader[],
+  text: string,
+): CaptionClaim => ({
   source: 'plain',
   kind,
   nodes: leaders.map(({ id }) => id),
@@ -41,7 +45,7 @@ const claimLeaders = (kind: string, leaders: readonly Leader[], text: string): C
 });
 
 /** Describes leaders that have not stepped down: "n3 still acts as leader of term 1." */
-const describeRemaining = (protocol: Protocol, leaders: readonly Leader[]): string => {
+const describeRemaining = (protocol: Protocol, leaders: readonly UserProtocolLeader[]): string => {
   const clauses = leaders.map(({ epoch, id, isPaused, role }) => {
     const title = epoch === null ? role : `${role} of ${protocol.epochWord} ${epoch}`;
     return isPaused ? `${id} was paused as ${title}` : `${id} still acts as ${title}`;
@@ -55,9 +59,9 @@ const describeRemaining = (protocol: Protocol, leaders: readonly Leader[]): stri
  */
 export const describeLeaderChange = (
   protocol: Protocol,
-  before: readonly Leader[],
+  before: readonly UserProtocolLeader[],
   cluster: ClusterView,
-): readonly Claim[] => {
+): readonly CaptionClaim[] => {
   const leaders = listUserLeaders(protocol, cluster);
   const remaining = leaders.filter(({ epoch, id }) =>
     before.some((each) => each.id === id && each.epoch === epoch),
@@ -86,7 +90,7 @@ export const describeLeaderChange = (
  * In an ending (the last stop after an action), replaces the sentence about a new leader with the first sentence of its
  * election's caption, if there is one. That sentence also names the voters.
  */
-export const recallElection = (stops: readonly Stop[]): readonly Stop[] =>
+export const recallElection = (stops: readonly NarrationStop[]): readonly NarrationStop[] =>
   stops.map((stop, index) => {
     if (stop.type !== 'ending') return stop;
     const claim = stop.ending.claims.find(

@@ -16,16 +16,16 @@ import { conditionOf, fatesOf, plainCondition } from '../endings/fates.ts';
 import { createRunJudge } from '../lookahead/durability.ts';
 import { haltClaimOf } from '../lookahead/halt.ts';
 import { horizonOf, viewOf } from '../lookahead/lookahead.ts';
-import { advanceInSteps, complete, type Task } from '../lookahead/task.ts';
+import { advanceInSteps, complete, type InterruptibleTask } from '../lookahead/task.ts';
 import { createShadow } from '../messages/shadow.ts';
-import type { Claim, FateClaim } from '../model/claim.ts';
+import type { CaptionClaim, FateClaim } from '../model/claim.ts';
 import { harmOf } from '../model/harm.ts';
 import {
   type Episode,
   FLIGHT_SHARE,
   MIN_GAP_MICROS,
+  type NarrationStop,
   PLAIN_STOP,
-  type Stop,
 } from '../model/stop.ts';
 import { joinSubjects, subjectOfClaim } from '../model/subjects.ts';
 import { OutcomeLog } from '../outcomes/outcome-log.ts';
@@ -68,7 +68,7 @@ function* replay(shown: Run, phases: Phases<never>) {
 }
 
 /** Returns a stop (a captioned moment) for the first violation of a safety requirement in a run, if there is one. */
-const findViolation = (run: Run): Stop<'outcome'> | undefined => {
+const findViolation = (run: Run): NarrationStop<'outcome'> | undefined => {
   const failure = findFailure(run);
   if (failure?.kind !== 'unsafe') return undefined;
   const { atMicros } = failure;
@@ -83,7 +83,7 @@ const findViolation = (run: Run): Stop<'outcome'> | undefined => {
   };
 };
 
-const describeOpening = ({ firstEventCount, protocol, scenario }: Run): Stop => {
+const describeOpening = ({ firstEventCount, protocol, scenario }: Run): NarrationStop => {
   const changes = changesOf(protocol, scenario).map(
     ({ blank, formula }) => `“${blank.title}” is now “${formula}” instead of “${blank.original}”`,
   );
@@ -95,7 +95,7 @@ const describeOpening = ({ firstEventCount, protocol, scenario }: Run): Stop => 
  * Creates one stop from a group of clauses. Its time is slightly after the last clause, so that the messages sent are
  * visibly in flight, but that delay does not pass `limitMicros`.
  */
-const toStop = (run: Run, clauses: readonly Clause[], limitMicros: Micros): Stop => {
+const toStop = (run: Run, clauses: readonly Clause[], limitMicros: Micros): NarrationStop => {
   const { atMicros: lastMicros = 0, subject } = clauses.at(-1) ?? {};
   const turningPoint = findTurningPoint(clauses);
   const flightMicros = turningPoint ? 0 : Math.floor(FLIGHT_SHARE * delayOf(run.scenario));
@@ -120,7 +120,7 @@ const toStop = (run: Run, clauses: readonly Clause[], limitMicros: Micros): Stop
  * Marks a successful read as inconsistent if its reply is what violates a requirement, even though the read looks
  * correct by itself.
  */
-const blameRead = (fate: FateClaim, violation: Stop | undefined): FateClaim => {
+const blameRead = (fate: FateClaim, violation: NarrationStop | undefined): FateClaim => {
   const { completedAtMicros, operation, outcome } = fate.request;
   const isCause =
     isRead(operation.kind) && outcome === 'ok' && completedAtMicros === violation?.atMicros;
@@ -140,9 +140,9 @@ const blameRead = (fate: FateClaim, violation: Stop | undefined): FateClaim => {
 const describeEnding = (
   run: Run,
   phases: Phases<never>,
-  violation: Stop | undefined,
-  verdicts: readonly Claim[],
-): Stop<'ending'> => {
+  violation: NarrationStop | undefined,
+  verdicts: readonly CaptionClaim[],
+): NarrationStop<'ending'> => {
   const { eventCount, nowMicros, operations, protocol, world } = run;
   const start = { firstActedAtMicros: 0, firstActionEvent: 0, fromMicros: 0 };
   const cluster = viewOf(
@@ -181,7 +181,7 @@ const describeEnding = (
   };
 };
 
-function* computeAccount(shown: Run, phases: Phases<never>): Task<Episode> {
+function* computeAccount(shown: Run, phases: Phases<never>): InterruptibleTask<Episode> {
   const { halt, log, pairs, records, run } = yield* replay(shown, phases);
   const { firstEventCount, interventions, operations, protocol, scenario } = run;
   // If an error halted the run, stop one microsecond earlier, since the events of that instant are incomplete.
@@ -263,7 +263,7 @@ function* computeAccount(shown: Run, phases: Phases<never>): Task<Episode> {
  */
 export const createAccountSource = (phases: Phases<never>): Episodes => {
   const cache = new WeakMap<Scenario, Episode>();
-  function* prepareEpisode(run: Run): Task<Episode> {
+  function* prepareEpisode(run: Run): InterruptibleTask<Episode> {
     const { scenario } = run;
     const account = cache.get(scenario) ?? (yield* computeAccount(run, phases));
     if (!cache.has(scenario)) cache.set(scenario, account);

@@ -1,20 +1,23 @@
 import { toSentence } from '../../kit/presentation/words.ts';
 import { inNodeOrder } from '../../kit/replica/quorum.ts';
-import type { Subject } from '../../scenario/stories/subject.ts';
+import type { StopSubject } from '../../scenario/stories/subject.ts';
 import type { ClusterView, Phases } from '../../sim/protocol/phases.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { RecordedNote } from '../lookahead/notes.ts';
 import type { Outcome } from '../model/outcome.ts';
 import type { Proof } from '../model/proof.ts';
-import { PLAIN_STOP, type Stop } from '../model/stop.ts';
+import { type NarrationStop, PLAIN_STOP } from '../model/stop.ts';
 import { joinSubjects, messagesOfStep, subjectOfNote } from '../model/subjects.ts';
-import type { Occurrence } from '../phases/occurrences.ts';
+import type { PhaseOccurrence } from '../phases/occurrences.ts';
 import { wordWithDisks } from '../phases/pending-steps.ts';
 
-const proofOf = ({ notes }: Occurrence, { log }: Lookahead): Proof | undefined =>
+const proofOf = ({ notes }: PhaseOccurrence, { log }: Lookahead): Proof | undefined =>
   notes.flatMap(({ record }) => log.proofs.get(record.index) ?? []).at(-1);
 
-const subjectOf = ({ notes }: Occurrence, { log, records, requests }: Lookahead): Subject => {
+const subjectOf = (
+  { notes }: PhaseOccurrence,
+  { log, records, requests }: Lookahead,
+): StopSubject => {
   const steps = notes.map(({ record }) => record);
   const writes = records.filter(
     ({ cause, kind }) => kind === 'diskDone' && steps.some(({ index }) => index === cause),
@@ -39,11 +42,11 @@ const toStep = (notes: readonly RecordedNote[], last: RecordedNote) => ({
  * if the phase has no text for it.
  */
 export const describeOccurrence = (
-  one: Occurrence,
+  one: PhaseOccurrence,
   phases: Phases<never>,
   cluster: ClusterView<never>,
   lookahead: Lookahead,
-): Stop | null => {
+): NarrationStop | null => {
   const { id, last, notes, phase } = one;
   const { effect, node } = last;
   const word = (told: readonly RecordedNote[], final = told.at(-1)): string | null => {

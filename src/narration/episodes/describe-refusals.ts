@@ -2,7 +2,7 @@ import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { ClusterView, Phases } from '../../sim/protocol/phases.ts';
 import { type Lookahead, viewOf } from '../lookahead/lookahead.ts';
 import { isMootRefusal } from '../phases/election-steps.ts';
-import { createClassifier, type Occurrence } from '../phases/occurrences.ts';
+import { createClassifier, type PhaseOccurrence } from '../phases/occurrences.ts';
 import { describeOccurrence } from './describe-occurrence.ts';
 
 /**
@@ -47,6 +47,6 @@ export const describeRefusals = (
   const [first = last, ...others] = refusals.flatMap((each) =>
     each.id === id && each.subject === subject ? each.note : [],
   );
-  const occurrence: Occurrence = { id, phase, subject, notes: [first, ...others], last };
+  const occurrence: PhaseOccurrence = { id, phase, subject, notes: [first, ...others], last };
   return describeOccurrence(occurrence, phases, viewByHand(lookahead), lookahead)?.text;
 };

@@ -1,5 +1,5 @@
 import { isPlaced } from '../../sim/scenario/regions.ts';
-import type { Task } from '../lookahead/task.ts';
+import type { InterruptibleTask } from '../lookahead/task.ts';
 import {
   followsBadNetwork,
   withLateMessages,
@@ -11,8 +11,8 @@ import {
 } from '../message-faults/message-fault-stops.ts';
 import { hasMessageFaultStops } from '../message-faults/message-faults.ts';
 import { type ElectionFold, foldElections } from '../message-faults/repeated-elections.ts';
-import type { Stop } from '../model/stop.ts';
-import { findOccurrences, type Occurrence } from '../phases/occurrences.ts';
+import type { NarrationStop } from '../model/stop.ts';
+import { findOccurrences, type PhaseOccurrence } from '../phases/occurrences.ts';
 import { findRetryStops } from '../phases/retries.ts';
 import type { TransitionFinder } from '../phases/transitions.ts';
 
@@ -20,7 +20,7 @@ import type { EpisodeContext, LookaheadContext } from './context.ts';
 
 /** The occurrences of the protocol's phases in a lookahead. */
 export interface Steps {
-  readonly occurrences: readonly Occurrence[];
+  readonly occurrences: readonly PhaseOccurrence[];
   readonly fold: ElectionFold;
   readonly narrated: ReturnType<typeof findOccurrences>['events'];
   readonly recurring: ReturnType<typeof findOccurrences>['recurring'];
@@ -47,26 +47,26 @@ export const findSteps = (
 
 /** What happens in a lookahead besides the protocol's phases. */
 export interface Incidents {
-  readonly retries: readonly Stop[];
+  readonly retries: readonly NarrationStop[];
   readonly transitions:
-    | (ReturnType<TransitionFinder> extends Task<infer Found> ? Found : never)
+    | (ReturnType<TransitionFinder> extends InterruptibleTask<infer Found> ? Found : never)
     | undefined;
   readonly search: ReturnType<typeof beginMessageFaultSearch>;
   /**
    * The stop for the first message fault on a lossy or slow network. The list is empty if it gets no stop of its own.
    */
-  readonly messageFaults: readonly Stop[];
+  readonly messageFaults: readonly NarrationStop[];
   /** The same first message fault, even if it gets no stop of its own. */
-  readonly cause: Stop | null | undefined;
+  readonly cause: NarrationStop | null | undefined;
 }
 
 /** Finds the clients' retries, the changes of state in a user's machine, and the effects of lost or late messages. */
 export function* findIncidents(
   { lookahead, run }: LookaheadContext,
-  occurrences: readonly Occurrence[],
+  occurrences: readonly PhaseOccurrence[],
   firstEvent: number,
   findTransitions: EpisodeContext['findTransitions'],
-): Task<Incidents> {
+): InterruptibleTask<Incidents> {
   const retries = findRetryStops(lookahead);
   const transitions = findTransitions && (yield* findTransitions(run, lookahead, firstEvent));
   const search = beginMessageFaultSearch(run, lookahead);

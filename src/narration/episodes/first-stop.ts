@@ -5,7 +5,7 @@ import { outgoingMessages } from '../cluster/broadcast.ts';
 import { withoutRoutine } from '../cluster/routine-messages.ts';
 import { withTurn } from '../endings/ending-caption.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
-import { PLAIN_STOP, type Stop } from '../model/stop.ts';
+import { type NarrationStop, PLAIN_STOP } from '../model/stop.ts';
 import { joinSubjects } from '../model/subjects.ts';
 import type { OutcomeLog } from '../outcomes/outcome-log.ts';
 import { describeInterruption } from '../phases/interruption.ts';
@@ -23,7 +23,7 @@ export const actionStops = (
   firstEvent: number,
   log: OutcomeLog,
   world: WorldView,
-): readonly Stop[] => {
+): readonly NarrationStop[] => {
   // Filter by time, because a lookahead's log also has the later moment at which a scripted action finds its message.
   const actions = log.outcomes.filter(
     ({ action, atMicros, event }) => action && event >= firstEvent && atMicros <= world.nowMicros,
@@ -72,7 +72,7 @@ export const firstStopOfEpisode = (
   run: Run,
   lookahead: Lookahead,
   { firstAction, progress }: EpisodeContext,
-): readonly Stop[] => {
+): readonly NarrationStop[] => {
   const { fromEvent, fromMicros, log } = lookahead;
   const action = actionStops(run, firstAction?.index ?? 0, log, lookahead.world);
   if (!progress?.scene) return action;

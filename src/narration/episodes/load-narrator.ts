@@ -1,6 +1,6 @@
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
-import type { Stop } from '../model/stop.ts';
+import type { NarrationStop } from '../model/stop.ts';
 import { accountSources, cachedNarrator, type Narrator } from '../stops/narrator.ts';
 
 /**
@@ -27,7 +27,7 @@ export const loadNarrator = async (protocol: Protocol): Promise<Narrator> => {
  * Returns the ending (the final stop) that follows the last action so far, even in a story. It may lie after the end of
  * the run.
  */
-export const endingOf = async (run: Run): Promise<Stop | undefined> => {
+export const endingOf = async (run: Run): Promise<NarrationStop | undefined> => {
   const action = run.interventions.findLast(({ index }) => index < run.eventCount);
   const { episodeFrom } = await loadNarrator(run.protocol);
   return episodeFrom(run, action ? action.index + 1 : run.firstEventCount).stops.at(-1);

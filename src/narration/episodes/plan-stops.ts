@@ -4,10 +4,10 @@ import type { CommonStop, Phases } from '../../sim/protocol/phases.ts';
 import type { InterventionRecord } from '../../sim/run/record.ts';
 import { causesOf } from '../lookahead/causes.ts';
 import { type Lookahead, viewOf } from '../lookahead/lookahead.ts';
-import type { Task } from '../lookahead/task.ts';
+import type { InterruptibleTask } from '../lookahead/task.ts';
 import { joinArrival } from '../messages/arrivals.ts';
-import { FLIGHT_SHARE, MIN_GAP_MICROS, type Stop } from '../model/stop.ts';
-import type { Occurrence } from '../phases/occurrences.ts';
+import { FLIGHT_SHARE, MIN_GAP_MICROS, type NarrationStop } from '../model/stop.ts';
+import type { PhaseOccurrence } from '../phases/occurrences.ts';
 import { withPendingSteps } from '../phases/pending-steps.ts';
 import { isPassingWait } from '../phases/retries.ts';
 import { scheduleArrivals } from '../phases/schedule-arrivals.ts';
@@ -38,7 +38,7 @@ const UNDECLARED_STOPS: readonly string[] = [
 
 /** An occurrence of a phase, and the time of its stop. */
 interface Scheduled {
-  readonly one: Occurrence;
+  readonly one: PhaseOccurrence;
   readonly atMicros: Micros;
 }
 
@@ -51,8 +51,8 @@ export const nextActionOf = ({ records }: Lookahead) =>
  * the next step comes first.
  */
 const stopTimeOf = (
-  one: Occurrence,
-  next: Occurrence | undefined,
+  one: PhaseOccurrence,
+  next: PhaseOccurrence | undefined,
   lookahead: Lookahead,
 ): Micros => {
   const { record } = one.last;
@@ -74,7 +74,7 @@ const stopTimeOf = (
 
 /** Gives each occurrence the time of its stop, keeping their order. */
 const scheduleStops = (
-  occurrences: readonly Occurrence[],
+  occurrences: readonly PhaseOccurrence[],
   lookahead: Lookahead,
 ): readonly Scheduled[] => {
   const planned: Scheduled[] = [];
@@ -100,10 +100,10 @@ const scheduleStops = (
  * later step could otherwise be shown first.
  */
 const afterItsCauses = (
-  stop: Stop,
+  stop: NarrationStop,
   scheduled: readonly Scheduled[],
   lookahead: Lookahead,
-): Stop => {
+): NarrationStop => {
   const chain = causesOf(stop.event, lookahead);
   const before = scheduled.filter(
     ({ one }) =>
@@ -123,7 +123,7 @@ const commonStopsOf = (
   phases: Phases<never>,
   { log }: Lookahead,
   afterMicros: Micros,
-): readonly Stop[] => {
+): readonly NarrationStop[] => {
   const kinds: readonly string[] =
     phases.commonStops ?? (phases.stops ? COMMON_STOPS : UNDECLARED_STOPS);
   return log.outcomes.filter(
@@ -156,7 +156,7 @@ export const planStops = (
     transitions,
   }: Pick<Incidents, 'messageFaults' | 'retries' | 'transitions'>,
   { afterMicros, firstEvent, recovery, untoldActions }: PlanStart,
-): readonly (Scheduled | Stop)[] => {
+): readonly (Scheduled | NarrationStop)[] => {
   const scheduled = scheduleStops(occurrences, lookahead);
   const derived = [
     ...findRecoveryStops(recovery, lookahead, narrated),
@@ -192,7 +192,7 @@ const contentOf = ({
   phase,
   text,
   type,
-}: Stop): unknown =>
+}: NarrationStop): unknown =>
   phase
     ? [phase.id, claim?.facts ?? [phase.step.nodes, phase.step.data, phase.subject]]
     : (claim?.evidence ?? [
@@ -205,7 +205,7 @@ const contentOf = ({
  * Whether a planned stop would be false if another stop pushed it to `atMicros`. A stop with a claim is known to be
  * true only at its own time.
  */
-const isOutdatedAt = (each: Scheduled | Stop, atMicros: Micros): boolean =>
+const isOutdatedAt = (each: Scheduled | NarrationStop, atMicros: Micros): boolean =>
   'one' in each
     ? atMicros >= (each.one.outdatedAtMicros ?? Number.POSITIVE_INFINITY)
     : 'claim' in each && atMicros > each.atMicros;
@@ -220,10 +220,10 @@ const advanceTo = (lookahead: Lookahead, atMicros: Micros): void => {
 
 /** Adds a stop unless it repeats another. An arrival and the step that it causes become one. */
 const withStop = (
-  stops: readonly Stop[],
-  stop: Stop,
+  stops: readonly NarrationStop[],
+  stop: NarrationStop,
   stepEvent: number | null,
-): readonly Stop[] => {
+): readonly NarrationStop[] => {
   if (stops.some((other) => isSameValue(contentOf(other), contentOf(stop)))) return stops;
   const previous = stops.at(-1);
   return previous?.type === 'arrival' && previous.event === stepEvent
@@ -237,11 +237,11 @@ const withStop = (
  */
 export function* wordStops(
   { lookahead, phases }: LookaheadContext,
-  firstStop: readonly Stop[],
-  planned: readonly (Scheduled | Stop)[],
+  firstStop: readonly NarrationStop[],
+  planned: readonly (Scheduled | NarrationStop)[],
   recurring: Steps['recurring'],
   untilMicros: Micros,
-): Task<readonly Stop[]> {
+): InterruptibleTask<readonly NarrationStop[]> {
   let stops = firstStop;
   for (const each of planned) {
     yield;

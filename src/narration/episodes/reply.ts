@@ -4,7 +4,7 @@ import { type NodeId, operationIdOf } from '../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { isUpdate } from '../cluster/updates.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
-import type { Claim } from '../model/claim.ts';
+import type { CaptionClaim } from '../model/claim.ts';
 import { harmOf } from '../model/harm.ts';
 
 /**
@@ -45,7 +45,7 @@ const listAnswerers = ({ client, id }: OperationRecord, records: readonly EventR
  * undefined unless the `claims` report just that write's success.
  */
 export const describeReply = (
-  claims: readonly Claim[],
+  claims: readonly CaptionClaim[],
   { fromEvent, log, records }: Lookahead,
 ): string | undefined => {
   const [fate, other] = claims.filter(({ request }) => request);

@@ -12,7 +12,7 @@ import { type Counterparts, findCounterparts } from '../replay/counterparts.ts';
 import { rolesOf } from '../replay/roles.ts';
 import { readStep } from '../replay/step.ts';
 import { takeSteps } from '../replay/take-steps.ts';
-import { type Difference, differencesOf } from '../setup/differences.ts';
+import { differencesOf, type SettingDifference } from '../setup/differences.ts';
 import { changeSetup, setupOf } from '../setup/setup.ts';
 import { describeInterventionIn } from '../text/interventions.ts';
 import { linkGroupText } from '../text/link-group.ts';
@@ -38,7 +38,7 @@ const MAX_SCENE_ACTIONS = 4;
 /** Whether an experiment declares that it needs its own value of the setting that differs. */
 export const isRequired = (
   { needs = [], parameters = {}, placement }: FreePlayExperiment,
-  { id }: Difference,
+  { id }: SettingDifference,
 ): boolean =>
   id in parameters ||
   needs.includes(id) ||
@@ -135,7 +135,7 @@ const adaptByRole = (
   protocol: Protocol,
   experiment: FreePlayExperiment,
   setup: Scenario,
-  differences: readonly Difference[],
+  differences: readonly SettingDifference[],
 ): AdaptedExperiment | null => {
   const original = openSetup(protocol, ownSetupOf(protocol, experiment));
   const run = openSetup(protocol, setup);

@@ -7,7 +7,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { changePlacedSetup } from '../setup/change-placement.ts';
-import { type Difference, differencesOf } from '../setup/differences.ts';
+import { differencesOf, type SettingDifference } from '../setup/differences.ts';
 import { setupOf } from '../setup/setup.ts';
 import { type AdaptedExperiment, adaptExperiment, isRequired } from './adapt.ts';
 import { ownSetupOf, setUpExperiment } from './set-up.ts';
@@ -19,9 +19,9 @@ interface ExperimentPlan {
    * The settings that the user chose, and that the experiment must override. Each `basePhrase` describes the value that
    * the experiment needs.
    */
-  readonly needs: readonly Difference[];
+  readonly needs: readonly SettingDifference[];
   /** All settings that change, including defaults that the experiment replaces. */
-  readonly changed: readonly Difference[];
+  readonly changed: readonly SettingDifference[];
 }
 
 /** Resets the settings in `ids` to their values in the `base` scenario. */
@@ -61,7 +61,7 @@ const adaptClosely = (
 ): AdaptedExperiment => {
   const own = ownSetupOf(protocol, experiment);
   const differences = differencesOf(protocol, setup, own);
-  const without = (some: readonly Difference[]): AdaptedExperiment | null =>
+  const without = (some: readonly SettingDifference[]): AdaptedExperiment | null =>
     adaptExperiment(
       protocol,
       experiment,
@@ -91,10 +91,10 @@ export const planExperiment = (
   const adapted = adaptClosely(protocol, experiment, setup);
   const planned = adapted.run.scenario;
   const system = setup.freePlay?.system;
-  const isChosenIn = (chosen: Scenario, { id }: Difference): boolean =>
+  const isChosenIn = (chosen: Scenario, { id }: SettingDifference): boolean =>
     differencesOf(protocol, chosen).some((each) => each.id === id);
   // A model of a real system, such as etcd, can depend on a value that is also the protocol's default.
-  const definesSystem = (difference: Difference): boolean =>
+  const definesSystem = (difference: SettingDifference): boolean =>
     difference.id in (findSystem(protocol.id, system)?.settings.parameters ?? {}) ||
     isChosenIn(systemSetupOf(protocol, system), difference);
   const needs = differencesOf(protocol, setup, planned).filter(

@@ -4,9 +4,9 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { currentLeader } from '../cluster/leader.ts';
 import { hasAwaitedTimeout } from './contacts.ts';
-import type { Failure } from './failure.ts';
+import type { RegionOrServerFailure } from './failure.ts';
 import {
-  type Entry,
+  type EntryServer,
   type FailureTrialSetup,
   fail,
   longestTrip,
@@ -26,7 +26,7 @@ export interface LastWrite {
   /** How long the write is known to take. */
   readonly writeMicros: Micros;
   /** The server to which the client sends the write. */
-  readonly entry: Entry;
+  readonly entry: EntryServer;
   /** If set, a run whose reply had to wait for a timeout is discarded, and this is called instead. */
   readonly onTimeout?: () => void;
 }
@@ -52,7 +52,7 @@ export const slowDown = (
  */
 const saveAndFail = (
   trialSetup: FailureTrialSetup,
-  failure: Failure,
+  failure: RegionOrServerFailure,
   { client, entry, key, onTimeout, writeMicros }: LastWrite,
   deaf: readonly NodeId[],
 ): Run | null => {
@@ -99,7 +99,7 @@ const saveAndFail = (
  */
 export function* listBadMoments(
   trialSetup: FailureTrialSetup,
-  failure: Failure,
+  failure: RegionOrServerFailure,
   write: LastWrite,
 ): Generator<Run> {
   const { leader, protocol, servers, stepMicros } = trialSetup;

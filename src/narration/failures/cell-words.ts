@@ -1,11 +1,11 @@
 import { capitalised } from '../../scenario/wording.ts';
 import type { Summary } from '../endings/fate-summary.ts';
 import {
-  type Failure,
   type FailureCell,
   type FailureHarm,
   formatLatency,
   isSameSpeed,
+  type RegionOrServerFailure,
   type Service,
   type Witness,
 } from './failure.ts';
@@ -32,7 +32,7 @@ const formatTimes = ({ readMicros, writeMicros }: Service): readonly string[] =>
   ...(readMicros === null ? [] : [`reads in ${formatLatency(readMicros)}`]),
 ];
 
-const formatUntil = (kind: Failure['kind'], { awaitsOperator }: Service): string => {
+const formatUntil = (kind: RegionOrServerFailure['kind'], { awaitsOperator }: Service): string => {
   if (kind === 'cut-off') return `until the heal${awaitsOperator ? ' or a promotion' : ''}`;
   return awaitsOperator ? 'until an operator promotes a backup' : '';
 };
@@ -41,7 +41,7 @@ const formatUntil = (kind: Failure['kind'], { awaitsOperator }: Service): string
  * Returns the text of a cell. Times are compared with `healthy`, the same client's cell in the row without a failure.
  */
 export const summariseCell = (
-  { kind }: Failure,
+  { kind }: RegionOrServerFailure,
   { harms, service }: FailureCell,
   healthy: FailureCell,
 ): CellSummary => {

@@ -17,7 +17,7 @@ import { descriptionOf } from '../cluster/descriptions.ts';
 import { traceWait } from '../waits/trace-wait.ts';
 import {
   ask,
-  type Entry,
+  type EntryServer,
   type FailureTrialSetup,
   latencyOf,
   listTargets,
@@ -85,7 +85,7 @@ export const hasAwaitedTimeout = (
   trialSetup: FailureTrialSetup,
   run: Run,
   request: OperationRecord,
-  usual?: Entry,
+  usual?: EntryServer,
 ): boolean => {
   // Use half the timeout as the limit, because a timeout runs from the last heartbeat, which came before the request.
   const limitMicros = trialSetup.timeoutMicros / 2 + 2 * (usual?.idleMicros ?? 0);
@@ -102,7 +102,7 @@ export const listEntries = (
   kind: 'put' | 'get',
   key: string,
   asked: 'nearest' | 'any' = 'nearest',
-): readonly Entry[] => {
+): readonly EntryServer[] => {
   const name = [client, kind, key, asked].join();
   const cached = trialSetup.entryCache.get(name);
   if (cached) return cached;
@@ -112,7 +112,7 @@ export const listEntries = (
     asked === 'any'
       ? selectAble(run, trialSetup.servers, operation)
       : listContacts(trialSetup, run, client, operation, trialSetup.servers);
-  const entries: Entry[] = [];
+  const entries: EntryServer[] = [];
   for (const contact of contacts) {
     const reply = ask(run, client, operation, trialSetup.patienceMicros, contact);
     if (!reply) break;
@@ -131,9 +131,9 @@ export const listEntries = (
 /** Like `selectDistinct`, for entries. The first leader is always kept. */
 export const selectDistinctEntries = (
   trialSetup: FailureTrialSetup,
-  entries: readonly Entry[],
+  entries: readonly EntryServer[],
   special: readonly NodeId[] = [],
-): readonly Entry[] => {
+): readonly EntryServer[] => {
   const servers = entries.map(({ server }) => server);
   const distinct = selectDistinct(trialSetup, servers, [trialSetup.leader, ...special]);
   return entries.filter(({ server }) => distinct.includes(server));

@@ -15,11 +15,11 @@ import { regionNameOf } from '../../sim/scenario/regions.ts';
 import { holdingsOf, isCopyOf, requestCopies } from '../cluster/copies.ts';
 import { currentLeader } from '../cluster/leader.ts';
 import { hasAwaitedTimeout, isManager, listEntries } from './contacts.ts';
-import { type Caveat, type Failure, formatLatency } from './failure.ts';
+import { type Caveat, formatLatency, type RegionOrServerFailure } from './failure.ts';
 import { type FailureTrialSetup, latencyOf } from './trial-setup.ts';
 
 /** Words a failure for the end of a sentence: ` while Dublin is cut off`. */
-export const formatDuring = ({ kind, name, scope }: Failure): string => {
+export const formatDuring = ({ kind, name, scope }: RegionOrServerFailure): string => {
   if (kind !== 'destroyed') return kind === 'none' ? '' : ` while ${name} is cut off`;
   // Say that the region's servers are destroyed, because its clients keep running.
   return scope === 'region'
@@ -65,7 +65,7 @@ const listPastHolders = (
 export const describeStaleRead = (
   trialSetup: FailureTrialSetup,
   run: Run,
-  failure: Failure,
+  failure: RegionOrServerFailure,
   read: OperationRecord,
   cluster: ClusterView,
 ): string => {
@@ -95,7 +95,7 @@ export const describeStaleRead = (
 const describeEarlierCut = (
   trialSetup: FailureTrialSetup,
   run: Run,
-  { name, servers }: Failure,
+  { name, servers }: RegionOrServerFailure,
   write: OperationRecord,
 ): string => {
   const deaf = run.scenario.script.flatMap(({ intervention }) =>
@@ -114,7 +114,7 @@ const describeEarlierCut = (
 export const describeCutCaveat = (
   trialSetup: FailureTrialSetup,
   run: Run,
-  { name, servers }: Failure,
+  { name, servers }: RegionOrServerFailure,
 ): Pick<Caveat, 'detail' | 'label'> => {
   const others = trialSetup.servers.filter((id) => !servers.includes(id));
   const reached = others.filter((to) => servers.some((from) => !run.world.isCut(from, to)));
@@ -132,7 +132,7 @@ export const describeCutCaveat = (
 export const describeLoss = (
   trialSetup: FailureTrialSetup,
   run: Run,
-  failure: Failure,
+  failure: RegionOrServerFailure,
   write: OperationRecord,
 ): string => {
   const { clients, kind, name, scope, servers } = failure;

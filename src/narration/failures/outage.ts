@@ -9,7 +9,7 @@ import { phasesFor } from '../endings/factual-phases.ts';
 import { conditionOf, fatesOf } from '../endings/fates.ts';
 import { formatPartPhrase } from '../model/evidence.ts';
 import { inSentence } from '../setup/parameter-text.ts';
-import type { Failure, Service } from './failure.ts';
+import type { RegionOrServerFailure, Service } from './failure.ts';
 import { clusterOf } from './findings.ts';
 import { type FailureTrialSetup, reachableServers } from './trial-setup.ts';
 
@@ -46,7 +46,7 @@ const describeLack = (
 export const explainOutage = (
   trialSetup: FailureTrialSetup,
   run: Run,
-  failure: Failure,
+  failure: RegionOrServerFailure,
   { client, id, operation }: OperationRecord,
 ): Pick<Service, 'awaitsOperator' | 'reason'> => {
   const side = reachableServers(trialSetup, failure, client);

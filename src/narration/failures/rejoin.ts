@@ -9,7 +9,7 @@ import type { Run } from '../../sim/run/run.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 import { currentLeader } from '../cluster/leader.ts';
 import { slowDown } from './bad-moment.ts';
-import type { Failure } from './failure.ts';
+import type { RegionOrServerFailure } from './failure.ts';
 import {
   ask,
   type FailureTrialSetup,
@@ -28,7 +28,7 @@ import {
  */
 const awaitCandidate = (
   trialSetup: FailureTrialSetup,
-  failure: Failure,
+  failure: RegionOrServerFailure,
   leader: NodeId,
   far: readonly NodeId[],
 ): Run | null => {
@@ -53,7 +53,7 @@ const awaitCandidate = (
  */
 export function* listRejoins(
   trialSetup: FailureTrialSetup,
-  failure: Failure,
+  failure: RegionOrServerFailure,
   key: string,
   writers: readonly NodeId[],
 ): Generator<Run> {

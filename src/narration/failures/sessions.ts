@@ -6,13 +6,13 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { regionIndexOf } from '../../sim/scenario/regions.ts';
 import { clientSettingsOf } from '../../sim/world/nodes.ts';
-import type { Failure } from './failure.ts';
+import type { RegionOrServerFailure } from './failure.ts';
 import type { FailureTrialSetup } from './trial-setup.ts';
 
 /** A trial setup and its failure, extended with one more client. */
 interface SecondSession {
   readonly trialSetup: FailureTrialSetup;
-  readonly failure: Failure;
+  readonly failure: RegionOrServerFailure;
   readonly writer: NodeId;
 }
 
@@ -22,7 +22,7 @@ interface SecondSession {
  */
 export const addSession = (
   trialSetup: FailureTrialSetup,
-  failure: Failure,
+  failure: RegionOrServerFailure,
   client: NodeId,
 ): SecondSession | null => {
   const { clients, protocol, setup } = trialSetup;

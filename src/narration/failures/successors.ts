@@ -8,7 +8,7 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { currentLeader } from '../cluster/leader.ts';
 import { selectDistinct } from './contacts.ts';
-import type { Failure } from './failure.ts';
+import type { RegionOrServerFailure } from './failure.ts';
 import {
   type FailureTrialSetup,
   fail,
@@ -34,7 +34,7 @@ const DISK_MICROS = 3_000;
 
 interface Election {
   readonly trialSetup: FailureTrialSetup;
-  readonly failure: Failure;
+  readonly failure: RegionOrServerFailure;
   readonly leader: NodeId;
   readonly survivors: readonly NodeId[];
   /** A client on the survivors' side. */
@@ -140,7 +140,7 @@ const elect = (election: Election, node: NodeId): Run | null => {
  */
 export const electSuccessors = (
   trialSetup: FailureTrialSetup,
-  failure: Failure,
+  failure: RegionOrServerFailure,
 ): readonly Run[] => {
   const { clients, leader, protocol, servers } = trialSetup;
   const client = clients.find((id) => !failure.clients.includes(id));

@@ -19,13 +19,13 @@ import {
   scaledValuesOf,
   withAutomaticTimeouts,
 } from '../setup/timeouts.ts';
-import type { Failure } from './failure.ts';
+import type { RegionOrServerFailure } from './failure.ts';
 
 /**
  * An entry server: one that accepts a client's request without redirecting it. The times are those of that request when
  * nothing fails.
  */
-export interface Entry {
+export interface EntryServer {
   readonly server: NodeId;
   readonly latencyMicros: Micros;
   /** The part of `latencyMicros` that was spent waiting for a timer. */
@@ -60,7 +60,7 @@ export interface FailureTrialSetup {
   /** The shortest timeout of any node. */
   readonly timeoutMicros: Micros;
   /** A cache of the results of `listEntries`. */
-  readonly entryCache: Map<string, readonly Entry[]>;
+  readonly entryCache: Map<string, readonly EntryServer[]>;
 }
 
 const VALUES = ['tea', 'milk', 'cocoa', 'juice', 'coffee', 'water', 'soup', 'cider'];
@@ -264,7 +264,7 @@ export const silence = (
 export const fail = (
   trialSetup: FailureTrialSetup,
   run: Run,
-  { clients, kind, servers }: Failure,
+  { clients, kind, servers }: RegionOrServerFailure,
 ): void => {
   if (kind === 'destroyed')
     for (const node of servers) run.intervene({ kind: 'kill', node, destroys: true });
@@ -279,7 +279,7 @@ export const fail = (
 /** Lists the servers that a client can reach during a failure. */
 export const reachableServers = (
   { servers }: FailureTrialSetup,
-  failure: Failure,
+  failure: RegionOrServerFailure,
   client: NodeId,
 ): readonly NodeId[] =>
   servers.filter((id) => failure.servers.includes(id) === failure.clients.includes(client));

@@ -4,7 +4,7 @@ import type { Run } from '../../sim/run/run.ts';
 import { clientCardOf } from '../clients/card.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 import { membersOf } from '../cluster/partitions.ts';
-import type { Trace } from './trace.ts';
+import type { ObserverTrace } from './trace.ts';
 
 /** How instructive an indistinguishable run is, according to what else differs in it. A higher weight is preferred. */
 export const WEIGHTS = { none: 0, leader: 1, decision: 2, success: 3 } as const;
@@ -24,9 +24,12 @@ const describeSuccess = (real: Run, indistinguishableRun: Run): string | undefin
 };
 
 /** Describes an abort that only the indistinguishable run has, or a commit in place of the real run's abort. */
-const describeDecision = (real: Trace, indistinguishableRun: Trace): string | undefined => {
+const describeDecision = (
+  real: ObserverTrace,
+  indistinguishableRun: ObserverTrace,
+): string | undefined => {
   const surplus = (id: NodeId, wanted: 'committed' | 'aborted'): number => {
-    const count = ({ decisions }: Trace): number =>
+    const count = ({ decisions }: ObserverTrace): number =>
       decisions.filter(({ node, outcome }) => node === id && outcome === wanted).length;
     return count(indistinguishableRun) - count(real);
   };
@@ -65,8 +68,8 @@ const describeLeader = (real: Run, indistinguishableRun: Run): string | undefine
  * told “committed”`.
  */
 export const consequenceOf = (
-  real: Trace,
-  indistinguishableRun: Trace,
+  real: ObserverTrace,
+  indistinguishableRun: ObserverTrace,
 ): { readonly text?: string | undefined; readonly weight: number } =>
   [
     { text: describeSuccess(real.run, indistinguishableRun.run), weight: WEIGHTS.success },

@@ -6,9 +6,14 @@ import { omitFields, STORY_GROUPS } from '../../sim/scenario/fields.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { consequenceOf, WEIGHTS } from './consequences.ts';
-import type { IndistinguishableRun, Viewpoint } from './indistinguishable-run.ts';
-import { type Candidate, replaceFault, substitutionOf, swapLosses } from './substitutions.ts';
-import { findDivergence, type Trace, traceRun } from './trace.ts';
+import type { IndistinguishableRun, NodeAtMoment } from './indistinguishable-run.ts';
+import {
+  type AlternativeExplanation,
+  replaceFault,
+  substitutionOf,
+  swapLosses,
+} from './substitutions.ts';
+import { findDivergence, type ObserverTrace, traceRun } from './trace.ts';
 
 /**
  * The most events that one search simulates. The budget is a count and not a time, so that the result is the same on
@@ -16,7 +21,7 @@ import { findDivergence, type Trace, traceRun } from './trace.ts';
  */
 const MAX_SIMULATED_EVENTS = 500_000;
 
-type Simulate = (script: readonly ScriptEntry[]) => Trace | null;
+type Simulate = (script: readonly ScriptEntry[]) => ObserverTrace | null;
 
 /**
  * Removes a story's captions, an experiment's answer and a What if case's conclusion, which are true only of the real
@@ -41,10 +46,10 @@ const isSameFault = (one: InterventionRecord, other: InterventionRecord): boolea
  * explain.
  */
 function* listCandidates(
-  real: Trace,
+  real: ObserverTrace,
   past: readonly InterventionRecord[],
   simulate: Simulate,
-): Generator<Candidate> {
+): Generator<AlternativeExplanation> {
   if (!isServerId(real.observer)) {
     const requests = past
       .map(({ entry }) => entry)
@@ -72,7 +77,7 @@ function* listCandidates(
  */
 export const findIndistinguishableRun = (
   protocol: Protocol,
-  viewpoint: Viewpoint,
+  viewpoint: NodeAtMoment,
 ): IndistinguishableRun | null => {
   const real = traceRun(protocol, viewpoint);
   if (real instanceof ScenarioError) return null;

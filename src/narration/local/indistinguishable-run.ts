@@ -8,7 +8,7 @@ import { descriptionOf } from '../cluster/descriptions.ts';
 const MAX_EVENTS = 50_000;
 
 /** A node at one moment of a run. */
-export interface Viewpoint {
+export interface NodeAtMoment {
   readonly scenario: Scenario;
   readonly observer: NodeId;
   readonly atMicros: Micros;
@@ -17,7 +17,7 @@ export interface Viewpoint {
 }
 
 /** An indistinguishable run: another run in which the observer has had the same inputs at the same times. */
-export interface IndistinguishableRun extends Viewpoint {
+export interface IndistinguishableRun extends NodeAtMoment {
   /** What is true in this run, and not in the user's: `n1 is only cut off`. */
   readonly claim: string;
   readonly forkMicros: Micros;
@@ -27,7 +27,7 @@ export interface IndistinguishableRun extends Viewpoint {
 
 /** The API of the worker that searches for an indistinguishable run. */
 export type IndistinguishableRunWorkerApi = {
-  readonly findTwin: (viewpoint: Viewpoint) => Promise<IndistinguishableRun | null>;
+  readonly findTwin: (viewpoint: NodeAtMoment) => Promise<IndistinguishableRun | null>;
 };
 
 /**

@@ -6,7 +6,7 @@ import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import { notesOf } from '../lookahead/notes.ts';
-import type { Viewpoint } from './indistinguishable-run.ts';
+import type { NodeAtMoment } from './indistinguishable-run.ts';
 
 type Timed = Pick<EventRecord, 'index' | 'atMicros'>;
 
@@ -29,7 +29,7 @@ interface Decision {
 }
 
 /** A run up to a moment, with the inputs of one node (the `observer`) and the deliveries to all nodes. */
-export interface Trace {
+export interface ObserverTrace {
   readonly run: Run;
   readonly observer: NodeId;
   readonly inputs: readonly Input[];
@@ -59,7 +59,10 @@ const contentOf = (record: EventRecord): unknown => {
  * Simulates a scenario up to the viewpoint's moment, and returns its trace. Returns the error instead if the script
  * cannot be run.
  */
-export const traceRun = (protocol: Protocol, viewpoint: Viewpoint): Trace | ScenarioError => {
+export const traceRun = (
+  protocol: Protocol,
+  viewpoint: NodeAtMoment,
+): ObserverTrace | ScenarioError => {
   const { observer, scenario } = viewpoint;
   const inputs: Input[] = [];
   const deliveries: Delivery[] = [];
@@ -95,7 +98,7 @@ export const traceRun = (protocol: Protocol, viewpoint: Viewpoint): Trace | Scen
  * Returns the time at which the observer could first tell another trace from the real one, or null if it cannot yet.
  * Further inputs at the very last instant do not count, since the other run can stop just before them.
  */
-export const findDivergence = (real: Trace, other: Trace): Micros | null => {
+export const findDivergence = (real: ObserverTrace, other: ObserverTrace): Micros | null => {
   const { nowMicros } = real.run;
   const index = real.inputs.findIndex(({ hash }, each) => hash !== other.inputs[each]?.hash);
   if (index >= 0)

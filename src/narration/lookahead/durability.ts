@@ -20,7 +20,7 @@ import { Monitoring } from '../../sim/run/monitoring.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { countActionsBefore } from './count-actions.ts';
-import { complete, type Task } from './task.ts';
+import { complete, type InterruptibleTask } from './task.ts';
 
 /**
  * Returns the writes that are lost at a world's position. Returns null if no write can be lost, so that the protocol's
@@ -76,7 +76,10 @@ const indexes = new WeakMap<Run, { readonly index: DurabilityIndex; readonly rev
  * Indexes a run's events up to `eventCount` for the Durability check, incrementally. Returns null if no write can be
  * lost.
  */
-export function* indexDurability(run: Run, eventCount: number): Task<DurabilityIndex | null> {
+export function* indexDurability(
+  run: Run,
+  eventCount: number,
+): InterruptibleTask<DurabilityIndex | null> {
   if (isGuaranteed(run, eventCount)) return null;
   const { protocol, records, scenario } = run;
   for (;;) {

@@ -6,12 +6,12 @@
 import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
 import type { Monitoring } from '../../sim/run/monitoring.ts';
 import type { Run } from '../../sim/run/run.ts';
-import type { Claim } from '../model/claim.ts';
-import type { Stop } from '../model/stop.ts';
+import type { CaptionClaim } from '../model/claim.ts';
+import type { NarrationStop } from '../model/stop.ts';
 import type { Lookahead } from './lookahead.ts';
 
 /** Returns a claim (a caption's statement) that an error ends the run. */
-export const haltClaimOf = (text: string): Claim => ({
+export const haltClaimOf = (text: string): CaptionClaim => ({
   source: 'plain',
   kind: 'halted',
   harm: 'blocked',
@@ -19,7 +19,7 @@ export const haltClaimOf = (text: string): Claim => ({
 });
 
 /** If a stop is the last before an error ends the run, returns the error's text. */
-export const haltAfter = (stop: Stop | null | undefined): string | undefined =>
+export const haltAfter = (stop: NarrationStop | null | undefined): string | undefined =>
   stop?.ending?.claims.find(({ kind, source }) => source === 'plain' && kind === 'halted')?.text;
 
 /** Returns the text of the error that cuts short the lookahead of a user's protocol, if there is one. */

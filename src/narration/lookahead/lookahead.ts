@@ -28,7 +28,7 @@ import {
 } from './notes.ts';
 import { MAX_PAST_EVENTS, requestedIn, retainedBefore } from './retained-events.ts';
 import { savedWorldOf } from './saved-world.ts';
-import type { Task } from './task.ts';
+import type { InterruptibleTask } from './task.ts';
 
 /** The most events that are simulated after an action. More would block the page. */
 const MAX_FUTURE_EVENTS = 15_000;
@@ -79,7 +79,7 @@ function* simulate(
   world: World,
   goalMicros: Micros,
   eventsPerStep: number,
-): Task<Pick<Lookahead, 'halt' | 'untilMicros'>> {
+): InterruptibleTask<Pick<Lookahead, 'halt' | 'untilMicros'>> {
   const limit = world.eventCount + MAX_FUTURE_EVENTS;
   try {
     while (world.eventCount < limit) {
@@ -114,7 +114,7 @@ const pasts = new WeakMap<Run, { revision: number; records: readonly EventRecord
  * Returns the records of the recent events before `fromEvent`, reusing those from the previous call. A long run keeps
  * few records, so each action would otherwise simulate the recent past again.
  */
-function* pastOf(run: Run, fromEvent: number): Task<readonly EventRecord[]> {
+function* pastOf(run: Run, fromEvent: number): InterruptibleTask<readonly EventRecord[]> {
   const first = Math.max(0, fromEvent - MAX_PAST_EVENTS);
   const { revision } = run.records;
   const last = pasts.get(run);
@@ -132,7 +132,7 @@ function* pastOf(run: Run, fromEvent: number): Task<readonly EventRecord[]> {
   return records;
 }
 
-function* takeAll(log: OutcomeLog, records: readonly EventRecord[]): Task<void> {
+function* takeAll(log: OutcomeLog, records: readonly EventRecord[]): InterruptibleTask<void> {
   for (const record of records) {
     log.take(record);
     if (record.index % EVENTS_PER_STEP === 0) yield;
@@ -144,7 +144,11 @@ function* takeAll(log: OutcomeLog, records: readonly EventRecord[]): Task<void> 
  * `lookaheadOf`, enough for judging the final state: its outcome log is empty, and its requests include background
  * traffic.
  */
-export function* simulateToHorizon(run: Run, world: World, horizonMicros: Micros): Task<Lookahead> {
+export function* simulateToHorizon(
+  run: Run,
+  world: World,
+  horizonMicros: Micros,
+): InterruptibleTask<Lookahead> {
   const { eventCount: fromEvent, nowMicros: fromMicros } = world;
   const past = yield* pastOf(run, fromEvent);
   const records: EventRecord[] = [];
@@ -188,7 +192,11 @@ export function* simulateToHorizon(run: Run, world: World, horizonMicros: Micros
 }
 
 /** Returns a lookahead from the position after `fromEvent` events. The run itself does not move. */
-export function* lookaheadOf(run: Run, fromEvent: number, horizonMicros: Micros): Task<Lookahead> {
+export function* lookaheadOf(
+  run: Run,
+  fromEvent: number,
+  horizonMicros: Micros,
+): InterruptibleTask<Lookahead> {
   const world = run.fork(fromEvent);
   const past = yield* pastOf(run, fromEvent);
   const writes = run.interventions.filter(

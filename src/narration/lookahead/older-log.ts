@@ -8,7 +8,7 @@ import { logBefore } from '../outcomes/log-from.ts';
 import type { OutcomeLog } from '../outcomes/outcome-log.ts';
 import { findUsableLog, MOST_EVENTS_READ } from '../outcomes/run-outcomes.ts';
 import { retainedBefore } from './retained-events.ts';
-import type { Task } from './task.ts';
+import type { InterruptibleTask } from './task.ts';
 
 /** An older log, and the records that it has yet to read, in reverse order. */
 interface Reading {
@@ -18,7 +18,7 @@ interface Reading {
 
 const cache = new WeakMap<OutcomeLog, Reading>();
 
-function* beginReading(run: Run, log: OutcomeLog): Task<Reading> {
+function* beginReading(run: Run, log: OutcomeLog): InterruptibleTask<Reading> {
   const retained = yield* retainedBefore(run, log.fromEvent, run.eventCount);
   const records = retained.map(({ record }) => record);
   // The history lists only actions and elections, so the replicas need not be compared.
@@ -30,7 +30,7 @@ function* beginReading(run: Run, log: OutcomeLog): Task<Reading> {
  * Returns an outcome log of the retained events before `log`, or null if `log` starts at the run's beginning. If an
  * earlier call was abandoned, this one resumes its work.
  */
-export function* readOlderLog(run: Run, log: OutcomeLog): Task<OutcomeLog | null> {
+export function* readOlderLog(run: Run, log: OutcomeLog): InterruptibleTask<OutcomeLog | null> {
   if (log.fromEvent === 0) return null;
   const reading = cache.get(log) ?? (yield* beginReading(run, log));
   cache.set(log, reading);

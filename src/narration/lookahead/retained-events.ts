@@ -11,7 +11,7 @@ import type { Run } from '../../sim/run/run.ts';
 import { holdingsOf } from '../cluster/copies.ts';
 import { hasWorkload } from '../outcomes/run-outcomes.ts';
 import { notesBetween, notesOf, type RecordedNote } from './notes.ts';
-import { complete, type Task } from './task.ts';
+import { complete, type InterruptibleTask } from './task.ts';
 
 /** The most events that are read before or after an action. More would block the page. */
 export const MAX_PAST_EVENTS = 10_000;
@@ -152,7 +152,10 @@ export const retainedSoFar = (run: Run): readonly RetainedEvent[] => readerOf(ru
  * Returns the events that concern requests, in order and at least up to `eventCount`. The same list keeps growing, and
  * is replaced only if the run's past changes. Its contents do not depend on how the run was played.
  */
-export function* retainEvents(run: Run, eventCount: number): Task<readonly RetainedEvent[]> {
+export function* retainEvents(
+  run: Run,
+  eventCount: number,
+): InterruptibleTask<readonly RetainedEvent[]> {
   const reader = readerOf(run);
   const { events } = reader;
   const openings = listOpenings(run, reader.eventCount, eventCount);
@@ -199,7 +202,7 @@ export function* retainedBefore(
   run: Run,
   untilEvent: number,
   eventCount: number,
-): Task<readonly RetainedEvent[]> {
+): InterruptibleTask<readonly RetainedEvent[]> {
   if (untilEvent <= 0) return [];
   const events = yield* retainEvents(run, eventCount);
   const end = events.findLastIndex(({ record }) => record.index < untilEvent) + 1;

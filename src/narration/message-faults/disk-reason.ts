@@ -19,19 +19,19 @@ import { clientSettingsOf } from '../../sim/world/nodes.ts';
 import { delayLimitOf } from '../dial/limit.ts';
 import { causesOf } from '../lookahead/causes.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
-import type { Claim } from '../model/claim.ts';
+import type { CaptionClaim } from '../model/claim.ts';
 import { isGrave, selectResult } from '../model/harm.ts';
 import type { NetworkReason } from '../model/stop.ts';
 import { createClassifier } from '../phases/occurrences.ts';
 import { manualValuesOf } from '../setup/timeouts.ts';
 import { warnOfSlowDisks } from './disk-warning.ts';
 import { hasOtherFault } from './message-faults.ts';
-import { listSlowWrites, type SlowWrite } from './slow-writes.ts';
+import { type BlockingDiskWrite, listSlowWrites } from './slow-writes.ts';
 
 /** The ending (the last stop after an action) for which a reason is sought. */
 interface DiskReasonInput {
   readonly phases: Phases<never>;
-  readonly claims: readonly Claim[];
+  readonly claims: readonly CaptionClaim[];
   readonly eventCount: number;
   readonly cluster: ClusterView<never>;
 }
@@ -44,7 +44,7 @@ interface Timeout {
 /** A timeout that expires while slow writes hold back what it waits for. */
 interface Expiry extends Timeout {
   readonly node: NodeId;
-  readonly writes: readonly SlowWrite[];
+  readonly writes: readonly BlockingDiskWrite[];
   /**
    * True if the server gives up on something at this timeout, and does not merely keep waiting or send a message again.
    */
@@ -55,15 +55,15 @@ interface Expiry extends Timeout {
 
 type EventAt = (index: number) => EventRecord | undefined;
 
-const longestOf = (writes: readonly SlowWrite[]): Micros =>
+const longestOf = (writes: readonly BlockingDiskWrite[]): Micros =>
   Math.max(...writes.map(({ dueMicros, startMicros }) => dueMicros - startMicros));
 
-const nameDisks = (writes: readonly SlowWrite[]): string =>
+const nameDisks = (writes: readonly BlockingDiskWrite[]): string =>
   formatServers(inNodeOrder([...new Set(writes.map(({ node }) => node))]));
 
 /** Returns the disk writes that began before an event, and whose waiting messages cannot have arrived by then. */
 const unfinishedAt = (
-  writes: readonly SlowWrite[],
+  writes: readonly BlockingDiskWrite[],
   { atMicros }: EventRecord,
   { log }: Lookahead,
 ) =>
@@ -94,7 +94,7 @@ const settingsOf = (
 const listServerExpiries = (
   lookahead: Lookahead,
   { eventCount, phases }: DiskReasonInput,
-  all: readonly SlowWrite[],
+  all: readonly BlockingDiskWrite[],
   eventAt: EventAt,
 ): readonly Expiry[] => {
   const classify = createClassifier(phases);
@@ -130,7 +130,7 @@ const listServerExpiries = (
 const listClientExpiries = (
   lookahead: Lookahead,
   { client, completedByEvent, id, invokedByEvent }: OperationRecord,
-  all: readonly SlowWrite[],
+  all: readonly BlockingDiskWrite[],
 ): readonly Expiry[] => {
   const { log, records, world } = lookahead;
   const { timeoutMicros: micros } = clientSettingsOf(log.protocol, world.scenario);
@@ -155,7 +155,7 @@ const isOutlasted = ({ micros, writes }: Expiry): boolean => longestOf(writes) >
  * Returns phrases that name some slow writes and their duration. If the disk has since been made fast again, the write
  * is called “an earlier” one.
  */
-const wordWrites = (writes: readonly SlowWrite[], { world }: Lookahead) => {
+const wordWrites = (writes: readonly BlockingDiskWrite[], { world }: Lookahead) => {
   const isSlow = writes.some(({ node }) => hasSlowDisk(world.node(node)));
   return {
     write: `${isSlow ? 'a' : 'an earlier'} disk write on ${nameDisks(writes)}`,
@@ -176,7 +176,7 @@ const describeExpiry = (lookahead: Lookahead, expiry: Expiry, all: readonly Expi
 const describeDelay = (
   lookahead: Lookahead,
   { completedAtMicros, completedByEvent, invokedAtMicros }: OperationRecord,
-  all: readonly SlowWrite[],
+  all: readonly BlockingDiskWrite[],
 ): string | undefined => {
   const chain = causesOf(completedByEvent ?? -1, lookahead);
   const writes = all.filter(({ done }) => done && chain.includes(done));

@@ -3,7 +3,7 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import { hasSlowDisk } from '../../sim/protocol/slow-disks.ts';
 import { delayLimitOf } from '../dial/limit.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
-import type { Claim } from '../model/claim.ts';
+import type { CaptionClaim } from '../model/claim.ts';
 import { harmOf } from '../model/harm.ts';
 
 /**
@@ -12,11 +12,11 @@ import { harmOf } from '../model/harm.ts';
  */
 export const warnOfSlowDisks = (
   { fromEvent, log, world }: Lookahead,
-  claims: readonly Claim[],
+  claims: readonly CaptionClaim[],
 ): string | undefined => {
   const opening = log.outcomes.findLast(({ action, event }) => action && event < fromEvent);
   const isAboutDisks = opening?.action?.intervention.kind === 'setDisk';
-  const hasNews = (claim: Claim): boolean => Boolean(claim.request || harmOf(claim));
+  const hasNews = (claim: CaptionClaim): boolean => Boolean(claim.request || harmOf(claim));
   const slow = world.nodeIds.filter((id) => isServerId(id) && hasSlowDisk(world.node(id)));
   if (!isAboutDisks || slow.length === 0 || claims.some(hasNews)) return undefined;
   const limit = delayLimitOf(log.protocol, world.scenario);

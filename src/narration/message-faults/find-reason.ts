@@ -10,8 +10,8 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
-import type { Task } from '../lookahead/task.ts';
-import type { Claim } from '../model/claim.ts';
+import type { InterruptibleTask } from '../lookahead/task.ts';
+import type { CaptionClaim } from '../model/claim.ts';
 import { harmOf, isGrave, selectResult } from '../model/harm.ts';
 import type { MessageFault, NetworkReason } from '../model/stop.ts';
 import { countDuringRequest, countSinceFault } from './count-message-faults.ts';
@@ -26,7 +26,7 @@ interface ReasonInput {
   readonly run: Run;
   readonly judge: ResultJudge;
   readonly search: MessageFaultSearch;
-  readonly claims: readonly Claim[];
+  readonly claims: readonly CaptionClaim[];
   readonly atMicros: Micros;
   readonly eventCount: number;
   /**
@@ -58,7 +58,7 @@ const isLate = (messageFault: MessageFault | undefined): boolean =>
 export function* findReason(
   lookahead: Lookahead,
   { atMicros, claims: news, eventCount, first, judge, run, search }: ReasonInput,
-): Task<NetworkReason | undefined> {
+): InterruptibleTask<NetworkReason | undefined> {
   const { fromEvent, log, records, world } = lookahead;
   const { claims, fate } = selectResult(news);
   const request = fate?.request;

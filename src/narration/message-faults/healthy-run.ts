@@ -12,7 +12,7 @@ import type { World } from '../../sim/world/world.ts';
 import { currentLeader } from '../cluster/leader.ts';
 import { type Lookahead, viewOf } from '../lookahead/lookahead.ts';
 import { notesOf } from '../lookahead/notes.ts';
-import type { Task } from '../lookahead/task.ts';
+import type { InterruptibleTask } from '../lookahead/task.ts';
 import type { RequestResult } from '../model/result.ts';
 import { isMessageFault } from './message-faults.ts';
 import { serves } from './request-cause.ts';
@@ -33,7 +33,11 @@ const EXTRA_EVENTS = 3_000;
 const [MAX_ROUNDS, DELAYS_PER_ROUND] = [8, 20];
 
 /** Steps until a time or until `isOver`, and returns whether it got to that time. */
-function* advance(world: World, untilMicros: Micros, isOver: () => boolean): Task<boolean> {
+function* advance(
+  world: World,
+  untilMicros: Micros,
+  isOver: () => boolean,
+): InterruptibleTask<boolean> {
   while (!isOver()) {
     if (!world.step(untilMicros)) return true;
     if (world.eventCount % EVENTS_PER_STEP === 0) yield;
@@ -45,7 +49,11 @@ function* advance(world: World, untilMicros: Micros, isOver: () => boolean): Tas
  * Advances until late messages have arrived and there is a leader, since the request would otherwise still wait for
  * those. Returns whether the cluster has recovered.
  */
-function* recover(world: World, { log }: Lookahead, isOver: () => boolean): Task<boolean> {
+function* recover(
+  world: World,
+  { log }: Lookahead,
+  isOver: () => boolean,
+): InterruptibleTask<boolean> {
   const { delayMicros, protocol } = log;
   const isLed = (): boolean => !protocol.needsLeader || currentLeader({ protocol, world }) !== null;
   for (let round = 0; round < MAX_ROUNDS; round++) {
@@ -84,7 +92,7 @@ export function* findHealthyRun(
   judge: ResultJudge,
   lookahead: Lookahead,
   request: OperationRecord,
-): Task<HealthyRun | undefined> {
+): InterruptibleTask<HealthyRun | undefined> {
   const { fromEvent, fromMicros, untilMicros } = lookahead;
   const actions = run.interventions.filter(
     ({ atMicros, entry, index }) =>

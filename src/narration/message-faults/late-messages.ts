@@ -3,7 +3,7 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import { degradationIn } from '../../sim/scenario/degradation.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { RecordedNote } from '../lookahead/notes.ts';
-import type { Occurrence } from '../phases/occurrences.ts';
+import type { PhaseOccurrence } from '../phases/occurrences.ts';
 import { hasMessageFaultStops } from './message-faults.ts';
 
 /**
@@ -11,7 +11,7 @@ import { hasMessageFaultStops } from './message-faults.ts';
  * about the same subject (ballot, entry or transaction).
  */
 const createUndoTest = (
-  { last, phase, subject }: Occurrence,
+  { last, phase, subject }: PhaseOccurrence,
   { stops = {} }: Phases<never>,
   notes: readonly RecordedNote[],
 ): ((record: EventRecord) => boolean) => {
@@ -33,10 +33,10 @@ const createUndoTest = (
  * in the same microsecond. That step then gets no stop.
  */
 export const withLongFlights = (
-  one: Occurrence,
+  one: PhaseOccurrence,
   phases: Phases<never>,
   { fromEvent, notes, records, untilMicros }: Lookahead,
-): Occurrence => {
+): PhaseOccurrence => {
   const { last, overtakenAtMicros = untilMicros } = one;
   const undoes = createUndoTest(one, phases, notes);
   const undoing = records
@@ -67,10 +67,10 @@ export const withLongFlights = (
  * another step about the same subject.
  */
 export const withLateMessages = (
-  one: Occurrence,
+  one: PhaseOccurrence,
   phases: Phases<never>,
   { notes, records, untilMicros }: Lookahead,
-): Occurrence => {
+): PhaseOccurrence => {
   const { last, overtakenAtMicros = untilMicros } = one;
   const undoes = createUndoTest(one, phases, notes);
   const deliveriesAfter = ({ node, record }: RecordedNote): readonly EventRecord[] =>

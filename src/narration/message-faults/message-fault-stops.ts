@@ -5,10 +5,15 @@ import type { Run } from '../../sim/run/run.ts';
 import { badNetworkOf } from '../../sim/scenario/link-condition.ts';
 import { causesOf } from '../lookahead/causes.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
-import type { Task } from '../lookahead/task.ts';
-import { type MessageFault, MIN_GAP_MICROS, PLAIN_STOP, type Stop } from '../model/stop.ts';
+import type { InterruptibleTask } from '../lookahead/task.ts';
+import {
+  type MessageFault,
+  MIN_GAP_MICROS,
+  type NarrationStop,
+  PLAIN_STOP,
+} from '../model/stop.ts';
 import { joinSubjects } from '../model/subjects.ts';
-import type { Occurrence } from '../phases/occurrences.ts';
+import type { PhaseOccurrence } from '../phases/occurrences.ts';
 import { describeMessageFaults, describePastMessageFaults } from './describe-message-faults.ts';
 import { isLost, listMessageFaults, requestsOf, streamOf } from './message-faults.ts';
 import { findTimeoutCause, type MessageFaultSearch, type Timeout } from './timeout-cause.ts';
@@ -36,7 +41,7 @@ const toStop = (
   { atMicros: stepMicros, index: stepEvent }: EventRecord,
   consequence: { readonly future: string; readonly past: string },
   reasonAt: (atMicros: Micros) => string = () => describePastMessageFaults(log.protocol, messages),
-): Stop => {
+): NarrationStop => {
   const atMicros = Math.max(
     ...messages.map(
       ({ arrivesAtMicros, diesAtMicros, sentAtMicros }) =>
@@ -74,7 +79,7 @@ function* explainTimeout(
   steps: readonly Step[],
   search: MessageFaultSearch,
   lookahead: Lookahead,
-): Task<Stop | undefined> {
+): InterruptibleTask<NarrationStop | undefined> {
   const timeouts = steps.flatMap(({ noteId, record }) =>
     record.kind === 'timer' ? { noteId, record } : [],
   );
@@ -101,7 +106,7 @@ const explainResend = (
   steps: readonly Step[],
   { messageFaults }: MessageFaultSearch,
   lookahead: Lookahead,
-): Stop | undefined => {
+): NarrationStop | undefined => {
   for (const { record } of steps) {
     if (record.kind !== 'deliver') continue;
     const { message } = record;
@@ -174,9 +179,9 @@ const isAside = ({ messages, stepEvent }: MessageFault, lookahead: Lookahead): b
 export function* findMessageFaultStop(
   search: MessageFaultSearch,
   lookahead: Lookahead,
-  occurrences: readonly Occurrence[],
-  others: readonly Stop[],
-): Task<Stop | undefined> {
+  occurrences: readonly PhaseOccurrence[],
+  others: readonly NarrationStop[],
+): InterruptibleTask<NarrationStop | undefined> {
   const steps: readonly Step[] = [
     ...occurrences.map(({ notes: [{ id, record }] }) => ({ record, noteId: id })),
     // Leave out a retry that follows a refusal, since that is not a timeout.
@@ -194,11 +199,11 @@ export function* findMessageFaultStop(
 
 /** Appends the sentence about a message fault that has no stop of its own to the caption of the step that it caused. */
 export const mergeMessageFaultIntoStep = (
-  stops: readonly Stop[],
+  stops: readonly NarrationStop[],
   messageFault: MessageFault | undefined,
   lookahead: Lookahead,
   endingMicros: Micros,
-): readonly Stop[] => {
+): readonly NarrationStop[] => {
   if (!messageFault || isAside(messageFault, lookahead)) return stops;
   const record = lookahead.records[messageFault.stepEvent - lookahead.fromEvent];
   const step = stops.find(

@@ -9,9 +9,9 @@ import type { Phase, Phases } from '../../sim/protocol/phases.ts';
 import { degradationIn } from '../../sim/scenario/degradation.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { RecordedNote } from '../lookahead/notes.ts';
-import { MIN_GAP_MICROS, PLAIN_STOP, type PlaySteps, type Stop } from '../model/stop.ts';
+import { MIN_GAP_MICROS, type NarrationStop, PLAIN_STOP, type PlaySteps } from '../model/stop.ts';
 import { joinSubjects } from '../model/subjects.ts';
-import { createClassifier, type Occurrence } from '../phases/occurrences.ts';
+import { createClassifier, type PhaseOccurrence } from '../phases/occurrences.ts';
 import { hasMessageFaultStops, requestsOf } from './message-faults.ts';
 
 const isWin = ({ effect }: RecordedNote): boolean => effect.outcome === 'elected';
@@ -48,7 +48,7 @@ const findFoldEvent = (phases: Phases<never>, lookahead: Lookahead): number => {
 
 /** The steps after an action, with the repeated elections taken out to be counted. */
 export interface ElectionFold {
-  readonly occurrences: readonly Occurrence[];
+  readonly occurrences: readonly PhaseOccurrence[];
   /** The election wins that get no caption of their own. */
   readonly wins: readonly RecordedNote[];
   /**
@@ -69,7 +69,7 @@ export interface ElectionFold {
 export const foldElections = (
   phases: Phases<never>,
   lookahead: Lookahead,
-  all: readonly Occurrence[],
+  all: readonly PhaseOccurrence[],
 ): ElectionFold => {
   const foldEvent = findFoldEvent(phases, lookahead);
   const requests = requestsOf(lookahead);
@@ -110,7 +110,7 @@ export const foldElections = (
 const describeChanges = (
   { steps, wins }: ElectionFold,
   last: RecordedNote,
-  stops: readonly Stop[],
+  stops: readonly NarrationStop[],
 ): string => {
   const own = steps.filter(
     ({ note, phase }) => phase.formatRepeats && note.atMicros <= last.atMicros,
@@ -130,9 +130,9 @@ const describeChanges = (
  */
 export const countElections = (
   fold: ElectionFold,
-  stops: readonly Stop[],
+  stops: readonly NarrationStop[],
   endingMicros: Micros,
-): Stop | undefined => {
+): NarrationStop | undefined => {
   const last = fold.wins.findLast(({ atMicros }) => atMicros < endingMicros - MIN_GAP_MICROS);
   if (last === undefined) return undefined;
   let { atMicros } = last;
@@ -156,7 +156,7 @@ export const countElections = (
 export const withElectionCount = (
   play: PlaySteps,
   { wins }: ElectionFold,
-  count: Stop | undefined,
+  count: NarrationStop | undefined,
 ): PlaySteps =>
   count === undefined
     ? play

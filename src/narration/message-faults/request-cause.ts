@@ -9,7 +9,7 @@ import { operationIdOf } from '../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { causesOf } from '../lookahead/causes.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
-import type { Task } from '../lookahead/task.ts';
+import type { InterruptibleTask } from '../lookahead/task.ts';
 import type { MessageFault } from '../model/stop.ts';
 import { dueMicrosOf, isLost } from './message-faults.ts';
 import {
@@ -55,7 +55,7 @@ export function* findRequestCause(
   lookahead: Lookahead,
   request: OperationRecord,
   last: EventRecord,
-): Task<MessageFault | undefined> {
+): InterruptibleTask<MessageFault | undefined> {
   const { delayMicros, scenario } = lookahead.log;
   const timeout = causesOf(last.index, lookahead).find((each) => each.kind === 'timer');
   const isServed = request.outcome === 'ok';

@@ -6,7 +6,7 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 
 /** A slow disk write that delays messages to running nodes. */
-export interface SlowWrite {
+export interface BlockingDiskWrite {
   readonly node: NodeId;
   readonly startMicros: Micros;
   readonly dueMicros: Micros;
@@ -24,7 +24,7 @@ export interface SlowWrite {
 export const listSlowWrites = (
   { records, world }: Lookahead,
   eventAt: (index: number) => EventRecord | undefined,
-): readonly SlowWrite[] => {
+): readonly BlockingDiskWrite[] => {
   const recipientsOf = (node: NodeId, held: readonly AnyEffect[]): readonly NodeId[] =>
     held
       .flatMap((effect) => {
@@ -33,7 +33,7 @@ export const listSlowWrites = (
       })
       .filter((id) => world.nodeIds.includes(id))
       .filter((id) => !world.isCut(node, id) && world.node(id).status === 'up');
-  const finished = records.flatMap((done): SlowWrite | [] => {
+  const finished = records.flatMap((done): BlockingDiskWrite | [] => {
     const { atMicros: dueMicros, cause, effects, kind, node, operation, sent } = done;
     const startMicros = kind === 'diskDone' ? eventAt(cause)?.atMicros : undefined;
     if (node === null || startMicros === undefined || !isSlowWrite({ startMicros, dueMicros }))

@@ -9,7 +9,7 @@ import { type EventRecord, type MessageInFlight, messageIdOf } from '../../sim/r
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { BadNetwork } from '../../sim/scenario/link-condition.ts';
 import type { World } from '../../sim/world/world.ts';
-import type { Task } from '../lookahead/task.ts';
+import type { InterruptibleTask } from '../lookahead/task.ts';
 import { dueMicrosOf, isLost, isMessageFault, streamOf } from './message-faults.ts';
 
 /** The most groups of suspected messages to test. Each costs a short simulation. */
@@ -36,7 +36,7 @@ function* simulateRescue(
   world: World,
   messages: Suspect,
   untilMicros: Micros,
-): Task<readonly EventRecord[]> {
+): InterruptibleTask<readonly EventRecord[]> {
   const records: EventRecord[] = [];
   const rescued = new Set(messages.map(messageIdOf));
   const consequences = new Set<number>();
@@ -88,7 +88,7 @@ export function* findCulprits(
   all: readonly Suspect[],
   untilMicros: Micros,
   isCured: (records: readonly EventRecord[]) => boolean,
-): Task<readonly MessageInFlight[]> {
+): InterruptibleTask<readonly MessageInFlight[]> {
   if (all.length === 0) return [];
   const suspects = all.slice(-MAX_SUSPECTS);
   const world = fork();
@@ -96,7 +96,7 @@ export function* findCulprits(
   while (world.eventCount < firstEvent && world.step(untilMicros))
     if (world.eventCount % EVENTS_PER_STEP === 0) yield;
   const start = world.checkpoint();
-  function* isCuredBy(rescued: readonly Suspect[]): Task<boolean> {
+  function* isCuredBy(rescued: readonly Suspect[]): InterruptibleTask<boolean> {
     world.restore(start);
     world.cancelScript();
     return isCured(yield* simulateRescue(world, rescued.flat(), untilMicros));
@@ -134,7 +134,7 @@ export function* findTimeoutCause(
   search: MessageFaultSearch,
   timeout: Timeout,
   noteId: string | null,
-): Task<readonly MessageInFlight[]> {
+): InterruptibleTask<readonly MessageInFlight[]> {
   const { messageFaults, records } = search;
   const { atMicros, cause, index, node, operation } = timeout;
   const lastDelivered = new Map<string, number>();

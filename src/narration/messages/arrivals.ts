@@ -2,7 +2,7 @@ import type { MessageId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { type EventRecord, type InterventionRecord, messageIdOf } from '../../sim/run/record.ts';
 import { copiesIn } from '../cluster/copies.ts';
-import { PLAIN_STOP, type Stop } from '../model/stop.ts';
+import { type NarrationStop, PLAIN_STOP } from '../model/stop.ts';
 import { joinSubjects } from '../model/subjects.ts';
 import { lossText } from '../text/events.ts';
 import { nameMessage } from '../text/message-name.ts';
@@ -28,7 +28,7 @@ export const arrivalStop = (
   protocol: Protocol,
   record: Extract<EventRecord, { readonly kind: 'deliver' | 'lost' }>,
   action: InterventionRecord,
-): Stop<'arrival'> => {
+): NarrationStop<'arrival'> => {
   const { atMicros, index, message } = record;
   const { copy, from, to } = message;
   const noun =
@@ -59,7 +59,7 @@ export const arrivalStop = (
  * Merges a message's arrival and the step that it completes into one stop. If the step is a phase, its caption replaces
  * the description of the receiver's reaction. A step that is only a note adds no text.
  */
-export const joinArrival = (stop: Stop<'arrival'>, step: Stop): Stop => {
+export const joinArrival = (stop: NarrationStop<'arrival'>, step: NarrationStop): NarrationStop => {
   const { arrival, subject } = stop;
   if (step.type !== 'phase')
     return { ...stop, kind: step.kind, label: step.label, proof: step.proof };

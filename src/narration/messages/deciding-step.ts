@@ -4,7 +4,7 @@ import type { DecidingStep } from '../../sim/changes/deciding-step.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
-import { PLAIN_STOP, type Stop } from '../model/stop.ts';
+import { type NarrationStop, PLAIN_STOP } from '../model/stop.ts';
 import { deliveredBy } from '../model/subjects.ts';
 import { CHANGE_SIDES, describeTrigger } from './step-words.ts';
 
@@ -53,7 +53,7 @@ export const describeDecidingStep = (
   record: EventRecord,
   step: DecidingStep,
   text = describeEffect(protocol, record, step),
-): Stop<'outcome'> => {
+): NarrationStop<'outcome'> => {
   const node = record.node ?? '';
   return {
     ...PLAIN_STOP,

@@ -20,7 +20,7 @@ import { nameMessage } from '../text/message-name.ts';
 import { listChangedVariables } from './changed-variables.ts';
 
 /** The event in which a node receives a message. */
-export type Delivery = Extract<EventRecord, { readonly kind: 'deliver' }>;
+export type MessageDeliveryEvent = Extract<EventRecord, { readonly kind: 'deliver' }>;
 
 const MAX_LABELS = 3;
 const MAX_NOTES = 2;
@@ -120,7 +120,7 @@ const describeVariables = (before: NodeState, after: NodeState): readonly string
 
 const describeState = (
   protocol: Protocol,
-  { after, before, message: { to } }: Delivery,
+  { after, before, message: { to } }: MessageDeliveryEvent,
 ): string => {
   if (before === null || after === null) return '';
   const changes = describeChanges(protocol, before, after);
@@ -164,7 +164,7 @@ export const listSends = (protocol: Protocol, record: EventRecord): readonly str
   });
 };
 
-const describeSends = (protocol: Protocol, record: Delivery): string => {
+const describeSends = (protocol: Protocol, record: MessageDeliveryEvent): string => {
   const [first, second] = sendsOf(record);
   if (!first) return 'It sends nothing.';
   if (!second && first.to === record.message.from)
@@ -177,7 +177,7 @@ const describeSends = (protocol: Protocol, record: Delivery): string => {
  * Describes what a receiver does with a message: the text of its notes or else its change of state, and then what it
  * sends.
  */
-export const describeReaction = (protocol: Protocol, record: Delivery): string => {
+export const describeReaction = (protocol: Protocol, record: MessageDeliveryEvent): string => {
   const { to } = record.message;
   if (!isServerId(to)) {
     const silent =

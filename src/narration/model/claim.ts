@@ -1,11 +1,11 @@
 import type { OperationRecord, Written } from '../../sim/clients/operation.ts';
 import type { Conclusion, Condition, Fate } from '../../sim/protocol/phases.ts';
 import { sentencesOf } from '../../text/prose.ts';
-import type { Evidence } from './evidence.ts';
+import type { ClaimEvidence } from './evidence.ts';
 import { judge, type RequestResult } from './result.ts';
 
 /** A claim: one statement that a caption makes, both as data and in words. Logic and tests read the data. */
-export interface Claim
+export interface CaptionClaim
   extends Conclusion,
     Pick<Condition, 'decided' | 'isBeyondRepair' | 'overridesFate'>,
     Pick<Fate, 'cause' | 'mentionsReply'> {
@@ -41,11 +41,11 @@ export interface Claim
   /** The writes whose values the text may quote. Code that splits or rewords the text leaves those values intact. */
   readonly writes?: readonly Written[];
   /** The facts about the cluster's state on which the text is based. The caption is withdrawn once they change. */
-  readonly evidence?: Evidence;
+  readonly evidence?: ClaimEvidence;
 }
 
 /** A claim that gives a request's fate, and therefore always has the request and its result. */
-export interface FateClaim extends Claim {
+export interface FateClaim extends CaptionClaim {
   readonly request: OperationRecord;
   readonly result: RequestResult;
 }
@@ -53,21 +53,21 @@ export interface FateClaim extends Claim {
 /** Returns a caption's text with the claim that it makes, if there is evidence for one. */
 export const withClaim = (
   text: string,
-  evidence: Evidence | undefined,
-): { readonly text: string; readonly claim: Claim | undefined } => ({
+  evidence: ClaimEvidence | undefined,
+): { readonly text: string; readonly claim: CaptionClaim | undefined } => ({
   text,
   claim: evidence && { source: 'state', kind: evidence.kind, text, evidence },
 });
 
 /** Returns the first sentence of a claim's text, which states the fact. Any later sentences only elaborate. */
-export const firstSentenceOf = ({ text, writes = [] }: Claim): string =>
+export const firstSentenceOf = ({ text, writes = [] }: CaptionClaim): string =>
   sentencesOf(text, writes)[0] ?? '';
 
 /**
  * Whether a claim only says that no server is down and no link is cut. Next to bad news, such a claim would falsely
  * reassure.
  */
-export const isAllClear = ({ isImplied, kind, source }: Claim): boolean =>
+export const isAllClear = ({ isImplied, kind, source }: CaptionClaim): boolean =>
   source === 'plain' && kind === 'faults' && isImplied === true;
 
 /** Whether a write counts as applied only because of its reply, although no copy of it was found at any server. */

@@ -1,5 +1,5 @@
 import { compareReplicas, type ReplicaClaim } from '../../check/replicas/comparison.ts';
-import type { Position } from '../../check/replicas/difference.ts';
+import type { ReplicaDifferencePosition } from '../../check/replicas/difference.ts';
 import { describeClient } from '../../sim/clients/client.ts';
 import {
   isServerId,
@@ -14,7 +14,7 @@ import type { WorldView } from '../../sim/protocol/world-view.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { ClusterModel } from '../cluster/cluster-model.ts';
 import { descriptionOf, storedValue } from '../cluster/descriptions.ts';
-import { type Comparison, ReplicaComparer } from '../cluster/replica-difference.ts';
+import { ReplicaComparer, type ReplicaValueGroups } from '../cluster/replica-difference.ts';
 
 /** What a client knows of its write. The status is `unknown` if the write began before the events that were read. */
 export type WriteStatus = 'acknowledged' | 'waiting' | 'unacknowledged' | 'unknown';
@@ -23,7 +23,7 @@ export type WriteStatus = 'acknowledged' | 'waiting' | 'unacknowledged' | 'unkno
 export interface DiscardedWrite {
   readonly id: OperationId | null;
   readonly label: string;
-  readonly position: Position;
+  readonly position: ReplicaDifferencePosition;
   /** The ID of the log entry or block that carried the write. Null if it was stored as a version of a key. */
   readonly entryId: string | null;
   readonly status: WriteStatus;
@@ -54,7 +54,7 @@ export interface Ability {
  * The facts about the cluster's state on which a caption's statement is based. They are checked again later, so that a
  * caption that has become false can be withdrawn.
  */
-export type Evidence =
+export type ClaimEvidence =
   | {
       readonly kind: 'replicas';
       readonly replicas: ReplicaClaim;
@@ -65,14 +65,14 @@ export type Evidence =
       readonly value: string | null;
     }
   /** For a protocol without `replicaData`, where only the stored values can be compared. */
-  | { readonly kind: 'values'; readonly values: Comparison; readonly key: string | null }
+  | { readonly kind: 'values'; readonly values: ReplicaValueGroups; readonly key: string | null }
   | Discard
   | { readonly kind: 'ability'; readonly sides: readonly Ability[] }
   | { readonly kind: 'leads'; readonly node: NodeId; readonly epoch: number | null }
   | { readonly kind: 'waiting'; readonly client: NodeId; readonly operation: OperationId };
 
 /** The cluster from which evidence is gathered. */
-export interface Cluster {
+export interface ClaimCluster {
   readonly protocol: Protocol;
   readonly scenario: Scenario;
   readonly world: Pick<ClusterModel, 'node' | 'nowMicros' | 'servers'>;
@@ -80,7 +80,7 @@ export interface Cluster {
 
 /** Returns what the running servers of one side can do. */
 export const abilityOf = (
-  { protocol, scenario, world }: Cluster,
+  { protocol, scenario, world }: ClaimCluster,
   side: readonly NodeId[],
 ): Ability => {
   const live = side.map((id) => world.node(id)).filter(({ status }) => status === 'up');
@@ -104,7 +104,7 @@ export const formatPartPhrase = (text: string): string =>
   text.replace(/^no /, 'has no ').replace(/^((un)?available)/, 'is $1');
 
 /** Returns the `key=value` that all of the servers show, or null. */
-const sharedValue = ({ protocol, world }: Cluster, nodes: readonly NodeId[], key: string) => {
+const sharedValue = ({ protocol, world }: ClaimCluster, nodes: readonly NodeId[], key: string) => {
   const values = nodes.map((id) => {
     const value = storedValue(descriptionOf(protocol, world.node(id).state), key);
     return value === null ? null : `${key}=${value}`;
@@ -115,7 +115,7 @@ const sharedValue = ({ protocol, world }: Cluster, nodes: readonly NodeId[], key
 /**
  * Compares the replicas, giving priority to differences in `key`. Returns null if there are fewer than two replicas.
  */
-export const observeReplicas = (cluster: Cluster, key: string | null) => {
+export const observeReplicas = (cluster: ClaimCluster, key: string | null) => {
   const { protocol, world } = cluster;
   if (protocol.replicaData === undefined) {
     const values = new ReplicaComparer(protocol).compare(world.servers, key);
@@ -130,13 +130,16 @@ export const observeReplicas = (cluster: Cluster, key: string | null) => {
 };
 
 /** Returns evidence that a server is the leader, or undefined if it is not. */
-export const observeLeader = ({ protocol, world }: Cluster, node: NodeId): Evidence | undefined => {
+export const observeLeader = (
+  { protocol, world }: ClaimCluster,
+  node: NodeId,
+): ClaimEvidence | undefined => {
   const { epoch, leads } = protocol.describeNode(world.node(node).state);
   return leads ? { kind: 'leads', node, epoch } : undefined;
 };
 
 /** Returns evidence that a client is waiting for a reply, or undefined if it is not. */
-export const observeWait = ({ world }: Cluster, client: NodeId): Evidence | undefined => {
+export const observeWait = ({ world }: ClaimCluster, client: NodeId): ClaimEvidence | undefined => {
   const { open, sequence } = describeClient(world.node(client).state);
   return open === null
     ? undefined
@@ -144,7 +147,7 @@ export const observeWait = ({ world }: Cluster, client: NodeId): Evidence | unde
 };
 
 /** Returns whether earlier evidence is still true of the cluster. */
-const holds = (evidence: Evidence, cluster: Cluster): boolean => {
+const holds = (evidence: ClaimEvidence, cluster: ClaimCluster): boolean => {
   switch (evidence.kind) {
     case 'replicas':
     case 'values':
@@ -163,8 +166,8 @@ const holds = (evidence: Evidence, cluster: Cluster): boolean => {
 
 /** Returns whether earlier evidence is still true in the world of a run or of its lookahead. */
 export const holdsIn = (
-  evidence: Evidence,
-  { protocol, scenario, world }: Omit<Cluster, 'world'> & { readonly world: WorldView },
+  evidence: ClaimEvidence,
+  { protocol, scenario, world }: Omit<ClaimCluster, 'world'> & { readonly world: WorldView },
 ): boolean => {
   const node = (id: NodeId) => world.node(id);
   const servers = world.nodeIds

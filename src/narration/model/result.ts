@@ -86,7 +86,7 @@ export type ResultStatus =
   | 'not-followed';
 
 /** How a client was misled. `untold` means that its request took effect without being acknowledged. */
-export type Anomaly =
+export type ReplyAnomaly =
   | 'stale'
   | 'inconsistent'
   | 'lost'
@@ -97,7 +97,7 @@ export type Anomaly =
 
 interface Judgement {
   readonly status: ResultStatus;
-  readonly anomaly: Anomaly | null;
+  readonly anomaly: ReplyAnomaly | null;
   readonly harm: Harm | null;
   readonly tone: Tone;
 }
@@ -117,7 +117,7 @@ const isLoss = (status: ResultStatus) =>
 /** Whether a request is lost or discarded, or is bound to be, whether or not it was acknowledged. */
 export const isDropped = (result: RequestResult): boolean => isLoss(findStatus(result));
 
-const findAnomaly = (result: RequestResult, status: ResultStatus): Anomaly | null => {
+const findAnomaly = (result: RequestResult, status: ResultStatus): ReplyAnomaly | null => {
   if (result.reply === 'open') return null;
   if (status === 'inconsistent') return result.isStale ? 'stale' : status;
   if (result.reply !== 'ok') return hasTakenEffect(result) ? 'untold' : null;

@@ -1,4 +1,4 @@
-import type { Subject } from '../../scenario/stories/subject.ts';
+import type { StopSubject } from '../../scenario/stories/subject.ts';
 import { keysOf, type Operation } from '../../sim/clients/operation.ts';
 import { endsOfMessage } from '../../sim/data/identifiers.ts';
 import type { NoteEffect } from '../../sim/machine/effect.ts';
@@ -6,16 +6,16 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 import { type Intervention, namedIn } from '../../sim/scenario/intervention.ts';
 import { withoutRoutine } from '../cluster/routine-messages.ts';
-import type { Claim } from './claim.ts';
-import type { Evidence } from './evidence.ts';
+import type { CaptionClaim } from './claim.ts';
+import type { ClaimEvidence } from './evidence.ts';
 
-type Part = Partial<Subject> | undefined;
+type Part = Partial<StopSubject> | undefined;
 
 /**
  * Merges parts into one subject (the nodes, keys, requests and messages that the stage emphasises), in order and
  * without repetitions.
  */
-export const joinSubjects = (...parts: readonly Part[]): Subject => ({
+export const joinSubjects = (...parts: readonly Part[]): StopSubject => ({
   nodes: [...new Set(parts.flatMap((part) => part?.nodes ?? []))],
   keys: [...new Set(parts.flatMap((part) => part?.keys ?? []))],
   requests: [...new Set(parts.flatMap((part) => part?.requests ?? []))],
@@ -59,7 +59,7 @@ export const subjectOfAction = (action: Intervention): Part => ({
   keys: action.kind === 'operation' ? keysOf(action.operation) : [],
 });
 
-const subjectOfEvidence = (evidence: Evidence): Part => {
+const subjectOfEvidence = (evidence: ClaimEvidence): Part => {
   switch (evidence.kind) {
     case 'replicas': {
       const { key, replicas } = evidence;
@@ -87,7 +87,12 @@ const subjectOfEvidence = (evidence: Evidence): Part => {
 };
 
 /** Returns the nodes, keys and request that a claim (a caption's statement) is about. */
-export const subjectOfClaim = ({ evidence, facts = {}, nodes = [], request }: Claim): Part =>
+export const subjectOfClaim = ({
+  evidence,
+  facts = {},
+  nodes = [],
+  request,
+}: CaptionClaim): Part =>
   evidence
     ? { ...subjectOfEvidence(evidence), requests: request ? [request.id] : [] }
     : {

@@ -1,8 +1,8 @@
-import type { Position } from '../../check/replicas/difference.ts';
+import type { ReplicaDifferencePosition } from '../../check/replicas/difference.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import type { OperationId } from '../../sim/data/identifiers.ts';
-import type { Claim } from './claim.ts';
-import type { PlayStep, Stop } from './stop.ts';
+import type { CaptionClaim } from './claim.ts';
+import type { NarrationStop, PlayStep } from './stop.ts';
 
 /**
  * A topic: a key that identifies a result regardless of the sentence that reports it, so that Play reports it only
@@ -13,8 +13,8 @@ export type Topic = string;
 /** Functions that return the topic for each kind of result that more than one sentence can report. */
 export const topicOf = {
   reply: ({ id }: OperationRecord): Topic => `reply ${id}`,
-  violation: ({ propertyId }: Stop): Topic => `violation ${propertyId}`,
-  conflict: ({ kind, name }: Position): Topic => `conflict ${kind} ${name}`,
+  violation: ({ propertyId }: NarrationStop): Topic => `violation ${propertyId}`,
+  conflict: ({ kind, name }: ReplicaDifferencePosition): Topic => `conflict ${kind} ${name}`,
   siblings: (key: string, count = 2): Topic => `siblings ${count} ${key}`,
   splitBrain: 'split brain',
   loss: (id: OperationId): Topic => `loss ${id}`,
@@ -22,14 +22,14 @@ export const topicOf = {
 
 /** A Play caption: an action or a result, as Play words it. */
 export interface PlayCaption {
-  readonly stop: Stop;
+  readonly stop: NarrationStop;
   readonly text: string;
   /** How serious the news is: 0 for an ordinary result, and higher for a more serious one. */
   readonly gravity: number;
   /** The request whose result this caption reports. */
   readonly request?: OperationRecord | undefined;
   /** For an ending (the last stop after an action), the main claim that this caption reports. */
-  readonly claim?: Claim | undefined;
+  readonly claim?: CaptionClaim | undefined;
   /** The caption's main topics. It counts as a repetition if any of them has been shown. */
   readonly topics?: readonly Topic[];
   /** The topics of the lesser results that this caption mentions in passing. */

@@ -1,7 +1,7 @@
 import { sentencesOf } from '../../text/prose.ts';
-import { type Claim, firstSentenceOf } from '../model/claim.ts';
+import { type CaptionClaim, firstSentenceOf } from '../model/claim.ts';
 import { harmOf, isLasting, rankClaims } from '../model/harm.ts';
-import type { Stop } from '../model/stop.ts';
+import type { NarrationStop } from '../model/stop.ts';
 import { HEADLINE_CHARACTERS } from '../model/stop.ts';
 import { formatViolated } from '../outcomes/run-outcomes.ts';
 import type { MomentResult } from './ruler.ts';
@@ -11,14 +11,15 @@ import type { MomentResult } from './ruler.ts';
  * concerned, then the most serious lasting harm, and then as much else as fits.
  */
 export const captionAbout = (
-  { ending: { allClaims } }: Stop<'ending'>,
+  { ending: { allClaims } }: NarrationStop<'ending'>,
   { requests, violation }: MomentResult,
 ): string => {
   const own = allClaims.filter(({ request }) => request && requests.includes(request.id));
   const others = rankClaims(allClaims.filter((claim) => !own.includes(claim))).filter(
     (claim) => harmOf(claim) !== null || (claim.source === 'condition' && !claim.isImplied),
   );
-  const wholeOf = ({ text, writes = [] }: Claim): readonly string[] => sentencesOf(text, writes);
+  const wholeOf = ({ text, writes = [] }: CaptionClaim): readonly string[] =>
+    sentencesOf(text, writes);
   const tellsDamage = own.some((claim) => harmOf(claim) === 'damage' && claim.source !== 'plain');
   const violated =
     violation && !tellsDamage ? [formatViolated(`“${violation.title}”`, violation.harmLabel)] : [];

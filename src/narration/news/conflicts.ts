@@ -5,7 +5,11 @@ import {
   ofKind,
   readReplicas,
 } from '../../check/replicas/comparison.ts';
-import { groupBy, type Position, type Side } from '../../check/replicas/difference.ts';
+import {
+  type AgreeingReplicas,
+  groupBy,
+  type ReplicaDifferencePosition,
+} from '../../check/replicas/difference.ts';
 import { formatList, formatServers } from '../../kit/presentation/words.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
@@ -29,8 +33,8 @@ const MAX_NAMED_SIBLINGS = 4;
 
 /** A divergence: replicas that conflict at a `position`, or else siblings or a split brain. */
 interface Divergence extends Pick<PlayCaption, 'text' | 'implies'> {
-  readonly position?: Position;
-  readonly sides?: readonly Side[];
+  readonly position?: ReplicaDifferencePosition;
+  readonly sides?: readonly AgreeingReplicas[];
   readonly topic: Topic;
   readonly holdings: readonly string[];
 }

@@ -2,10 +2,10 @@ import { isRead } from '../../sim/clients/operation.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { isUpdate } from '../cluster/updates.ts';
 import { headlineOf, toldClaimsOf } from '../endings/headline.ts';
-import type { Claim } from '../model/claim.ts';
+import type { CaptionClaim } from '../model/claim.ts';
 import { gravityOf, harmOf } from '../model/harm.ts';
 import { isDropped, judge } from '../model/result.ts';
-import type { Stop } from '../model/stop.ts';
+import type { NarrationStop } from '../model/stop.ts';
 import { type PlayCaption, type Topic, topicOf } from '../model/topics.ts';
 import { stopsOf } from '../stops/current-stop.ts';
 import { shownEpisode } from '../stops/narrator.ts';
@@ -15,7 +15,7 @@ import { gravestClaimOf } from './gravest-claim.ts';
 /** The kinds of claim (a caption's statement) that say only that replicas differ. */
 const DIFFERENCES: readonly string[] = ['differ', 'diverged', 'forked', 'in-conflict'];
 
-const topicsOfClaim = (claim: Claim, run: Run): readonly Topic[] => {
+const topicsOfClaim = (claim: CaptionClaim, run: Run): readonly Topic[] => {
   const { kind, request, value } = claim;
   const conflicts = DIFFERENCES.includes(kind) ? findConflicts(run) : [];
   return [
@@ -30,7 +30,7 @@ const topicsOfClaim = (claim: Claim, run: Run): readonly Topic[] => {
 };
 
 /** Whether a claim about what became of a request says no more than the reply to its client did. */
-const repeatsReply = (claim: Claim): boolean => {
+const repeatsReply = (claim: CaptionClaim): boolean => {
   const { request, result, source } = claim;
   if (!request || !result) return false;
   // The caption of a read's reply already says what the clients' history shows, such as that the read is stale.
@@ -44,13 +44,13 @@ const repeatsReply = (claim: Claim): boolean => {
   return source === 'plain' ? result.effect !== 'refused' : request.result?.kind === 'value';
 };
 
-const isLoss = ({ result }: Claim): boolean => result !== undefined && isDropped(result);
+const isLoss = ({ result }: CaptionClaim): boolean => result !== undefined && isDropped(result);
 
 /**
  * Returns an ending (the last stop after an action) as the Result button shows it, with any violation and last step.
  * The last step is removed if Play has just shown it.
  */
-const asShown = (stop: Stop<'ending'>, run: Run): Stop<'ending'> => {
+const asShown = (stop: NarrationStop<'ending'>, run: Run): NarrationStop<'ending'> => {
   const shown = stopsOf(run).find(({ ending, event }) => ending && event >= stop.event);
   if (shown?.type !== 'ending') return stop;
   const { lastStep, ...alone } = shown;
@@ -64,7 +64,7 @@ const asShown = (stop: Stop<'ending'>, run: Run): Stop<'ending'> => {
  * Returns the caption that Play shows at an ending, and keeps showing. It describes the state, even if that repeats
  * earlier captions.
  */
-export const toEndingPlayCaption = (stop: Stop<'ending'>, run: Run): PlayCaption => {
+export const toEndingPlayCaption = (stop: NarrationStop<'ending'>, run: Run): PlayCaption => {
   const shown = asShown(stop, run);
   const { allClaims, claims, messageFault, recap, violation } = shown.ending;
   const { gravity } = gravestClaimOf(stop);

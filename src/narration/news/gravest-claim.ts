@@ -1,12 +1,12 @@
-import type { Claim } from '../model/claim.ts';
+import type { CaptionClaim } from '../model/claim.ts';
 import { gravityOf, harmOf, rankClaims } from '../model/harm.ts';
-import type { Stop } from '../model/stop.ts';
+import type { NarrationStop } from '../model/stop.ts';
 
 /**
  * Returns how serious a claim (a caption's statement) is for Play. Siblings do no harm, but rank as divergence, because
  * they are a conflict that a client has yet to resolve.
  */
-const gravityOfClaim = (claim: Claim): number =>
+const gravityOfClaim = (claim: CaptionClaim): number =>
   gravityOf(claim.kind === 'siblings' && !claim.isImplied ? 'divergence' : harmOf(claim));
 
 /**
@@ -15,7 +15,7 @@ const gravityOfClaim = (claim: Claim): number =>
  */
 export const gravestClaimOf = ({
   ending,
-}: Stop): { readonly claim: Claim | undefined; readonly gravity: number } => {
+}: NarrationStop): { readonly claim: CaptionClaim | undefined; readonly gravity: number } => {
   const claims = rankClaims(ending?.claims ?? []);
   const gravity = Math.max(0, ...claims.map(gravityOfClaim));
   const gravest = claims.filter((each) => gravityOfClaim(each) === gravity);

@@ -1,7 +1,7 @@
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { delayOf } from '../cluster/delay.ts';
-import { MIN_GAP_MICROS, type Stop } from '../model/stop.ts';
+import { MIN_GAP_MICROS, type NarrationStop } from '../model/stop.ts';
 import { captionOf, isWithdrawn } from '../stops/current-stop.ts';
 import { awaitsResults, followsPhases, hasAccount, shownEpisode } from '../stops/narrator.ts';
 import { nextStopMicros } from '../stops/stops.ts';
@@ -27,7 +27,7 @@ export const restMicrosAfter = (actionMicros: Micros, run: Run): Micros =>
  * Whether a run is still where the Next button or an action left it at this stop, or the stop is an ending (the last
  * after an action) whose caption is still true.
  */
-const restsAt = (stop: Stop, run: Run): boolean =>
+const restsAt = (stop: NarrationStop, run: Run): boolean =>
   run.nowMicros === stop.atMicros ||
   (stop.ending !== undefined && !isWithdrawn(stop, run)) ||
   (stop.action !== undefined && run.nowMicros === restMicrosAfter(stop.atMicros, run));
@@ -37,7 +37,7 @@ const restsAt = (stop: Stop, run: Run): boolean =>
  * caption instead, if there is one. Play describes a step earlier than its stop, which waits for the step's messages to
  * leave, and also reports results that have no stop.
  */
-export const pausedCaptionOf = (stop: Stop, run: Run): string => {
+export const pausedCaptionOf = (stop: NarrationStop, run: Run): string => {
   if (!followsPhases(run) || hasAccount(run) || awaitsResults(run) || restsAt(stop, run))
     return captionOf(stop, run);
   const { atMicros, event } =

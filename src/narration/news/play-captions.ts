@@ -2,19 +2,19 @@ import { isRead } from '../../sim/clients/operation.ts';
 import { isServerId, type OperationId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Run } from '../../sim/run/run.ts';
-import type { Loss } from '../endings/live-news.ts';
+import type { WriteLossEvent } from '../endings/live-news.ts';
 import { isAllClear } from '../model/claim.ts';
 import { gravityOf } from '../model/harm.ts';
 import { hasHappened, type OutcomeKind } from '../model/outcome.ts';
 import { judge } from '../model/result.ts';
-import type { Episode, PlayStep, Stop } from '../model/stop.ts';
+import type { Episode, NarrationStop, PlayStep } from '../model/stop.ts';
 import { type PlayCaption, topicOf } from '../model/topics.ts';
 import type { OutcomeLog } from '../outcomes/outcome-log.ts';
 import { outcomeLogOf, violationsOf } from '../outcomes/run-outcomes.ts';
 import { summariseActions } from '../phases/action-stop.ts';
 import { isWithdrawn } from '../stops/current-stop.ts';
 import { followsPhases, isForecasting, loadedNarrator, shownEpisode } from '../stops/narrator.ts';
-import type { Position } from '../stops/stops.ts';
+import type { RunPosition } from '../stops/stops.ts';
 import { disagreementsIn } from './conflicts.ts';
 import { gravestClaimOf } from './gravest-claim.ts';
 
@@ -46,7 +46,7 @@ const SERVER_RESULTS: readonly OutcomeKind[] = ['elected', 'suspected', 'recover
 const EPISODE_RESULTS: readonly OutcomeKind[] = ['discarded', 'lost'];
 
 /** Whether a stop is an election, a suspicion or a recovery that a server reports. Play shows these every time. */
-export const isServerResult = ({ kind }: Stop): boolean => SERVER_RESULTS.includes(kind);
+export const isServerResult = ({ kind }: NarrationStop): boolean => SERVER_RESULTS.includes(kind);
 
 /**
  * If a reply comes at most this many message delays before the ending (the episode's last stop), only the ending
@@ -58,7 +58,7 @@ const DELAYS_TO_MERGE = 10;
  * Returns a clause that says what the cluster cannot do after a fault. Returns null if the cluster can still make
  * progress, or if it has several sides.
  */
-export const describeInability = ({ claim }: Stop): string | null => {
+export const describeInability = ({ claim }: NarrationStop): string | null => {
   const sides = claim?.evidence?.kind === 'ability' ? claim.evidence.sides : null;
   if (sides === null || sides.some(({ isAble, needsPartition }) => isAble || needsPartition))
     return null;
@@ -71,7 +71,7 @@ export const describeInability = ({ claim }: Stop): string | null => {
  * Returns one sentence for the last action of an instant, joined with the adjacent actions of the same kind. After a
  * fault, it adds what the cluster can no longer do.
  */
-const describeActions = (last: Stop, all: readonly Stop[]): string => {
+const describeActions = (last: NarrationStop, all: readonly NarrationStop[]): string => {
   const sentence = summariseActions(all).at(-1) ?? last.text;
   const inability = last.kind === 'fault' ? describeInability(last) : null;
   return inability === null
@@ -79,16 +79,16 @@ const describeActions = (last: Stop, all: readonly Stop[]): string => {
     : `${sentence.slice(0, -1)}, and ${inability}${last.action?.caveat ?? ''}.`;
 };
 
-const gravityOfStop = (stop: Stop): number =>
+const gravityOfStop = (stop: NarrationStop): number =>
   GRAVITIES[stop.kind] ?? (stop.decidingEvent === undefined ? 0 : NOTABLE);
 
-const isReply = ({ claim, kind, node, type }: Stop): boolean =>
+const isReply = ({ claim, kind, node, type }: NarrationStop): boolean =>
   type === 'outcome' && kind !== 'request' && !claim && node !== null && !isServerId(node);
 
-const isReplyTo = (stop: Stop, request: OperationId | undefined): boolean =>
+const isReplyTo = (stop: NarrationStop, request: OperationId | undefined): boolean =>
   isReply(stop) && stop.subject.requests?.some((id) => id === request) === true;
 
-const isResult = (stop: Stop, { traffic }: OutcomeLog, hasEpisodes: boolean): boolean => {
+const isResult = (stop: NarrationStop, { traffic }: OutcomeLog, hasEpisodes: boolean): boolean => {
   const { decidingEvent, isRoutine, kind, subject } = stop;
   if (decidingEvent !== undefined) return true;
   if (!hasEpisodes)
@@ -101,13 +101,14 @@ const isResult = (stop: Stop, { traffic }: OutcomeLog, hasEpisodes: boolean): bo
  * Whether a stop is the outcome log's report of conflicting replicas. The log reports a conflict only once it has
  * lasted, so Play ignores that report and inspects the replicas itself.
  */
-const isConflict = ({ claim, kind }: Stop): boolean => kind === 'diverged' && claim !== undefined;
+const isConflict = ({ claim, kind }: NarrationStop): boolean =>
+  kind === 'diverged' && claim !== undefined;
 
 /**
  * Whether Play should skip a result in favour of the episode's ending. That is so if the ending reports the same reply,
  * or if the result would replace an experiment's prompt or answer, which must stay until the user acts.
  */
-const isLeftToEnding = (stop: Stop, episode: Episode | null, log: OutcomeLog): boolean => {
+const isLeftToEnding = (stop: NarrationStop, episode: Episode | null, log: OutcomeLog): boolean => {
   const last = episode?.stops.at(-1);
   if (last?.type !== 'ending') return false;
   if (stop.atMicros > last.atMicros)
@@ -136,7 +137,7 @@ const isLeftToEnding = (stop: Stop, episode: Episode | null, log: OutcomeLog): b
  * Whether an ending adds nothing, so that Play skips it. That is so if it would only repeat the election that Play has
  * just shown, or would follow a run's first steps with “no server is down”.
  */
-const isRetelling = (stop: Stop, episode: Episode | null, log: OutcomeLog): boolean => {
+const isRetelling = (stop: NarrationStop, episode: Episode | null, log: OutcomeLog): boolean => {
   const { claim, gravity } = gravestClaimOf(stop);
   const { recap, violation } = stop.ending ?? {};
   if (!episode || stop.turn || stop.question || recap || violation) return false;
@@ -162,12 +163,12 @@ const isRetelling = (stop: Stop, episode: Episode | null, log: OutcomeLog): bool
  * after it.
  */
 const isToldNearby = (
-  { fates, stop }: Loss,
+  { fates, stop }: WriteLossEvent,
   run: Run,
   episode: Episode | null,
   log: OutcomeLog,
 ): boolean => {
-  const isNear = (earlier: Stop, later: Stop): boolean =>
+  const isNear = (earlier: NarrationStop, later: NarrationStop): boolean =>
     earlier.atMicros <= later.atMicros &&
     later.atMicros - earlier.atMicros <= DELAYS_TO_MERGE * log.delayMicros;
   const last = episode?.stops.at(-1);
@@ -184,14 +185,14 @@ const isToldNearby = (
  * Postpones a loss or violation that happens in the middle of a step of several servers, until the last server has
  * taken that step. Play shows the step only then, and the step explains the harm.
  */
-const afterItsStep = <Harm extends Stop>(harm: Harm, episode: Episode | null): Harm => {
+const afterItsStep = <Harm extends NarrationStop>(harm: Harm, episode: Episode | null): Harm => {
   const step = episode?.play?.steps.find(
     ({ stop }) => (stop.beganAtMicros ?? stop.atMicros) <= harm.atMicros && harm.event < stop.event,
   );
   return step ? { ...harm, atMicros: step.stop.atMicros, event: step.stop.event } : harm;
 };
 
-const toLossPlayCaption = ({ fates, stop }: Loss): PlayCaption => ({
+const toLossPlayCaption = ({ fates, stop }: WriteLossEvent): PlayCaption => ({
   stop,
   text: stop.text,
   gravity: gravityOfStop(stop),
@@ -208,7 +209,7 @@ const toStepPlayCaption = ({ lesson, role, stop, text }: PlayStep): PlayCaption 
   lesson,
 });
 
-const toPlayCaption = (stop: Stop, run: Run): PlayCaption => {
+const toPlayCaption = (stop: NarrationStop, run: Run): PlayCaption => {
   const narrator = loadedNarrator(run);
   if (narrator && stop.type === 'ending') return narrator.toEndingPlayCaption(stop, run);
   const playCaption = { stop, gravity: gravityOfStop(stop), text: stop.text };
@@ -244,12 +245,12 @@ const toPlayCaption = (stop: Stop, run: Run): PlayCaption => {
  */
 export const playCaptionsSince = (
   run: Run,
-  start: Position | null,
-  episodeStart: Position | null = start,
+  start: RunPosition | null,
+  episodeStart: RunPosition | null = start,
 ): readonly PlayCaption[] => {
   const isAfter =
-    (position: Position | null) =>
-    (stop: Stop): boolean =>
+    (position: RunPosition | null) =>
+    (stop: NarrationStop): boolean =>
       hasHappened(stop, run) && !(position && hasHappened(stop, position));
   const isNew = isAfter(start);
   const hasEpisodes = followsPhases(run);
@@ -322,7 +323,7 @@ export const isCurrent = ({ step, stop }: PlayCaption, run: Run): boolean => {
   const { action, event, kind, node, type } = stop;
   if (action && describeInability(stop) === null) return true;
   if (isWithdrawn(stop, run)) return false;
-  const isFollowedBy = (test: (later: Stop) => boolean): boolean =>
+  const isFollowedBy = (test: (later: NarrationStop) => boolean): boolean =>
     outcomeLogOf(run).outcomes.some(
       (later) => later.event > event && hasHappened(later, run) && test(later),
     );

@@ -5,14 +5,19 @@ import {
 } from '../../check/replicas/compare-logs.ts';
 import { describeVersions, replicasOf } from '../../check/replicas/compare-versions.ts';
 import { comparedServers, ofKind, readReplicas } from '../../check/replicas/comparison.ts';
-import { type Conflict, type Held, idsOf, type Position } from '../../check/replicas/difference.ts';
+import {
+  type Held,
+  idsOf,
+  type ReplicaConflict,
+  type ReplicaDifferencePosition,
+} from '../../check/replicas/difference.ts';
 import { commandText } from '../../kit/presentation/words.ts';
 import { inNodeOrder } from '../../kit/replica/quorum.ts';
 import { isRead } from '../../sim/clients/operation.ts';
 import { type NodeId, type OperationId, operationIdOf } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { ReplicaLog, ReplicaVersions } from '../../sim/protocol/replica-data.ts';
-import type { Cluster, Discard } from '../model/evidence.ts';
+import type { ClaimCluster, Discard } from '../model/evidence.ts';
 import type { WriteLedger } from './write-ledger.ts';
 
 /** The report of a discarded entry waits up to this many checks for its other holders to drop it too. */
@@ -22,7 +27,7 @@ const CHECKS_TO_MERGE = 10;
 interface Dropped {
   readonly id: OperationId;
   readonly label: string;
-  readonly position: Position & { readonly index: number };
+  readonly position: ReplicaDifferencePosition & { readonly index: number };
   readonly entryId: string;
   readonly nodes: Set<NodeId>;
   checks: number;
@@ -65,7 +70,7 @@ export class DiscardWatch {
    * Resets what is known of a server that has just restarted, so that data which its crash erased does not count as
    * discarded.
    */
-  restart({ protocol, world }: Cluster, node: NodeId): void {
+  restart({ protocol, world }: ClaimCluster, node: NodeId): void {
     this.#logs = [
       ...this.#logs.filter(({ id }) => id !== node),
       ...ofKind(readReplicas(protocol, [world.node(node)]), 'log', 'chain'),
@@ -78,8 +83,8 @@ export class DiscardWatch {
    * are the present conflicts between replicas.
    */
   check(
-    { protocol, world }: Cluster,
-    conflicts: readonly Conflict[],
+    { protocol, world }: ClaimCluster,
+    conflicts: readonly ReplicaConflict[],
     ledger: WriteLedger,
   ): Discard | null {
     const all = readReplicas(protocol, comparedServers(protocol, world.servers));
@@ -174,7 +179,7 @@ export class DiscardWatch {
 
   #checkVersions(
     stores: readonly Held<ReplicaVersions>[],
-    conflicts: readonly Conflict[],
+    conflicts: readonly ReplicaConflict[],
     ledger: WriteLedger,
   ): Discard | null {
     const storedAt = (nodes: Iterable<NodeId>, key: string) => {

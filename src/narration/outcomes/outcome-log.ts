@@ -39,7 +39,7 @@ import { observeLeader } from '../model/evidence.ts';
 import type { Outcome, OutcomeText } from '../model/outcome.ts';
 import { Deliveries, type Proof, proofOf } from '../model/proof.ts';
 import { QuorumLog } from '../model/quorum-log.ts';
-import type { Stop } from '../model/stop.ts';
+import type { NarrationStop } from '../model/stop.ts';
 import {
   deliveredBy,
   joinSubjects,
@@ -92,7 +92,7 @@ export class OutcomeLog implements sentences.Situation {
   readonly protocol: Protocol;
   readonly scenario: Scenario;
   readonly world: ClusterModel = new ClusterModel((servers) => cachedLinks(this, servers));
-  readonly outcomes: Stop<'action' | 'arrival' | 'outcome'>[] = [];
+  readonly outcomes: NarrationStop<'action' | 'arrival' | 'outcome'>[] = [];
   /** The index of the first event that this log has read. */
   readonly fromEvent: number;
   eventCount: number;

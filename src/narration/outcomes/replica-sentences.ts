@@ -1,10 +1,14 @@
 import type { Agreement, ReplicaClaim } from '../../check/replicas/comparison.ts';
-import type { Lag, Position, Side } from '../../check/replicas/difference.ts';
+import type {
+  AgreeingReplicas,
+  Lag,
+  ReplicaDifferencePosition,
+} from '../../check/replicas/difference.ts';
 import { formatCount, formatList, formatTruncatedList } from '../../kit/presentation/words.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import type { Comparison } from '../cluster/replica-difference.ts';
+import type { ReplicaValueGroups } from '../cluster/replica-difference.ts';
 import { withClaim } from '../model/claim.ts';
-import type { Discard, Evidence, WriteStatus } from '../model/evidence.ts';
+import type { ClaimEvidence, Discard, WriteStatus } from '../model/evidence.ts';
 import type { OutcomeText } from '../model/outcome.ts';
 
 /** A sentence names at most this many nodes. More are counted instead. */
@@ -21,12 +25,12 @@ const withVerb = (nodes: readonly NodeId[], one: string, several: string): strin
 const allOf = ({ length }: readonly NodeId[]): string => (length === 2 ? 'both' : `all ${length}`);
 
 /** Names a position in a log or chain: `index 3 of G1`. */
-export const formatPosition = (position: Position): string =>
+export const formatPosition = (position: ReplicaDifferencePosition): string =>
   'index' in position
     ? `${position.axis} ${position.index}${position.name && ` of ${position.name}`}`
     : position.name;
 
-const contrast = (sides: readonly Side[]): string => {
+const contrast = (sides: readonly AgreeingReplicas[]): string => {
   const isTelling = new Set(sides.map(({ labels }) => labels.join())).size === sides.length;
   const [first, ...others] = sides.slice(0, MOST_SIDES).map(({ detail, labels, nodes }) => {
     const suffix = isTelling || detail === undefined ? '' : ` (${detail})`;
@@ -103,7 +107,7 @@ const describeAgreement = ({ data, labels, nodes, subject }: Agreement, value: s
  * Describes a comparison of stored values. Values alone cannot distinguish lag from conflict, so these sentences claim
  * neither.
  */
-const describeValues = ({ groups }: Comparison): OutcomeText => {
+const describeValues = ({ groups }: ReplicaValueGroups): OutcomeText => {
   const [all] = groups;
   if (groups.length < 2) {
     const detail =
@@ -166,7 +170,7 @@ const describeDiscard = ({ holders, nodes, winner, writes }: Discard): OutcomeTe
   };
 };
 
-type AboutReplicas = Evidence & { readonly kind: 'replicas' | 'values' | 'discarded' };
+type AboutReplicas = ClaimEvidence & { readonly kind: 'replicas' | 'values' | 'discarded' };
 
 const wordsOf = (evidence: AboutReplicas): OutcomeText => {
   if (evidence.kind === 'discarded') return describeDiscard(evidence);

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Micros } from '../../sim/data/time.ts';
-import { type Cluster, observeReplicas } from '../model/evidence.ts';
+import { type ClaimCluster, observeReplicas } from '../model/evidence.ts';
 import type { OutcomeKind, OutcomeText } from '../model/outcome.ts';
 import { DiscardWatch } from './discard-watch.ts';
 import { describeReplicas } from './replica-sentences.ts';
@@ -21,7 +21,7 @@ const differenceOf = ({ claim }: OutcomeText): unknown => ({ ...claim?.evidence,
 /** Compares the replicas repeatedly after an action, until they are equal, and reports what it finds. */
 export class ReplicaWatch {
   readonly ledger = new WriteLedger();
-  readonly #cluster: Cluster;
+  readonly #cluster: ClaimCluster;
   readonly #delayMicros: Micros;
   readonly #discards = new DiscardWatch();
   /** The time of the next comparison. Null while the replicas are not being watched. */
@@ -42,7 +42,7 @@ export class ReplicaWatch {
     readonly found: ReturnType<typeof observeReplicas>;
   } | null = null;
 
-  constructor(cluster: Cluster, delayMicros: Micros) {
+  constructor(cluster: ClaimCluster, delayMicros: Micros) {
     this.#cluster = cluster;
     this.#delayMicros = delayMicros;
   }

@@ -20,7 +20,12 @@ import type { ScenarioChanges } from '../setup/rebase.ts';
 import { setParameters, setupOf } from '../setup/setup.ts';
 import { isSetupEntry } from '../setup/setup-entry.ts';
 import { clientScaleOf, timeoutScaleOf } from '../setup/timeouts.ts';
-import { type Cluster, canShareNames, type Ranking, rankServers } from './counterparts.ts';
+import {
+  canShareNames,
+  type ProtocolWithScenario,
+  type Ranking,
+  rankServers,
+} from './counterparts.ts';
 import { usualParametersOf } from './designs.ts';
 import { allowedAttempts, secondClusterSetup } from './second-cluster.ts';
 
@@ -36,12 +41,16 @@ const MAX_SEEDS = 40;
 /** If the leader is the same for this many seeds, it is taken not to depend on the seed. */
 const MIN_SEEDS = 6;
 
-const usualScenario = ({ protocol }: Cluster): Scenario => freePlayOf(protocol).scenario;
+const usualScenario = ({ protocol }: ProtocolWithScenario): Scenario =>
+  freePlayOf(protocol).scenario;
 
-const isUsual = (cluster: Cluster, field: keyof Scenario): boolean =>
+const isUsual = (cluster: ProtocolWithScenario, field: keyof Scenario): boolean =>
   isSameValue(cluster.scenario[field], usualScenario(cluster)[field]);
 
-const change = ({ protocol, scenario }: Cluster, changes: ScenarioChanges): Cluster => ({
+const change = (
+  { protocol, scenario }: ProtocolWithScenario,
+  changes: ScenarioChanges,
+): ProtocolWithScenario => ({
   protocol,
   scenario: changeKeepingLeader(protocol, scenario, changes),
 });
@@ -51,7 +60,11 @@ const namesServers = ({ diskSettings, disks, regions, script }: Scenario): boole
   Boolean(diskSettings ?? disks ?? regions) ||
   script.some((entry) => entry.intervention.kind !== 'operation' && !isSetupEntry(entry));
 
-const findSize = (first: Cluster, second: Cluster, wanted: number): number => {
+const findSize = (
+  first: ProtocolWithScenario,
+  second: ProtocolWithScenario,
+  wanted: number,
+): number => {
   const allowed = sizesOf(second.protocol, second.scenario);
   const [closest = first.scenario.nodes] = sizesOf(first.protocol, first.scenario)
     .filter((nodes) => allowed.includes(nodes))
@@ -59,12 +72,15 @@ const findSize = (first: Cluster, second: Cluster, wanted: number): number => {
   return closest;
 };
 
-const patienceOf = ({ protocol, scenario }: Cluster): number => {
+const patienceOf = ({ protocol, scenario }: ProtocolWithScenario): number => {
   const { attempts, timeoutMicros } = clientSettingsOf(protocol, scenario);
   return attempts * timeoutMicros;
 };
 
-const sharePatience = (first: Cluster, second: Cluster): ScenarioChanges => {
+const sharePatience = (
+  first: ProtocolWithScenario,
+  second: ProtocolWithScenario,
+): ScenarioChanges => {
   const { protocol, scenario } = first;
   const scale = isPlaced(scenario)
     ? clientScaleOf(protocol, scenario, timeoutScaleOf(protocol, scenario))
@@ -78,7 +94,11 @@ const sharePatience = (first: Cluster, second: Cluster): ScenarioChanges => {
   return { clientSettings: { ...first.scenario.clientSettings, timeoutMicros } };
 };
 
-const rankBoth = (first: Cluster, second: Cluster, seed: number): readonly [Ranking, Ranking] => {
+const rankBoth = (
+  first: ProtocolWithScenario,
+  second: ProtocolWithScenario,
+  seed: number,
+): readonly [Ranking, Ranking] => {
   const seeded = change(first, { seed });
   return [
     rankServers(seeded),
@@ -87,7 +107,7 @@ const rankBoth = (first: Cluster, second: Cluster, seed: number): readonly [Rank
 };
 
 /** Returns a seed with which the same server leads in both clusters, if there is one. */
-const findSeed = (first: Cluster, second: Cluster): number => {
+const findSeed = (first: ProtocolWithScenario, second: ProtocolWithScenario): number => {
   const preferred = isUsual(first, 'seed') ? USUAL_SEED : first.scenario.seed;
   if (preferred !== USUAL_SEED && canShareNames(...rankBoth(first, second, preferred)))
     return preferred;
@@ -102,7 +122,10 @@ const findSeed = (first: Cluster, second: Cluster): number => {
 };
 
 /** Makes the first client prefer the leader, and the second client the server opposite the leader. */
-const seatClients = (first: Cluster, second: Cluster): Scenario['clients'] => {
+const seatClients = (
+  first: ProtocolWithScenario,
+  second: ProtocolWithScenario,
+): Scenario['clients'] => {
   const { clients, nodes, seed } = first.scenario;
   const [own, other] = rankBoth(first, second, seed);
   const { servers } =
@@ -113,7 +136,11 @@ const seatClients = (first: Cluster, second: Cluster): Scenario['clients'] => {
   }));
 };
 
-const adaptToSecondCluster = (first: Cluster, second: Cluster, keepsSize = false): Scenario => {
+const adaptToSecondCluster = (
+  first: ProtocolWithScenario,
+  second: ProtocolWithScenario,
+  keepsSize = false,
+): Scenario => {
   const { protocol, scenario } = first;
   const isOtherProtocol = protocol.id !== second.protocol.id;
   const isFree = isOtherProtocol && !namesServers(scenario);
@@ -141,7 +168,10 @@ const adaptToSecondCluster = (first: Cluster, second: Cluster, keepsSize = false
  * Returns the setup that a cluster takes when a second cluster is added for comparison. The result does not depend on
  * which came first, or on whether regions were chosen before or after.
  */
-export const findCommonSetup = (first: Cluster, second: Cluster): Scenario => {
+export const findCommonSetup = (
+  first: ProtocolWithScenario,
+  second: ProtocolWithScenario,
+): Scenario => {
   const { protocol, scenario } = first;
   if (!isOnMap(scenario) || protocol.id === second.protocol.id)
     return adaptToSecondCluster(first, second);
@@ -160,7 +190,7 @@ export const findCommonSetup = (first: Cluster, second: Cluster): Scenario => {
 
 /** Returns sentences that tell the user which of a cluster's settings were changed for the comparison, and why. */
 export const describeCommonSetup = (
-  { protocol, scenario }: Cluster,
+  { protocol, scenario }: ProtocolWithScenario,
   setup: Scenario,
 ): readonly string[] =>
   differencesOf(protocol, setup, scenario).flatMap(({ id, kind, phrase }) => {

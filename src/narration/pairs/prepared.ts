@@ -18,12 +18,12 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { findCommonSetup } from './common-setup.ts';
-import { type Design, MODES, usualParametersOf } from './designs.ts';
+import { type ComparableDesign, MODES, usualParametersOf } from './designs.ts';
 import { createSecondCluster, setupOfDesign } from './second-cluster.ts';
 
 interface Plan {
   readonly first: Partial<Scenario>;
-  readonly second: Pick<Design, 'parameters'>;
+  readonly second: Pick<ComparableDesign, 'parameters'>;
   /** The timed actions. Each is timed to come after both clusters have shown the result of the previous one. */
   readonly actions: readonly (readonly [atMillis: number, Intervention])[];
 }

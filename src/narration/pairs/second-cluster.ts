@@ -27,14 +27,14 @@ import {
 import { rebaseScenario } from '../setup/rebase.ts';
 import { changeSetup, setParameters, setupOf } from '../setup/setup.ts';
 import {
-  type Cluster,
   counterpartOf,
   matchServers,
+  type ProtocolWithScenario,
   type ServerMap,
   toServerMaps,
   translateAction,
 } from './counterparts.ts';
-import type { Design } from './designs.ts';
+import type { ComparableDesign } from './designs.ts';
 
 /**
  * The shortest timeout for the second cluster's clients. With less, a client would retry before a healthy cluster has
@@ -43,14 +43,17 @@ import type { Design } from './designs.ts';
 const MIN_TIMEOUT_MICROS = milliseconds(150);
 
 /** Returns the number of attempts that a protocol gives its clients by default. It is 1 if a retry would be unsafe. */
-export const allowedAttempts = ({ protocol, scenario }: Cluster): number =>
+export const allowedAttempts = ({ protocol, scenario }: ProtocolWithScenario): number =>
   clientSettingsOf(protocol, { ...scenario, clientSettings: {} }).attempts;
 
 /**
  * Returns client settings that give the second cluster's clients the same total waiting time as the first's. If its
  * protocol forbids retries, that is one long attempt.
  */
-const equalPatience = (first: Cluster, second: Cluster): Partial<ClientSettings> => {
+const equalPatience = (
+  first: ProtocolWithScenario,
+  second: ProtocolWithScenario,
+): Partial<ClientSettings> => {
   const {
     attempts: given,
     backoffMicros,
@@ -70,10 +73,10 @@ const equalPatience = (first: Cluster, second: Cluster): Partial<ClientSettings>
  * keeps all of that cluster's other settings.
  */
 export const setupOfDesign = (
-  first: Cluster,
+  first: ProtocolWithScenario,
   protocol: Protocol,
-  { parameters = {} }: Pick<Design, 'parameters'>,
-): Cluster => {
+  { parameters = {} }: Pick<ComparableDesign, 'parameters'>,
+): ProtocolWithScenario => {
   const base =
     protocol === first.protocol ? setupOf(first.scenario) : freePlayOf(protocol).scenario;
   return {
@@ -101,8 +104,8 @@ const translateClient = (
  * chain or a ring depends on their order.
  */
 const regionsOfSecondCluster = (
-  first: Cluster,
-  { protocol, scenario }: Cluster,
+  first: ProtocolWithScenario,
+  { protocol, scenario }: ProtocolWithScenario,
   map: ServerMap,
 ): Regions => {
   const { regions = NO_REGIONS } = first.scenario;
@@ -124,8 +127,8 @@ const regionsOfSecondCluster = (
  * keeps its own leader's region.
  */
 const withSharedLeader = (
-  first: Cluster,
-  { protocol, scenario }: Cluster,
+  first: ProtocolWithScenario,
+  { protocol, scenario }: ProtocolWithScenario,
   setup: Scenario,
 ): Scenario => {
   const wanted =
@@ -140,8 +143,8 @@ const withSharedLeader = (
  * @throws ScenarioError if `second` cannot run with those
  */
 export const secondClusterSetup = (
-  first: Cluster,
-  second: Cluster,
+  first: ProtocolWithScenario,
+  second: ProtocolWithScenario,
   map: ServerMap = new Map(),
 ): Scenario => {
   const {
@@ -181,7 +184,10 @@ export const secondClusterSetup = (
 };
 
 /** Sets up a second cluster under the conditions of the first, and repeats all its actions at the same times. */
-export const createSecondCluster = (first: Cluster, second: Cluster): SecondCluster => {
+export const createSecondCluster = (
+  first: ProtocolWithScenario,
+  second: ProtocolWithScenario,
+): SecondCluster => {
   const { protocol } = second;
   const basis = first.scenario;
   const opposite = matchServers(first, {

@@ -10,8 +10,8 @@ import type { WorldView } from '../../sim/protocol/world-view.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { isLinkReset } from '../../sim/scenario/degradation.ts';
 import type { Intervention, InterventionOf } from '../../sim/scenario/intervention.ts';
-import type { Action } from '../model/outcome.ts';
-import type { Stop } from '../model/stop.ts';
+import type { ActionOutcomeDetails } from '../model/outcome.ts';
+import type { NarrationStop } from '../model/stop.ts';
 import { describeIntervention } from '../text/interventions.ts';
 import { type DirectedLink, linkGroupText } from '../text/link-group.ts';
 
@@ -34,7 +34,10 @@ const CANCELLED_BY: Partial<Record<Kind, readonly Kind[]>> = {
 const nodeOf = (action: Intervention) => ('node' in action ? action.node : null);
 
 /** Whether an action determines if a link is cut, regardless of the link's earlier state. */
-const decidesLink = ({ intervention, links = [] }: Action, { from, to }: DirectedLink): boolean =>
+const decidesLink = (
+  { intervention, links = [] }: ActionOutcomeDetails,
+  { from, to }: DirectedLink,
+): boolean =>
   intervention.kind === 'partition'
     ? [from, to].every((id) => isServerId(id) || intervention.groups.flat().includes(id))
     : intervention.kind === 'heal' || links.some((each) => each.from === from && each.to === to);
@@ -91,7 +94,10 @@ export const isReplacedChange = (action: Intervention, later: readonly Intervent
   action.kind === 'setLink' && later.length > 0 && remainingChange(action, later) === null;
 
 /** Returns what remains of an action after the `later` actions of the same instant, or null if they cancel it. */
-const remainderOf = (action: Action, later: readonly Action[]): Action | null => {
+const remainderOf = (
+  action: ActionOutcomeDetails,
+  later: readonly ActionOutcomeDetails[],
+): ActionOutcomeDetails | null => {
   const { intervention: own, links = [] } = action;
   const others = later.map(({ intervention }) => intervention);
   if (own.kind === 'cut' || own.kind === 'mend') {
@@ -118,8 +124,8 @@ const remainderOf = (action: Action, later: readonly Action[]): Action | null =>
 };
 
 /** Leaves out what later actions of the same instant have undone or replaced. The last action always remains. */
-export const netActions = (stops: readonly Stop[]): readonly Stop[] =>
-  stops.flatMap((stop, index): Stop | [] => {
+export const netActions = (stops: readonly NarrationStop[]): readonly NarrationStop[] =>
+  stops.flatMap((stop, index): NarrationStop | [] => {
     const later = stops
       .slice(index + 1)
       .flatMap(({ action }) => (action && !action.isSkipped ? action : []));
@@ -134,7 +140,7 @@ export const netActions = (stops: readonly Stop[]): readonly Stop[] =>
  */
 export const describeBriefCut = (
   { interventions }: Run,
-  actions: readonly Stop[],
+  actions: readonly NarrationStop[],
   world: WorldView,
 ): string => {
   const last = actions.at(-1);

@@ -22,7 +22,7 @@ const GAPS_TO_BE_LATE = 2;
  * One occurrence of a phase: the notes that one or more servers emit as they take the same step. It can become a stop,
  * a moment at which Next pauses.
  */
-export interface Occurrence {
+export interface PhaseOccurrence {
   readonly id: string;
   /**
    * Null for a note that belongs to no phase, and gets a stop only because it reports an outcome such as an election.
@@ -43,7 +43,7 @@ export interface Occurrence {
   readonly outdatedAtMicros?: Micros | undefined;
 }
 
-type Classification = Pick<Occurrence, 'id' | 'phase' | 'subject'>;
+type Classification = Pick<PhaseOccurrence, 'id' | 'phase' | 'subject'>;
 
 /**
  * Returns a function that finds a note's phase and subject (its ballot, entry or transaction). That function returns
@@ -79,12 +79,12 @@ const groupNotes = (
   notes: readonly RecordedNote[],
   phases: Phases<never>,
   lookahead: Lookahead,
-): readonly Occurrence[] => {
+): readonly PhaseOccurrence[] => {
   const classify = createClassifier(phases);
-  const occurrences: Occurrence[] = [];
-  const open = new Map<string, Occurrence>();
-  const byEvent = new Map<number, Occurrence>();
-  const closed = new Set<Occurrence>();
+  const occurrences: PhaseOccurrence[] = [];
+  const open = new Map<string, PhaseOccurrence>();
+  const byEvent = new Map<number, PhaseOccurrence>();
+  const closed = new Set<PhaseOccurrence>();
   for (const note of notes) {
     const found = classify(note);
     if (found === null) continue;
@@ -117,7 +117,11 @@ const groupNotes = (
 };
 
 /** Whether a chain of messages, with no timeout in it, leads from the `earlier` occurrence to the `later` one. */
-const triggers = (earlier: Occurrence, later: Occurrence, lookahead: Lookahead): boolean => {
+const triggers = (
+  earlier: PhaseOccurrence,
+  later: PhaseOccurrence,
+  lookahead: Lookahead,
+): boolean => {
   const events = new Set(earlier.notes.map(({ record }) => record.index));
   const link = causesOf(later.notes[0].record.index, lookahead).find(
     ({ cause, kind }) => kind === 'timer' || events.has(cause),
@@ -130,8 +134,8 @@ const triggers = (earlier: Occurrence, later: Occurrence, lookahead: Lookahead):
  * takes the step only slightly later than the others.
  */
 const isRepetition = (
-  one: Occurrence,
-  earlier: readonly Occurrence[],
+  one: PhaseOccurrence,
+  earlier: readonly PhaseOccurrence[],
   lookahead: Lookahead,
 ): boolean =>
   earlier.some(
@@ -147,8 +151,8 @@ const isRepetition = (
  * occurrences before the action.
  */
 const selectOfPhase = (
-  all: readonly Occurrence[],
-  past: readonly Occurrence[],
+  all: readonly PhaseOccurrence[],
+  past: readonly PhaseOccurrence[],
   lookahead: Lookahead,
 ) => {
   const { fromMicros, untilMicros } = lookahead;
@@ -156,15 +160,16 @@ const selectOfPhase = (
   const late =
     all.length < MIN_RECURRENCES ? [] : all.filter(({ last }) => last.atMicros > lateMicros);
   const repeaters = new Set(late.flatMap(({ notes }) => notes.map(({ node }) => node)));
-  const recurs = ({ notes }: Occurrence): boolean => notes.every(({ node }) => repeaters.has(node));
+  const recurs = ({ notes }: PhaseOccurrence): boolean =>
+    notes.every(({ node }) => repeaters.has(node));
   // A phase that was already recurring before the action is not a consequence of the action.
   const isBackground = past.filter(recurs).length >= MAX_RECURRING_STOPS;
-  const isRequested = ({ last }: Occurrence): boolean =>
+  const isRequested = ({ last }: PhaseOccurrence): boolean =>
     lookahead.requests.some(
       ({ completedAtMicros, id }) =>
         id === last.operation && last.atMicros <= (completedAtMicros ?? untilMicros),
     );
-  const selected: Occurrence[] = [];
+  const selected: PhaseOccurrence[] = [];
   for (const [index, one] of all.entries()) {
     const limit = one.phase?.maxStops;
     if (selected.length >= (limit ?? MAX_STOPS) || one.last.atMicros > lateMicros) break;
@@ -185,10 +190,10 @@ const selectOfPhase = (
  * vote needs the start of its election.
  */
 const withTriggers = (
-  selected: readonly Occurrence[],
-  all: readonly Occurrence[],
+  selected: readonly PhaseOccurrence[],
+  all: readonly PhaseOccurrence[],
   lookahead: Lookahead,
-): readonly Occurrence[] =>
+): readonly PhaseOccurrence[] =>
   selected.reduce((kept, one) => {
     const { atMicros, record } = one.notes[0];
     const sender = causesOf(record.cause, lookahead).find(({ kind }) => kind !== 'diskDone');
@@ -206,12 +211,15 @@ const withTriggers = (
  * Orders occurrences by the time of their last notes, but puts each after its causes. If some servers take the causing
  * step only after its effect, their notes are removed from the cause.
  */
-const inCausalOrder = (all: readonly Occurrence[], lookahead: Lookahead): readonly Occurrence[] => {
+const inCausalOrder = (
+  all: readonly PhaseOccurrence[],
+  lookahead: Lookahead,
+): readonly PhaseOccurrence[] => {
   const byIndex = (a: RecordedNote, b: RecordedNote): number =>
     lookahead.notes.indexOf(a) - lookahead.notes.indexOf(b);
   const pending = new Set(all.toSorted((a, b) => byIndex(a.last, b.last)));
-  const ordered: Occurrence[] = [];
-  const add = (one: Occurrence, untilMicros: Micros): void => {
+  const ordered: PhaseOccurrence[] = [];
+  const add = (one: PhaseOccurrence, untilMicros: Micros): void => {
     pending.delete(one);
     const [first, ...later] = one.notes;
     const kept = later.filter(({ atMicros }) => atMicros <= untilMicros);
@@ -228,7 +236,7 @@ const inCausalOrder = (all: readonly Occurrence[], lookahead: Lookahead): readon
   return ordered.sort((a, b) => a.last.atMicros - b.last.atMicros);
 };
 
-const withOvertaking = (one: Occurrence, all: readonly Occurrence[]): Occurrence => {
+const withOvertaking = (one: PhaseOccurrence, all: readonly PhaseOccurrence[]): PhaseOccurrence => {
   const times = all
     .filter(
       ({ id, phase, subject }) =>
@@ -278,7 +286,7 @@ export const findOccurrences = (
   lookahead: Lookahead,
   fromEvent: number,
 ): {
-  readonly occurrences: readonly Occurrence[];
+  readonly occurrences: readonly PhaseOccurrence[];
   readonly events: ReadonlySet<number>;
   readonly recurring: readonly string[];
 } => {

@@ -13,11 +13,11 @@ import { sentencesOf } from '../../text/prose.ts';
 import { writtenBy } from '../cluster/written-values.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { RecordedNote } from '../lookahead/notes.ts';
-import type { Stop } from '../model/stop.ts';
+import type { NarrationStop } from '../model/stop.ts';
 import { nameMessage } from '../text/message-name.ts';
 import { taskIn } from '../text/operations.ts';
 import { timerName } from '../waits/timer-names.ts';
-import type { Occurrence } from './occurrences.ts';
+import type { PhaseOccurrence } from './occurrences.ts';
 
 /**
  * The outcomes that a server reaches in memory, so that their captions are true even before the disk write finishes.
@@ -158,7 +158,7 @@ const describePending = (steps: readonly PendingStep[], lookahead: Lookahead): s
  * @param word returns the usual caption for some of the occurrence's notes
  */
 export const wordWithDisks = (
-  { id, last, notes, phase }: Occurrence,
+  { id, last, notes, phase }: PhaseOccurrence,
   word: (notes: readonly RecordedNote[]) => string | null,
   { decisions = [] }: Phases<never>,
   lookahead: Lookahead,
@@ -180,7 +180,7 @@ export const wordWithDisks = (
  * Rewords the caption of a recovery or of a message's arrival if its step is waiting for a slow disk. These captions
  * come at the instant of the step, so they do not wait for the write.
  */
-export const withPendingSteps = (stop: Stop, lookahead: Lookahead): Stop => {
+export const withPendingSteps = (stop: NarrationStop, lookahead: Lookahead): NarrationStop => {
   const { arrival, beganAtMicros = stop.atMicros, event, recovery, subject } = stop;
   if (!arrival && !recovery) return stop;
   const isTold = (record: EventRecord): boolean =>

@@ -3,7 +3,7 @@ import { keysOf, type OperationRecord } from '../../sim/clients/operation.ts';
 import { operationIdOf } from '../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
-import { FLIGHT_SHARE, PLAIN_STOP, type Stop } from '../model/stop.ts';
+import { FLIGHT_SHARE, type NarrationStop, PLAIN_STOP } from '../model/stop.ts';
 import { taskText } from '../text/operations.ts';
 
 const describeRetry = (record: EventRecord, old: OpenOperation, open: OpenOperation): string => {
@@ -49,7 +49,7 @@ const describeSearch = ({ old, open, record }: Retry): string => {
     : `${failed} retries at ${describeTarget(open)}.`;
 };
 
-const toStop = (retry: Retry, isFirst: boolean): Stop => {
+const toStop = (retry: Retry, isFirst: boolean): NarrationStop => {
   const { old, open, record } = retry;
   const { atMicros, index, node, sent } = record;
   const flights = sent.map((each) => (each.diesAtMicros ?? each.arrivesAtMicros) - atMicros);
@@ -76,7 +76,7 @@ const changesTarget = ({ old, open }: Retry): boolean =>
  * Returns at most one stop (a moment at which Next pauses) for each request's retries: the retry that reaches the
  * server which replies, or the first retry if no server replies.
  */
-export const findRetryStops = (lookahead: Lookahead): readonly Stop[] =>
+export const findRetryStops = (lookahead: Lookahead): readonly NarrationStop[] =>
   lookahead.requests
     .filter(
       ({ completedByEvent }) =>
@@ -90,7 +90,7 @@ export const findRetryStops = (lookahead: Lookahead): readonly Stop[] =>
     });
 
 /** Whether a stop says that a client is waiting for a request that later succeeds. */
-export const isPassingWait = ({ claim }: Stop, { requests }: Lookahead): boolean => {
+export const isPassingWait = ({ claim }: NarrationStop, { requests }: Lookahead): boolean => {
   const evidence = claim?.evidence;
   return (
     evidence?.kind === 'waiting' &&
@@ -101,10 +101,10 @@ export const isPassingWait = ({ claim }: Stop, { requests }: Lookahead): boolean
 /**
  * Removes the stop for a retry that leads to no further step, if a later stop explains why the client is still waiting.
  */
-export const withoutFutileRetries = (stops: readonly Stop[]): readonly Stop[] =>
+export const withoutFutileRetries = (stops: readonly NarrationStop[]): readonly NarrationStop[] =>
   stops.filter(({ node, retry }, index) => {
     const later = stops.slice(index + 1);
-    const isWaiting = ({ claim }: Stop): boolean => claim?.kind === 'waiting';
+    const isWaiting = ({ claim }: NarrationStop): boolean => claim?.kind === 'waiting';
     return !(
       retry &&
       later.every((each) => each.retry || isWaiting(each)) &&

@@ -4,8 +4,8 @@ import type { Run } from '../../sim/run/run.ts';
 import { causesOf } from '../lookahead/causes.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import { touchedBy } from '../messages/arrivals.ts';
-import type { Stop } from '../model/stop.ts';
-import type { Occurrence } from './occurrences.ts';
+import type { NarrationStop } from '../model/stop.ts';
+import type { PhaseOccurrence } from './occurrences.ts';
 
 /**
  * The longest wait for a delayed message. A delay that is longer than the page offers is taken as a way of withholding
@@ -40,8 +40,8 @@ export const extraWaitMicros = (
 export const scheduleArrivals = (
   lookahead: Lookahead,
   actions: readonly InterventionRecord[],
-  phases: readonly { readonly one: Occurrence; readonly atMicros: Micros }[],
-): readonly Stop[] =>
+  phases: readonly { readonly one: PhaseOccurrence; readonly atMicros: Micros }[],
+): readonly NarrationStop[] =>
   lookahead.log.outcomes
     .filter(
       ({ arrival, event }) =>

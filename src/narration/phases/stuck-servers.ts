@@ -16,8 +16,8 @@ import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import { World } from '../../sim/world/world.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
-import type { Task } from '../lookahead/task.ts';
-import type { Claim } from '../model/claim.ts';
+import type { InterruptibleTask } from '../lookahead/task.ts';
+import type { CaptionClaim } from '../model/claim.ts';
 
 /** The run without faults is cut short after this many events. */
 const MAX_EVENTS = 2_000;
@@ -68,7 +68,7 @@ interface Steps {
 function* simulateWithoutFaults(
   { protocol, scenario }: Run,
   { fromMicros, untilMicros }: Lookahead,
-): Task<Steps> {
+): InterruptibleTask<Steps> {
   const steps: EventRecord[] = [];
   const script = scenario.script.filter((each) => !isFault(each) && each.atMicros <= fromMicros);
   const world = new World(
@@ -104,7 +104,7 @@ function* findLivelock(
   changes: StateChanges,
   run: Run,
   lookahead: Lookahead,
-): Task<readonly Claim[]> {
+): InterruptibleTask<readonly CaptionClaim[]> {
   const { fromMicros, records: steps, requests, untilMicros } = lookahead;
   const entries = listEntries(changes, { steps, lateMicros: (fromMicros + untilMicros) / 2 });
   // Skip a run with requests, whose states are entered only as often as clients send one.
@@ -151,7 +151,7 @@ export function* findStuckServers(
   changes: StateChanges,
   run: Run,
   lookahead: Lookahead,
-): Task<readonly Claim[]> {
+): InterruptibleTask<readonly CaptionClaim[]> {
   const { fromMicros, halt, requests, world } = lookahead;
   const hasFaults = run.scenario.script.some(
     (each) => isFault(each) && each.atMicros <= fromMicros,

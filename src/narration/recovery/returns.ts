@@ -13,7 +13,7 @@ import type { InterventionRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 import { isUpdate } from '../cluster/updates.ts';
-import type { Claim } from '../model/claim.ts';
+import type { CaptionClaim } from '../model/claim.ts';
 import { formatPosition } from '../outcomes/replica-sentences.ts';
 import { replicatedItemsOf, writesHeldBy } from './holdings.ts';
 
@@ -211,7 +211,7 @@ export const describeReturns = (
   recovery: Recovery,
   { claim, statuses, uninformed }: ReplicaComparison,
   cluster: ClusterView,
-): readonly Claim[] =>
+): readonly CaptionClaim[] =>
   Object.entries(SENTENCES).flatMap(([kind, format]) => {
     const nodes = [...statuses]
       .filter(

@@ -9,7 +9,7 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import { notesOf } from '../lookahead/notes.ts';
-import { PLAIN_STOP, type Stop } from '../model/stop.ts';
+import { type NarrationStop, PLAIN_STOP } from '../model/stop.ts';
 import { deliveredBy, joinSubjects, subjectOfNote } from '../model/subjects.ts';
 import { type Holding, replicatedItemsOf } from './holdings.ts';
 import type { Recovery } from './returns.ts';
@@ -129,7 +129,7 @@ export const findRecoveryStops = (
   { nodes, running }: Recovery,
   lookahead: Lookahead,
   narrated: ReadonlySet<number>,
-): readonly Stop[] => {
+): readonly NarrationStop[] => {
   if (nodes.length === 0) return [];
   const { delayMicros, protocol } = lookahead.log;
   const cluster = {
@@ -148,7 +148,7 @@ export const findRecoveryStops = (
       notesOf(record).map(({ id }) => id),
     ]),
   )
-    .flatMap(([first, ...later]): Stop | [] => {
+    .flatMap(([first, ...later]): NarrationStop | [] => {
       if (first === undefined) return [];
       const others = later.filter(
         ({ record }) => record.atMicros - first.record.atMicros <= delayMicros / 2,

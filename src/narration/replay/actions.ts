@@ -4,7 +4,7 @@ import type { Run } from '../../sim/run/run.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import { parseMessagePattern } from '../../sim/scenario/message-pattern.ts';
 import { listInstants } from '../cluster/gestures.ts';
-import { complete, type Task } from '../lookahead/task.ts';
+import { complete, type InterruptibleTask } from '../lookahead/task.ts';
 import { isSetupEntry } from '../setup/setup-entry.ts';
 import { prepareEpisodeAt } from '../stops/narrator.ts';
 import { type Anchor, actorsAt, readAnchor, stretchAt } from './anchor.ts';
@@ -15,7 +15,7 @@ import { type RoleSteps, readStep } from './step.ts';
  * Everything that the user did at one instant, recorded by the phase that it followed and the roles that it affected,
  * so that it can be replayed in another setup.
  */
-export interface Action extends RoleSteps {
+export interface ReplayableAction extends RoleSteps {
   readonly after: Anchor;
 }
 
@@ -38,14 +38,18 @@ const isMatch = (record: InterventionRecord): boolean =>
 /**
  * Returns the actions that a run has taken so far, in replayable form. `loadNarrator` must have finished for the protocol.
  */
-export const readActions = (run: Run): readonly Action[] => complete(readActionsInSteps(run));
+export const readActions = (run: Run): readonly ReplayableAction[] =>
+  complete(readActionsInSteps(run));
 
 /** Like `readActions`, but incremental, and without the first `skipped` interventions. */
-export function* readActionsInSteps(run: Run, skipped = 0): Task<readonly Action[]> {
+export function* readActionsInSteps(
+  run: Run,
+  skipped = 0,
+): InterruptibleTask<readonly ReplayableAction[]> {
   const records = run.interventions
     .slice(skipped)
     .filter((each) => !isSetupEntry(each.entry) && each.skipped === undefined && !isMatch(each));
-  const actions: Action[] = [];
+  const actions: ReplayableAction[] = [];
   for (const [index, group] of listInstants(records).entries()) {
     const [first] = group;
     yield;
@@ -71,7 +75,7 @@ export function* readActionsInSteps(run: Run, skipped = 0): Task<readonly Action
  * Removes the target server from each request, so that its client chooses one. A script does not record whether the
  * user or the page chose the server.
  */
-export const leaveToClients = (action: Action): Action => ({
+export const leaveToClients = (action: ReplayableAction): ReplayableAction => ({
   ...action,
   steps: action.steps.map((step) => {
     if (step.intervention.kind !== 'operation') return step;

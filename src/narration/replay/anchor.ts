@@ -1,6 +1,6 @@
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
-import type { Stop } from '../model/stop.ts';
+import type { NarrationStop } from '../model/stop.ts';
 import { episodeAt } from '../stops/narrator.ts';
 
 /**
@@ -21,7 +21,7 @@ export interface Anchor {
 /** The time of an action, and the stops that follow it. */
 interface Stretch {
   readonly fromMicros: Micros;
-  readonly stops: readonly Stop[];
+  readonly stops: readonly NarrationStop[];
 }
 
 /**
@@ -34,7 +34,7 @@ export const stretchAt = (run: Run, eventCount: number, findsStops = true): Stre
   return { fromMicros, stops: stops.filter(({ atMicros }) => atMicros > fromMicros) };
 };
 
-const nameOf = ({ kind, phase, type }: Stop): string =>
+const nameOf = ({ kind, phase, type }: NarrationStop): string =>
   phase?.id ?? (type === 'retry' || type === 'recovery' ? type : kind);
 
 /** Returns the anchor for a time, which describes it by the stops before it. */
@@ -52,7 +52,10 @@ export const readAnchor = ({ fromMicros, stops }: Stretch, atMicros: Micros): An
  * Finds the stop that matches the last of `names`. If that name occurs n times in `names`, it is the nth stop with that
  * name, or the latest if there are fewer.
  */
-const findStop = (stops: readonly Stop[], names: readonly string[]): Stop | undefined =>
+const findStop = (
+  stops: readonly NarrationStop[],
+  names: readonly string[],
+): NarrationStop | undefined =>
   stops
     .filter((stop) => stop.type !== 'ending' && nameOf(stop) === names.at(-1))
     .slice(0, names.filter((name) => name === names.at(-1)).length)

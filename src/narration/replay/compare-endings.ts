@@ -2,7 +2,7 @@ import { commandText, formatList } from '../../kit/presentation/words.ts';
 import { uncapitalised } from '../../scenario/wording.ts';
 import { isRead, keysOf, type OperationRecord } from '../../sim/clients/operation.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import type { Claim, FateClaim } from '../model/claim.ts';
+import type { CaptionClaim, FateClaim } from '../model/claim.ts';
 import { gravityOf, harmOf } from '../model/harm.ts';
 import { formatPredicate, wordOf } from '../model/report.ts';
 import { isSameResult, judge } from '../model/result.ts';
@@ -10,7 +10,7 @@ import { taskIn } from '../text/operations.ts';
 
 /** What is true at the end of a run. */
 export interface EndingFacts {
-  readonly allClaims: readonly Claim[];
+  readonly allClaims: readonly CaptionClaim[];
   readonly violated: readonly { readonly id: string; readonly title: string }[];
 }
 
@@ -35,7 +35,7 @@ export const nameRequest = (protocol: Protocol, { client, operation }: Operation
   return `${client}’s request to ${taskIn(protocol, operation)}`;
 };
 
-const isFate = (claim: Claim): claim is FateClaim => claim.result !== undefined;
+const isFate = (claim: CaptionClaim): claim is FateClaim => claim.result !== undefined;
 
 const isAnswered = ({ result: { reply } }: FateClaim): boolean =>
   reply === 'ok' || reply === 'fail';
@@ -104,17 +104,17 @@ const listViolations = (
     .slice(0, 1)
     .map(({ title }) => ({ now: `“${title}” is ${when} violated`, gravity: gravityOf('damage') }));
 
-const conditionOf = ({ allClaims }: EndingFacts): Claim | undefined =>
+const conditionOf = ({ allClaims }: EndingFacts): CaptionClaim | undefined =>
   allClaims.findLast(({ result, source }) => !result && source !== 'recovery');
 
-const quoteCondition = (condition: Claim | undefined): string =>
+const quoteCondition = (condition: CaptionClaim | undefined): string =>
   `“${`${uncapitalised(condition?.label ?? 'unharmed')} ${condition?.decided ?? ''}`.trim()}”`;
 
 /**
  * Returns a key for comparing the cluster's conditions. Harmless conditions count as equal unless they have decided
  * different values, since they otherwise differ only in details such as which server leads.
  */
-const signatureOf = (condition: Claim | undefined): string | undefined =>
+const signatureOf = (condition: CaptionClaim | undefined): string | undefined =>
   condition && harmOf(condition) ? condition.kind : condition?.decided;
 
 const compareConditions = (

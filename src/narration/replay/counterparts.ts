@@ -1,8 +1,8 @@
 import { groupBy } from '../../check/replicas/difference.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { namedIn } from '../../sim/scenario/intervention.ts';
-import type { Role } from './roles.ts';
-import type { RoleSteps, Step } from './step.ts';
+import type { ServerRoleAtMoment } from './roles.ts';
+import type { ReplayableIntervention, RoleSteps } from './step.ts';
 
 /**
  * Maps each server of a replay to the original server whose part it plays. If several play the same part, the closest
@@ -14,7 +14,7 @@ export type Counterparts = ReadonlyMap<NodeId, NodeId>;
  * Returns a key for what an action's steps do to a server. It is equal for servers that are treated alike, and empty
  * for those that the steps leave alone.
  */
-const treatmentOf = (steps: readonly Step[], id: NodeId): string =>
+const treatmentOf = (steps: readonly ReplayableIntervention[], id: NodeId): string =>
   [
     ...new Set(
       steps.flatMap(({ intervention }) => {
@@ -36,12 +36,16 @@ const treatmentOf = (steps: readonly Step[], id: NodeId): string =>
  * least one server, and the sides of a partition keep their proportions. Any additional servers are treated as most of
  * the others were.
  */
-const chooseOriginals = ({ roles, steps }: RoleSteps, size: number): readonly Role[] => {
-  const isTreated = ([first]: readonly Role[]): number =>
+const chooseOriginals = (
+  { roles, steps }: RoleSteps,
+  size: number,
+): readonly ServerRoleAtMoment[] => {
+  const isTreated = ([first]: readonly ServerRoleAtMoment[]): number =>
     Number(treatmentOf(steps, first?.id ?? '') !== '');
-  const isTarget = ({ id }: Role): boolean =>
+  const isTarget = ({ id }: ServerRoleAtMoment): boolean =>
     steps.some(({ intervention }) => 'node' in intervention && intervention.node === id);
-  const isSpecial = ({ leads, status }: Role): number => Number(leads || status !== 'up');
+  const isSpecial = ({ leads, status }: ServerRoleAtMoment): number =>
+    Number(leads || status !== 'up');
   const groups = groupBy(roles, ({ id }) => treatmentOf(steps, id))
     .map((group) => group.toSorted((a, b) => isSpecial(b) - isSpecial(a)))
     .sort((a, b) => isTreated(b) - isTreated(a));
@@ -66,8 +70,11 @@ const chooseOriginals = ({ roles, steps }: RoleSteps, size: number): readonly Ro
  * Whether an action hits whole regions that the replay also has, so that servers should be matched by region. The crash
  * of a single server is matched by role instead, even if it is alone in its region.
  */
-const hitsRegions = ({ roles: originals, steps }: RoleSteps, roles: readonly Role[]): boolean => {
-  const listRegions = (some: readonly Role[]): string =>
+const hitsRegions = (
+  { roles: originals, steps }: RoleSteps,
+  roles: readonly ServerRoleAtMoment[],
+): boolean => {
+  const listRegions = (some: readonly ServerRoleAtMoment[]): string =>
     some
       .map(({ region }) => region)
       .sort()
@@ -86,14 +93,14 @@ const hitsRegions = ({ roles: originals, steps }: RoleSteps, roles: readonly Rol
 /** Matches the servers of a replay to those of an action, by role. Ties keep the matches of the previous action. */
 export const findCounterparts = (
   action: RoleSteps,
-  roles: readonly Role[],
+  roles: readonly ServerRoleAtMoment[],
   previous: Counterparts,
 ): Counterparts => {
   const isResized = roles.length !== action.roles.length;
   const sides = new Map(action.roles.map(({ id, side }) => [id, side]));
   const isSplit = new Set(sides.values()).size > 1;
   const isByRegion = hitsRegions(action, roles);
-  const similarity = (original: Role, role: Role): number => {
+  const similarity = (original: ServerRoleAtMoment, role: ServerRoleAtMoment): number => {
     const played = previous.get(role.id) ?? role.id;
     // Each test outweighs all later ones together.
     return [

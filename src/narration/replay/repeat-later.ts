@@ -4,9 +4,9 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { scriptEntryOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { advanceInSteps, type Task } from '../lookahead/task.ts';
+import { advanceInSteps, type InterruptibleTask } from '../lookahead/task.ts';
 import { episodeAt, prepareEpisodeAt } from '../stops/narrator.ts';
-import { type Action, readActionsInSteps } from './actions.ts';
+import { type ReplayableAction, readActionsInSteps } from './actions.ts';
 import { readAnchor, stretchAt } from './anchor.ts';
 import { resolveInSteps } from './resolve.ts';
 
@@ -67,7 +67,10 @@ export const divideAtEdit = (original: Script, edited: Script): Correction | nul
  * Reads the actions after a correction in replayable form. The first is positioned by the phases since the correction,
  * and not since the previous action.
  */
-function* readLaterActions(run: Run, { fromMicros, later }: Correction): Task<readonly Action[]> {
+function* readLaterActions(
+  run: Run,
+  { fromMicros, later }: Correction,
+): InterruptibleTask<readonly ReplayableAction[]> {
   const skipped = run.interventions.findIndex((each) => later.includes(scriptEntryOf(each)));
   const record = run.interventions[skipped];
   const [first, ...others] = record ? yield* readActionsInSteps(run, skipped) : [];
@@ -90,7 +93,7 @@ export function* repeatLaterInSteps(
   original: Scenario,
   corrected: Scenario,
   correction: Correction,
-): Task<{ readonly run: Run; readonly gaps: readonly string[] }> {
+): InterruptibleTask<{ readonly run: Run; readonly gaps: readonly string[] }> {
   const whole = Run.start(protocol, original);
   yield* advanceInSteps(whole, original.script.at(-1)?.atMicros ?? 0);
   const actions = yield* readLaterActions(whole, correction);

@@ -6,13 +6,13 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { beginMove, finishMove } from '../../sim/run/by-hand.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { advanceInSteps, complete, type Task } from '../lookahead/task.ts';
+import { advanceInSteps, complete, type InterruptibleTask } from '../lookahead/task.ts';
 import { prepareEpisodeAt } from '../stops/narrator.ts';
-import { type Action, MAX_ANCHORED_ACTIONS } from './actions.ts';
+import { MAX_ANCHORED_ACTIONS, type ReplayableAction } from './actions.ts';
 import { actorsAt, locateAnchor, stretchAt } from './anchor.ts';
 import { type Counterparts, findCounterparts } from './counterparts.ts';
 import { rolesOf } from './roles.ts';
-import type { Step } from './step.ts';
+import type { ReplayableIntervention } from './step.ts';
 import { type Gap, quoteStep, takeSteps } from './take-steps.ts';
 
 /** The result of replaying actions in a setup. */
@@ -30,10 +30,10 @@ interface Resolution {
  */
 const resizeTransaction = (
   { namedOperations }: Protocol,
-  step: Step,
+  step: ReplayableIntervention,
   before: number,
   after: number,
-): Step => {
+): ReplayableIntervention => {
   const { intervention } = step;
   const keysFor = namedOperations?.find(({ kind }) => kind === 'transaction')?.keys;
   if (
@@ -60,16 +60,16 @@ const resizeTransaction = (
 export const resolve = (
   protocol: Protocol,
   setup: Scenario,
-  actions: readonly Action[],
+  actions: readonly ReplayableAction[],
 ): Resolution => complete(resolveInSteps(protocol, setup, actions));
 
 /** Like `resolve`, but incremental, and takes no action before `earliestMicros`. */
 export function* resolveInSteps(
   protocol: Protocol,
   setup: Scenario,
-  actions: readonly Action[],
+  actions: readonly ReplayableAction[],
   earliestMicros: Micros = 0,
-): Task<Resolution> {
+): InterruptibleTask<Resolution> {
   const run = Run.start(protocol, setup, runOptions);
   run.advanceTo(setup.script.at(-1)?.atMicros ?? 0);
   const timesMicros: Micros[] = [];

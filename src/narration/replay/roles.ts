@@ -5,7 +5,7 @@ import { type Regions, regionNameOf } from '../../sim/scenario/regions.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 
 /** The part that a server plays at one moment. */
-export interface Role {
+export interface ServerRoleAtMoment {
   readonly id: NodeId;
   /** The name of the role in the protocol's paper: `Follower`. */
   readonly name: string;
@@ -28,7 +28,7 @@ export const rolesOf = (
   world: WorldView,
   actors: readonly NodeId[] = [],
   regions?: Regions,
-): readonly Role[] => {
+): readonly ServerRoleAtMoment[] => {
   const servers = world.nodeIds.filter(
     (id) => isServerId(id) && world.node(id).status !== 'removed',
   );

@@ -1,10 +1,10 @@
 import type { WorldView } from '../../sim/protocol/world-view.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
-import type { Role } from './roles.ts';
+import type { ServerRoleAtMoment } from './roles.ts';
 
 /** One intervention to replay. The servers that it names are replaced by those with the same roles in the replay. */
-export interface Step {
+export interface ReplayableIntervention {
   readonly intervention: Intervention;
   /** True if the step comes before the events that are due at the same instant. */
   readonly isImmediate: boolean;
@@ -14,8 +14,8 @@ export interface Step {
 
 /** Simultaneous steps, and the roles that the servers had just before them. */
 export interface RoleSteps {
-  readonly roles: readonly Role[];
-  readonly steps: readonly Step[];
+  readonly roles: readonly ServerRoleAtMoment[];
+  readonly steps: readonly ReplayableIntervention[];
 }
 
 /** Returns the messages of one type on a link, oldest first. */
@@ -38,7 +38,7 @@ export const readStep = (
   intervention: Intervention,
   getWorld: () => WorldView,
   isImmediate: boolean,
-): Step => {
+): ReplayableIntervention => {
   const step = { intervention, isImmediate };
   if (!('message' in intervention)) return step;
   const world = getWorld();

@@ -9,8 +9,8 @@ import { type Intervention, namedIn, withNodes } from '../../sim/scenario/interv
 import { isSelector } from '../../sim/scenario/selector.ts';
 import { interventionText } from '../text/interventions.ts';
 import type { Counterparts } from './counterparts.ts';
-import type { Role } from './roles.ts';
-import { messagesOn, type RoleSteps, type Step } from './step.ts';
+import type { ServerRoleAtMoment } from './roles.ts';
+import { messagesOn, type ReplayableIntervention, type RoleSteps } from './step.ts';
 
 /** A notice about an action that could not be replayed exactly in another setup. */
 export interface Gap {
@@ -25,7 +25,7 @@ export interface Gap {
  */
 const translate = (
   { world }: Run,
-  { intervention, message }: Step,
+  { intervention, message }: ReplayableIntervention,
   counterparts: Counterparts,
 ): readonly Intervention[] => {
   const several = (id: NodeId): readonly NodeId[] =>
@@ -72,9 +72,9 @@ const translate = (
  * null.
  */
 const findMissingRole = (
-  { intervention }: Step,
+  { intervention }: ReplayableIntervention,
   action: RoleSteps,
-  roles: readonly Role[],
+  roles: readonly ServerRoleAtMoment[],
 ): string | null => {
   const target = action.roles.find(({ id }) => 'node' in intervention && id === intervention.node);
   return target?.leads &&
@@ -85,7 +85,11 @@ const findMissingRole = (
 };
 
 /** Carries out a step. Returns null on success, or else the reason that it is impossible. */
-const takeStep = (run: Run, step: Step, counterparts: Counterparts): string | null => {
+const takeStep = (
+  run: Run,
+  step: ReplayableIntervention,
+  counterparts: Counterparts,
+): string | null => {
   if (!step.isImmediate) run.advanceTo(run.nowMicros);
   const interventions = translate(run, step, counterparts);
   if (interventions.length === 0)
@@ -100,7 +104,8 @@ const takeStep = (run: Run, step: Step, counterparts: Counterparts): string | nu
 };
 
 /** Names a step in quotation marks. */
-export const quoteStep = ({ intervention }: Step): string => `“${interventionText(intervention)}”`;
+export const quoteStep = ({ intervention }: ReplayableIntervention): string =>
+  `“${interventionText(intervention)}”`;
 
 /**
  * Carries out an action's steps, and reports those that were left out. Steps on links or messages are reported only if
@@ -109,7 +114,7 @@ export const quoteStep = ({ intervention }: Step): string => `“${interventionT
 export const takeSteps = (
   run: Run,
   action: RoleSteps,
-  roles: readonly Role[],
+  roles: readonly ServerRoleAtMoment[],
   counterparts: Counterparts,
 ): readonly Gap[] => {
   const results = action.steps.map((step, index) => {

@@ -1,7 +1,7 @@
 import { limits } from '../../scenario/schema/schema.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Caption } from '../../sim/scenario/scenario.ts';
-import type { NarratedStep, Narration } from './narrate.ts';
+import type { ComputedNarration, NarratedStep } from './narrate.ts';
 import {
   hasSameText,
   isNear,
@@ -35,8 +35,8 @@ const isCopy = ({ text }: Caption, step: NarratedStep): boolean =>
  */
 const findPlaces = (
   captions: readonly Caption[],
-  before: Narration,
-  after: Narration,
+  before: ComputedNarration,
+  after: ComputedNarration,
 ): ReadonlyMap<Caption, NarratedStep> =>
   pairUp(captions, before.steps, [
     [isCopy, isNear],
@@ -51,11 +51,11 @@ const findPlaces = (
 const hasBegun = (
   { action }: NarratedStep,
   { atMicros }: Timed,
-  before: Narration,
-  after: Narration,
+  before: ComputedNarration,
+  after: ComputedNarration,
 ): boolean => {
   if (action === undefined) return true;
-  const countNear = ({ actions }: Narration): number =>
+  const countNear = ({ actions }: ComputedNarration): number =>
     actions.filter((each) => isNear(each, action)).length;
   const delayed =
     isNear(action, { atMicros }) &&
@@ -72,7 +72,7 @@ const placeAfter = (
   caption: Timed,
   step: NarratedStep,
   moved: NarratedStep,
-  { steps }: Narration,
+  { steps }: ComputedNarration,
 ): Micros =>
   Math.min(
     moved.atMicros + Math.max(0, caption.atMicros - step.atMicros),
@@ -83,7 +83,10 @@ const placeAfter = (
  * Gives captions distinct times, without moving any past an action. Captions that shared a time before the edit still
  * do.
  */
-const separate = (placed: readonly Placed[], { actions }: Narration): readonly Caption[] => {
+const separate = (
+  placed: readonly Placed[],
+  { actions }: ComputedNarration,
+): readonly Caption[] => {
   const stops: { atMicros: Micros; readonly first: Placed; readonly captions: Caption[] }[] = [];
   for (const each of placed.toSorted((a, b) => a.caption.atMicros - b.caption.atMicros)) {
     const { caption, formerMicros } = each;
@@ -104,7 +107,7 @@ const separate = (placed: readonly Placed[], { actions }: Narration): readonly C
 };
 
 /** Whether an edit has changed the run's steps, and has not merely delayed actions to make room for a caption. */
-const isNoticeable = (before: Narration, after: Narration): boolean =>
+const isNoticeable = (before: ComputedNarration, after: ComputedNarration): boolean =>
   before.steps.length !== after.steps.length ||
   pairUp(before.steps, after.steps, [[hasSameText, isNear]]).size < before.steps.length;
 
@@ -115,8 +118,8 @@ const isNoticeable = (before: Narration, after: Narration): boolean =>
  */
 export const mergeCaptions = (
   captions: readonly Caption[],
-  before: Narration,
-  after: Narration,
+  before: ComputedNarration,
+  after: ComputedNarration,
 ): Merge => {
   const successors = pairSteps(before, after);
   const places = findPlaces(captions, before, after);

@@ -7,8 +7,8 @@ import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { listInstants } from '../cluster/gestures.ts';
-import { advanceInSteps, type Task } from '../lookahead/task.ts';
-import { type Stop, stepOf } from '../model/stop.ts';
+import { advanceInSteps, type InterruptibleTask } from '../lookahead/task.ts';
+import { type NarrationStop, stepOf } from '../model/stop.ts';
 import { episodeAt, prepareEpisodeAt } from '../stops/narrator.ts';
 import { forReader, listCaptions } from '../stops/to-story.ts';
 
@@ -34,13 +34,13 @@ export interface NarratedStep {
    * The stop of free play that the caption describes. `eventMicros` is the time of that stop's event, and `nextAction`
    * is the first action after it.
    */
-  readonly stop: Stop;
+  readonly stop: NarrationStop;
   readonly eventMicros: Micros;
   readonly nextAction: InterventionRecord | undefined;
 }
 
 /** The captions that free play computes for a scenario's run. They are never stored. */
-export interface Narration {
+export interface ComputedNarration {
   readonly scenario: Scenario;
   readonly actions: readonly NarratedAction[];
   readonly steps: readonly NarratedStep[];
@@ -81,7 +81,7 @@ const listActions = ({ script }: Scenario): readonly NarratedAction[] =>
   }));
 
 /** Plays a scenario as free play, up to the final stop after its last action. Call `loadNarrator` first. */
-export function* playToEnding(protocol: Protocol, scenario: Scenario): Task<Run> {
+export function* playToEnding(protocol: Protocol, scenario: Scenario): InterruptibleTask<Run> {
   const run = Run.start(protocol, asFreePlay(scenario));
   try {
     for (const { atMicros } of listActions(scenario)) {
@@ -100,7 +100,10 @@ export function* playToEnding(protocol: Protocol, scenario: Scenario): Task<Run>
 }
 
 /** Computes the captions of a scenario's whole run. Call `loadNarrator` first. */
-export function* narrate(protocol: Protocol, scenario: Scenario): Task<Narration> {
+export function* narrate(
+  protocol: Protocol,
+  scenario: Scenario,
+): InterruptibleTask<ComputedNarration> {
   const run = yield* playToEnding(protocol, scenario);
   const actions = listActions(scenario);
   const steps = listCaptions(run).map(({ caption, stop }): NarratedStep => {

@@ -1,6 +1,11 @@
 import { sameData } from '../../scenario/schema/same-data.ts';
 import type { Micros } from '../../sim/data/time.ts';
-import { isSameRun, type NarratedAction, type NarratedStep, type Narration } from './narrate.ts';
+import {
+  type ComputedNarration,
+  isSameRun,
+  type NarratedAction,
+  type NarratedStep,
+} from './narrate.ts';
 
 /**
  * Two times within this many microseconds count as the same, because inserting a caption delays its neighbours by a
@@ -62,8 +67,8 @@ const isSameRequest: Test<NarratedAction> = (one, other) =>
 
 /** Maps each action before an edit to the same action after it. The edit may have moved or changed the action. */
 export const pairActions = (
-  before: Narration,
-  after: Narration,
+  before: ComputedNarration,
+  after: ComputedNarration,
 ): ReadonlyMap<NarratedAction, NarratedAction> => {
   const { clients, script } = after.scenario;
   // If the setup has changed, match actions only by order and kind, because different servers may now have the same
@@ -85,7 +90,10 @@ export const pairActions = (
   );
 };
 
-const requestOf = ({ actions }: Narration, { action }: NarratedStep): NarratedAction | undefined =>
+const requestOf = (
+  { actions }: ComputedNarration,
+  { action }: NarratedStep,
+): NarratedAction | undefined =>
   actions.findLast(
     ({ atMicros, interventions }) =>
       atMicros <= (action?.atMicros ?? -1) &&
@@ -97,8 +105,8 @@ const requestOf = ({ actions }: Narration, { action }: NarratedStep): NarratedAc
  * longer happens has no entry.
  */
 export const pairSteps = (
-  before: Narration,
-  after: Narration,
+  before: ComputedNarration,
+  after: ComputedNarration,
 ): ReadonlyMap<NarratedStep, NarratedStep> => {
   const actions = pairActions(before, after);
   const isPair: Test<NarratedAction | undefined> = (one, other) =>

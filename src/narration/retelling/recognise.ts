@@ -1,6 +1,6 @@
 import type { Micros } from '../../sim/data/time.ts';
 import type { Caption, Scenario } from '../../sim/scenario/scenario.ts';
-import type { NarratedStep, Narration } from './narrate.ts';
+import type { ComputedNarration, NarratedStep } from './narrate.ts';
 import { hasSameText, isNear, isSimultaneous, pairUp, type Timed } from './pair-steps.ts';
 
 /**
@@ -15,7 +15,7 @@ const MATCHES_PER_OTHER_CAPTION = 2;
  * of computed steps. Captions at an action prove nothing, because any author puts one there.
  */
 export const isEditedRun = (
-  { actions, steps }: Narration,
+  { actions, steps }: ComputedNarration,
   { captions = [] }: Scenario,
 ): boolean => {
   if (captions.some((caption) => steps.some((step) => hasSameText(caption, step)))) return true;
@@ -43,7 +43,7 @@ const canShow = ({ atMicros }: Timed, { eventMicros, nextAction }: NarratedStep)
  * no entry for a caption that the author added.
  */
 export const findToldSteps = (
-  { steps }: Narration,
+  { steps }: ComputedNarration,
   captions: readonly Caption[],
 ): ReadonlyMap<Micros, NarratedStep> => {
   const pairs = pairUp(

@@ -1,5 +1,5 @@
 import { groupBy } from '../../check/replicas/difference.ts';
-import type { Subject } from '../../scenario/stories/subject.ts';
+import type { StopSubject } from '../../scenario/stories/subject.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Micros } from '../../sim/data/time.ts';
@@ -72,7 +72,7 @@ export const tellSteps = async (
   failure: RunFailure,
   captionsMicros: readonly Micros[],
   violationsMicros: readonly Micros[],
-): Promise<readonly { atMicros: Micros; text: string; subject: Subject }[]> => {
+): Promise<readonly { atMicros: Micros; text: string; subject: StopSubject }[]> => {
   const { phases } = await loadNarrator(run.protocol);
   const records = [...run.records.between(0, run.events.countUntil(failure.atMicros))];
   const all = listClauses(outcomeLogOf(run), phases, records, {

@@ -52,7 +52,7 @@ export interface Setting {
 }
 
 /** A setting in which a scenario differs from a base scenario. */
-export interface Difference extends Setting {
+export interface SettingDifference extends Setting {
   readonly basePhrase: string;
   /** The changes that reset this setting, and no other, to its value in the base scenario. */
   readonly revert: ScenarioChanges;
@@ -239,7 +239,7 @@ export const differencesOf = (
   protocol: Protocol,
   scenario: Scenario,
   base: Scenario = freePlayOf(protocol).scenario,
-): readonly Difference[] => {
+): readonly SettingDifference[] => {
   const { nodes, parameters = {} } = scenario;
   const usual = settingsOf(protocol, base);
   const implied = settingsOf(protocol, changeSetup(protocol, base, { nodes, parameters }));

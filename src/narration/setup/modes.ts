@@ -8,7 +8,7 @@ import type { ScenarioChanges } from './rebase.ts';
 import { canChange, setParameters } from './setup.ts';
 
 /** A setup that differs from another in one mode: a parameter that selects a variant of the protocol. */
-export interface Variant {
+export interface SetupVariant {
   /** The parameter's name. */
   readonly id: string;
   /** The mode's value as a phrase to follow the word "with": `W = 1`. */
@@ -75,7 +75,7 @@ export const distinctValuesOf = (
 };
 
 /** Returns every valid setup that differs from a scenario's in one mode, main modes first. */
-export const variantsOf = (protocol: Protocol, scenario: Scenario): readonly Variant[] =>
+export const variantsOf = (protocol: Protocol, scenario: Scenario): readonly SetupVariant[] =>
   modesOf(protocol)
     .flatMap((mode) =>
       distinctValuesOf(protocol, scenario, mode)

@@ -2,7 +2,11 @@ import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { isPlaced } from '../../sim/scenario/regions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { type Placement, regionsFor, type WorldRegion } from '../../sim/scenario/world-regions.ts';
+import {
+  type RegionPlacement,
+  regionsFor,
+  type WorldRegion,
+} from '../../sim/scenario/world-regions.ts';
 import { clientIds, serverIds } from '../../sim/world/nodes.ts';
 import { changePlacedSetup, followRegions, supportsRegionPlacement } from './change-placement.ts';
 import { firstLeaderOf } from './first-leader.ts';
@@ -107,7 +111,7 @@ export const withLeaderIn = (
 export const placeScenario = (
   protocol: Protocol,
   base: Scenario,
-  placement: Placement,
+  placement: RegionPlacement,
   leaderRegion?: WorldRegion,
 ): Scenario => {
   const ids = Object.keys(placement);

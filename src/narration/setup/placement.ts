@@ -5,7 +5,7 @@ import { formatRegion, isPlaced, regionIndexOf } from '../../sim/scenario/region
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import {
   isWorldRegion,
-  type Placement,
+  type RegionPlacement,
   type WorldRegion,
 } from '../../sim/scenario/world-regions.ts';
 import { clientIds, serverIds } from '../../sim/world/nodes.ts';
@@ -80,7 +80,10 @@ const arrange = (
     .map(({ region }) => region);
 
 /** Returns a scenario's placement with n1, n2 and so on in these regions. */
-export const withServersIn = (regions: readonly WorldRegion[], scenario: Scenario): Placement => ({
+export const withServersIn = (
+  regions: readonly WorldRegion[],
+  scenario: Scenario,
+): RegionPlacement => ({
   ...Object.fromEntries(regions.map((region, index) => [`n${index + 1}`, region])),
   ...Object.fromEntries(Object.entries(placementOf(scenario)).filter(([id]) => !isServerId(id))),
 });
@@ -90,7 +93,7 @@ export const layOut = (
   protocol: Protocol,
   ready: ReadyPlacement,
   scenario: Scenario,
-): Placement => ({
+): RegionPlacement => ({
   ...withServersIn(arrange(protocol, spreadServers(ready, scenario)), scenario),
   ...Object.fromEntries(
     clientIds(scenario).map((id, index) => [id, index % 2 === 0 ? 'virginia' : ready.abroad]),
@@ -98,7 +101,7 @@ export const layOut = (
 });
 
 /** Returns a predefined placement for `nodes` servers and one client, c1. n1 and c1 are in Virginia. */
-export const placeReady = (ready: ReadyPlacement, nodes: number): Placement => ({
+export const placeReady = (ready: ReadyPlacement, nodes: number): RegionPlacement => ({
   ...Object.fromEntries(
     spreadEvenly(ready, nodes).map((region, index) => [`n${index + 1}`, region]),
   ),
@@ -108,7 +111,7 @@ export const placeReady = (ready: ReadyPlacement, nodes: number): Placement => (
 /**
  * Returns the region of each initial server and client. It is empty unless the cluster is placed in the map's regions.
  */
-export const placementOf = (scenario: Scenario): Placement =>
+export const placementOf = (scenario: Scenario): RegionPlacement =>
   Object.fromEntries(
     [...serverIds(scenario), ...clientIds(scenario)].flatMap((id) => {
       const { regions } = scenario;
@@ -144,7 +147,11 @@ export const findReadyPlacement = (scenario: Scenario): ReadyPlacement | undefin
  * Returns the placement of the `other` scenario, adapted to `protocol`. If `own` already has as many servers in each
  * region, its servers keep their regions.
  */
-export const adoptPlacement = (protocol: Protocol, own: Scenario, other: Scenario): Placement => {
+export const adoptPlacement = (
+  protocol: Protocol,
+  own: Scenario,
+  other: Scenario,
+): RegionPlacement => {
   const regions = serverRegionsOf(other);
   if (hasServersIn(own, regions)) return withServersIn(serverRegionsOf(own), other);
   const order = [...(findReadyPlacement(other)?.servers ?? []), ...WORLD_TOUR];
@@ -157,7 +164,7 @@ export const adoptPlacement = (protocol: Protocol, own: Scenario, other: Scenari
  * has one, which is usually Virginia.
  */
 export const findLeaderRegion = (
-  placement: Placement,
+  placement: RegionPlacement,
   wanted?: WorldRegion,
 ): WorldRegion | undefined =>
   [wanted, ...WORLD_TOUR].find((region) =>

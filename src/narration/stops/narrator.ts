@@ -9,10 +9,10 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { hasMovesByHand } from '../../sim/run/by-hand.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { tagReplies } from '../clients/reply-tags.ts';
-import type { Loss } from '../endings/live-news.ts';
-import type { Task } from '../lookahead/task.ts';
-import type { Claim } from '../model/claim.ts';
-import type { Episode, Stop } from '../model/stop.ts';
+import type { WriteLossEvent } from '../endings/live-news.ts';
+import type { InterruptibleTask } from '../lookahead/task.ts';
+import type { CaptionClaim } from '../model/claim.ts';
+import type { Episode, NarrationStop } from '../model/stop.ts';
 import type { PlayCaption } from '../model/topics.ts';
 import type { OutcomeLog } from '../outcomes/outcome-log.ts';
 
@@ -22,7 +22,7 @@ import type { OutcomeLog } from '../outcomes/outcome-log.ts';
  */
 interface PendingEpisode {
   readonly preview: Episode;
-  readonly steps: Task<Episode>;
+  readonly steps: InterruptibleTask<Episode>;
 }
 
 /** A source of episodes, which computes them either synchronously or incrementally. */
@@ -33,7 +33,7 @@ export interface Episodes {
    */
   readonly episodeFrom: (run: Run, fromEvent: number) => Episode;
   /** Computes an episode incrementally and caches it, so that `episodeFrom` then returns at once. */
-  readonly prepareEpisode: (run: Run, fromEvent: number) => Task<Episode>;
+  readonly prepareEpisode: (run: Run, fromEvent: number) => InterruptibleTask<Episode>;
   /** Returns the first action of the episode at `fromEvent`, without simulating ahead. */
   readonly firstActionOf: (run: Run, fromEvent: number) => Episode['firstAction'];
   /** Returns whether the episode at `fromEvent` has been computed. */
@@ -65,17 +65,17 @@ export interface Narrator extends Episodes {
   readonly withViolations: (
     run: Run,
     episode: Episode,
-    all: readonly Stop<'outcome'>[],
-  ) => readonly Stop[];
-  readonly headlineOf: (stop: Stop) => string;
-  readonly mergeEnding: (run: Run, stops: readonly Stop[]) => readonly Stop[];
-  readonly toEndingPlayCaption: (stop: Stop<'ending'>, run: Run) => PlayCaption;
+    all: readonly NarrationStop<'outcome'>[],
+  ) => readonly NarrationStop[];
+  readonly headlineOf: (stop: NarrationStop) => string;
+  readonly mergeEnding: (run: Run, stops: readonly NarrationStop[]) => readonly NarrationStop[];
+  readonly toEndingPlayCaption: (stop: NarrationStop<'ending'>, run: Run) => PlayCaption;
   readonly tagReplies: typeof tagReplies;
   readonly inheritResults: (run: Run, before: Run) => void;
-  readonly pendingResultsOf: (run: Run) => Task<void> | null;
-  readonly lossesSince: (run: Run, fromEvent: number) => readonly Loss[];
+  readonly pendingResultsOf: (run: Run) => InterruptibleTask<void> | null;
+  readonly lossesSince: (run: Run, fromEvent: number) => readonly WriteLossEvent[];
   readonly listViolationRows: (run: Run) => readonly ViolationRow[];
-  readonly splitBrainIn: (run: Run) => Claim | null;
+  readonly splitBrainIn: (run: Run) => CaptionClaim | null;
 }
 
 /** The narrators that have loaded, by protocol. */
@@ -184,7 +184,10 @@ export const firstActionAt = (run: Run, eventCount: number): Episode['firstActio
   narratorOf(run)?.firstActionOf(run, startOf(run, eventCount));
 
 /** Computes the episode that `episodeAt` would return, incrementally. */
-export function* prepareEpisodeAt(run: Run, eventCount: number = run.eventCount): Task<void> {
+export function* prepareEpisodeAt(
+  run: Run,
+  eventCount: number = run.eventCount,
+): InterruptibleTask<void> {
   const narrator = narratorOf(run);
   if (narrator) yield* narrator.prepareEpisode(run, startOf(run, eventCount));
 }
@@ -225,7 +228,7 @@ const isMissing = (run: Run, eventCount: number): boolean =>
  * Returns a task that finishes computing the results of an animated run's requests, for the frame loop to run. Returns
  * null if no work is left. The task is valid until the run moves.
  */
-export const deferredResultsOf = (run: Run): Task<void> | null =>
+export const deferredResultsOf = (run: Run): InterruptibleTask<void> | null =>
   (animated.has(run) && loadedNarrator(run)?.pendingResultsOf(run)) || null;
 
 /**
@@ -257,7 +260,11 @@ export const shownEpisode = (run: Run, eventCount: number = run.eventCount): Epi
   return { firstAction: undefined, fromEvent, stops: [], traffic: null, question: null };
 };
 
-const whileInEpisode = (run: Run, steps: Task<unknown>, preview: Episode | null): Task<boolean> => {
+const whileInEpisode = (
+  run: Run,
+  steps: InterruptibleTask<unknown>,
+  preview: Episode | null,
+): InterruptibleTask<boolean> => {
   const { eventCount, nowMicros } = run;
   const action = run.interventions.at(-1);
   const isThere = (): boolean =>
@@ -288,7 +295,10 @@ const whileInEpisode = (run: Run, steps: Task<unknown>, preview: Episode | null)
  * Starts computing the episode of the action just taken. The task's result is false if the run has moved meanwhile.
  * Returns null if the run has no narrator yet.
  */
-export const beginLookahead = (run: Run, logOf: (run: Run) => OutcomeLog): Task<boolean> | null => {
+export const beginLookahead = (
+  run: Run,
+  logOf: (run: Run) => OutcomeLog,
+): InterruptibleTask<boolean> | null => {
   const pending = narratorOf(run)?.beginEpisode(run, logOf(run));
   return pending ? whileInEpisode(run, pending.steps, pending.preview) : null;
 };
@@ -297,5 +307,5 @@ export const beginLookahead = (run: Run, logOf: (run: Run) => OutcomeLog): Task<
  * Starts computing the episode at an animated run's position if it is missing, as after a seek. Returns null if it is
  * not missing.
  */
-export const beginMissingLookahead = (run: Run): Task<boolean> | null =>
+export const beginMissingLookahead = (run: Run): InterruptibleTask<boolean> | null =>
   isMissing(run, run.eventCount) ? whileInEpisode(run, prepareEpisodeAt(run), null) : null;

@@ -1,9 +1,9 @@
 import type { Micros } from '../../sim/data/time.ts';
 import { findMoveEnd, hasMovesByHand } from '../../sim/run/by-hand.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { complete, type Task } from '../lookahead/task.ts';
+import { complete, type InterruptibleTask } from '../lookahead/task.ts';
 import { hasHappened, type Outcome } from '../model/outcome.ts';
-import type { Stop } from '../model/stop.ts';
+import type { NarrationStop } from '../model/stop.ts';
 import { stopsOf } from './current-stop.ts';
 import {
   episodeAt,
@@ -14,7 +14,7 @@ import {
 } from './narrator.ts';
 
 /** A position in a run. It includes the event count, because several positions can have the same time. */
-export type Position = Pick<Run, 'eventCount' | 'nowMicros'>;
+export type RunPosition = Pick<Run, 'eventCount' | 'nowMicros'>;
 
 /** Whether the script has an action after the position shown, even at the same instant. */
 export const hasLaterAction = (run: Run): boolean => actionTimesAhead(run).length > 0;
@@ -62,15 +62,15 @@ export const nextStopMicros = (run: Run): Micros | null => {
 };
 
 /** Returns the stops of the episode (all that follows one action) at a position, up to that position. */
-const stopsUpTo = (run: Run, end: Position): readonly Stop[] => {
+const stopsUpTo = (run: Run, end: RunPosition): readonly NarrationStop[] => {
   // Compute the episode first. In an animated run, `stopsOf` would otherwise return no stops.
   episodeAt(run, end.eventCount);
   return stopsOf(run, end.eventCount).filter((stop) => !stop.isRoutine && hasHappened(stop, end));
 };
 
 /** Yields the position shown, and then the position at which each earlier episode was left. */
-function* episodeEnds(run: Run): Generator<Position, void> {
-  for (let end: Position = run; ; ) {
+function* episodeEnds(run: Run): Generator<RunPosition, void> {
+  for (let end: RunPosition = run; ; ) {
     yield end;
     const action = firstActionAt(run, end.eventCount);
     if (action === undefined || action.atMicros === 0) return;
@@ -82,16 +82,16 @@ function* episodeEnds(run: Run): Generator<Position, void> {
  * Yields the stops up to the position shown, latest first. Each earlier action that it reaches may need a lookahead
  * simulation.
  */
-export function* stopsSoFar(run: Run): Generator<Stop, void> {
+export function* stopsSoFar(run: Run): Generator<NarrationStop, void> {
   for (const end of episodeEnds(run)) yield* stopsUpTo(run, end).toReversed();
 }
 
 /** Returns the stops that the run has passed since `start`, in order. `shown` is the last stop at or before `start`. */
 export const stopsSince = (
   run: Run,
-  start: Position,
-): { readonly passed: readonly Stop[]; readonly shown?: Stop } => {
-  const passed: Stop[] = [];
+  start: RunPosition,
+): { readonly passed: readonly NarrationStop[]; readonly shown?: NarrationStop } => {
+  const passed: NarrationStop[] = [];
   for (const stop of stopsSoFar(run)) {
     if (hasHappened(stop, start)) return { passed, shown: stop };
     passed.unshift(stop);
@@ -112,7 +112,7 @@ export const momentOf = (
 };
 
 /** Finds the last stop before the position shown, incrementally. */
-export function* findPreviousStop(run: Run): Task<Stop | null> {
+export function* findPreviousStop(run: Run): InterruptibleTask<NarrationStop | null> {
   for (const end of episodeEnds(run)) {
     yield* prepareEpisodeAt(run, end.eventCount);
     const found = stopsUpTo(run, end).findLast((stop) => {
@@ -125,12 +125,12 @@ export function* findPreviousStop(run: Run): Task<Stop | null> {
 }
 
 /** Returns the last stop before the position shown, or null. It blocks while it computes any missing lookahead. */
-export const previousStop = (run: Run): Stop | null => complete(findPreviousStop(run));
+export const previousStop = (run: Run): NarrationStop | null => complete(findPreviousStop(run));
 
 /** Yields a run's stops in order. Each action's lookahead is computed only when the iteration reaches it. */
-export function* stopsInOrder(run: Run): Generator<Stop, void> {
+export function* stopsInOrder(run: Run): Generator<NarrationStop, void> {
   for (const end of [...episodeEnds(run)].reverse()) yield* stopsUpTo(run, end);
 }
 
 /** Lists a run's stops in order, up to the position that it has reached. Call `loadNarrator` first. */
-export const listRunStops = (run: Run): readonly Stop[] => [...stopsInOrder(run)];
+export const listRunStops = (run: Run): readonly NarrationStop[] => [...stopsInOrder(run)];

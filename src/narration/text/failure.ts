@@ -1,4 +1,4 @@
-import type { Failure } from '../../check/changed/failure.ts';
+import type { ChangedAlgorithmFailure } from '../../check/changed/failure.ts';
 import { capitalised } from '../../scenario/wording.ts';
 
 /** Matches the start of the default sentence for a violated invariant that has no `explain`. */
@@ -14,7 +14,11 @@ export const formatViolation = (title: string, sentence: string): string =>
     : `“${title}” is violated. ${sentence.replace(/^(no|one) /, capitalised)}`;
 
 /** Says how a changed algorithm has failed. */
-export const formatFailure = ({ kind, sentence, title }: Omit<Failure, 'atMicros'>): string =>
+export const formatFailure = ({
+  kind,
+  sentence,
+  title,
+}: Omit<ChangedAlgorithmFailure, 'atMicros'>): string =>
   kind === 'unsafe'
     ? formatViolation(title, sentence)
     : `The changed algorithm stops answering. ${sentence}`;

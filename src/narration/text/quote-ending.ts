@@ -1,14 +1,14 @@
-import type { Claim } from '../model/claim.ts';
+import type { CaptionClaim } from '../model/claim.ts';
 import { harmOf } from '../model/harm.ts';
 import { isSameResult } from '../model/result.ts';
-import type { Stop } from '../model/stop.ts';
+import type { NarrationStop } from '../model/stop.ts';
 import { quote } from './quote.ts';
 
 /**
  * Joins claims into one caption for a reader who did not send the requests (see `quote`). A claim about the cluster
  * that only repeats a request's sentence is left out.
  */
-export const quoteAll = (claims: readonly Claim[]): string => {
+export const quoteAll = (claims: readonly CaptionClaim[]): string => {
   const fates = claims.flatMap(({ request, ...told }) => (request ? quote(told) : []));
   return [
     ...new Set(claims.filter((claim) => claim.request || !fates.includes(quote(claim))).map(quote)),
@@ -20,10 +20,14 @@ export const quoteAll = (claims: readonly Claim[]): string => {
  * a harmed cluster. Damage comes first, even from earlier, and then the results that differ from those in the `others`
  * endings.
  */
-export const quoteEnding = ({ ending }: Stop, others: readonly Stop[] = [], count = 2): string => {
+export const quoteEnding = (
+  { ending }: NarrationStop,
+  others: readonly NarrationStop[] = [],
+  count = 2,
+): string => {
   const { claims = [], allClaims = [] } = ending ?? {};
   const rivals = others.flatMap((other) => other.ending?.allClaims ?? []);
-  const differs = ({ request, result }: Claim): boolean =>
+  const differs = ({ request, result }: CaptionClaim): boolean =>
     result !== undefined &&
     rivals.some(
       (each) =>

@@ -1,4 +1,4 @@
-import type { Line, Listing } from '../../kit/algorithm/listing.ts';
+import type { Listing, PseudocodeLine } from '../../kit/algorithm/listing.ts';
 
 /**
  * A variable that is declared in the pseudocode's `durable` or `volatile` block, or a field whose storage is unknown.
@@ -23,7 +23,7 @@ const namesIn = (statement: string): readonly string[] => {
 };
 
 const declarationsIn = (
-  { comment, parts, text }: Line,
+  { comment, parts, text }: PseudocodeLine,
   storage: Declaration['storage'],
 ): readonly Declaration[] => {
   const statements = text.split(';');

@@ -11,11 +11,11 @@ import type { NodeState } from '../../sim/run/record.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 import { memoizeWeakly } from '../cluster/memoize.ts';
 import { type Declaration, declarationsOf } from './declarations.ts';
-import { isInUse, isSameValue, toValue, type Value } from './values.ts';
+import { isInUse, isSameValue, type ShownVariableValue, toValue } from './values.ts';
 
 /** A variable as declared in the pseudocode, with its value at one server. */
 export interface Variable extends Declaration {
-  readonly value: Value;
+  readonly value: ShownVariableValue;
 }
 
 /** Reads the variables of one protocol's servers. */

@@ -1,10 +1,20 @@
-import type { Chip, Hidden, List, Phrase, Readings, Table } from '../../kit/variables/value.ts';
+import type {
+  Chip,
+  Hidden,
+  List,
+  PerServerValues,
+  Phrase,
+  Readings,
+} from '../../kit/variables/value.ts';
 
 /** The value of a variable that is shown. */
-export type Value = List | Table | { readonly kind: 'single'; readonly phrase: Phrase };
+export type ShownVariableValue =
+  | List
+  | PerServerValues
+  | { readonly kind: 'single'; readonly phrase: Phrase };
 
-/** Converts a variable's reading to a `Value`, by wrapping a bare phrase as the kind `single`. */
-export const toValue = (reading: Readings[string]): Value | Hidden =>
+/** Converts a variable's reading to a `ShownVariableValue`, by wrapping a bare phrase as the kind `single`. */
+export const toValue = (reading: Readings[string]): ShownVariableValue | Hidden =>
   typeof reading === 'object' && reading !== null && 'kind' in reading
     ? reading
     : { kind: 'single', phrase: reading };
@@ -34,7 +44,10 @@ export const itemsFrom = ({ itemAt, length }: List, start: number): readonly Phr
 };
 
 /** Returns a value as text, with at most the last `maxItems` of a list. */
-export const valueText = (value: Value, maxItems = Number.POSITIVE_INFINITY): string => {
+export const valueText = (
+  value: ShownVariableValue,
+  maxItems = Number.POSITIVE_INFINITY,
+): string => {
   if (value.kind === 'single') return phraseText(value.phrase);
   const items =
     value.kind === 'table'
@@ -44,7 +57,7 @@ export const valueText = (value: Value, maxItems = Number.POSITIVE_INFINITY): st
 };
 
 /** Returns whether two values of one variable read the same. */
-export const isSameValue = (a: Value, b: Value): boolean => {
+export const isSameValue = (a: ShownVariableValue, b: ShownVariableValue): boolean => {
   if (a.kind !== 'list' || b.kind !== 'list') return valueText(a) === valueText(b);
   const { sources } = b;
   if (
@@ -59,7 +72,7 @@ export const isSameValue = (a: Value, b: Value): boolean => {
 };
 
 /** Returns whether a value holds anything but none, 0 and false. */
-export const isInUse = (value: Value): boolean => {
+export const isInUse = (value: ShownVariableValue): boolean => {
   if (value.kind === 'single') return Boolean(value.phrase);
   return value.kind === 'list' ? value.length > 0 : [...value.cells.values()].some(Boolean);
 };

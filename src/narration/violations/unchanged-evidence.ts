@@ -2,7 +2,7 @@ import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Holdings, Place } from '../../sim/protocol/copies.ts';
 import type { EvidencePlace, Violation } from '../../sim/protocol/monitor.ts';
 import type { NodeState } from '../../sim/run/record.ts';
-import type { Finding, Run } from '../../sim/run/run.ts';
+import type { MonitorFinding, Run } from '../../sim/run/run.ts';
 import { holdingsAt, holdingsOf } from '../cluster/copies.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 import { copiesAt, placeName } from '../cluster/places.ts';
@@ -39,9 +39,9 @@ const roleOf = ({ protocol }: Run, state: NodeState): string => {
 const placesOf = ({ at, nodes }: Violation): readonly EvidencePlace[] =>
   at ?? (nodes.length === 1 ? nodes.filter(isServerId).map((node) => ({ node })) : []);
 
-const statesAtFinding = new WeakMap<Finding, ReadonlyMap<NodeId, NodeState | undefined>>();
+const statesAtFinding = new WeakMap<MonitorFinding, ReadonlyMap<NodeId, NodeState | undefined>>();
 
-const stateAtFinding = (run: Run, finding: Finding, node: NodeId): NodeState | undefined => {
+const stateAtFinding = (run: Run, finding: MonitorFinding, node: NodeId): NodeState | undefined => {
   const states =
     statesAtFinding.get(finding) ??
     new Map(
@@ -51,7 +51,11 @@ const stateAtFinding = (run: Run, finding: Finding, node: NodeId): NodeState | u
   return states.get(node);
 };
 
-const isUnchanged = (run: Run, finding: Finding, { node, place }: EvidencePlace): boolean => {
+const isUnchanged = (
+  run: Run,
+  finding: MonitorFinding,
+  { node, place }: EvidencePlace,
+): boolean => {
   if (!isServerId(node)) return (lastRequestOf(run, node)?.invokedByEvent ?? 0) <= finding.atEvent;
   const before = stateAtFinding(run, finding, node);
   if (before === undefined) return false;
@@ -85,7 +89,7 @@ const lookAt = (holdings: Holdings, place: Place): string =>
  */
 const hasCaughtUp = (
   run: Run,
-  finding: Finding,
+  finding: MonitorFinding,
   { node, place }: EvidencePlace,
   places: readonly EvidencePlace[],
 ): boolean => {
@@ -132,7 +136,7 @@ const isWaitingCard = (run: Run, { node }: EvidencePlace): boolean => {
  */
 const withoutWaitingCards = (
   run: Run,
-  { atEvent }: Finding,
+  { atEvent }: MonitorFinding,
   places: readonly EvidencePlace[],
 ): readonly EvidencePlace[] => {
   const shown = places.filter((each) => !isWaitingCard(run, each));
@@ -148,7 +152,7 @@ const withoutWaitingCards = (
  */
 export const evidenceIfUnchanged = (
   run: Run,
-  finding: Finding,
+  finding: MonitorFinding,
 ): readonly EvidencePlace[] | null => {
   const named = placesOf(finding.violation).filter(({ node }) => run.world.nodeIds.includes(node));
   const places = named.filter((each) => !hasCaughtUp(run, finding, each, named));
@@ -170,7 +174,7 @@ export const evidenceIfUnchanged = (
  * Returns whether any of a violation's evidence has changed, as when one of two leaders steps down. At the violation's
  * own instant, only a change after a later action counts.
  */
-export const hasEvidenceChanged = (run: Run, finding: Finding): boolean =>
+export const hasEvidenceChanged = (run: Run, finding: MonitorFinding): boolean =>
   (run.nowMicros > finding.atMicros + 1 ||
     run.interventions.some(({ index }) => index > finding.atEvent && index < run.eventCount)) &&
   placesOf(finding.violation).some(

@@ -13,21 +13,21 @@ import { decisionOf, type PastQuorum, pendingTallies, QuorumLog } from '../model
 import type { WaitQuorum } from './request-wait.ts';
 
 /** The arrival of a message. */
-export type Delivery = Extract<EventRecord, { readonly kind: 'deliver' }>;
+export type MessageArrival = Extract<EventRecord, { readonly kind: 'deliver' }>;
 
 /** A quorum with the answers that it counted. */
 export interface PathQuorum extends WaitQuorum {
   readonly event: number;
   /** The types of message that count towards this quorum. */
   readonly types: readonly string[];
-  readonly answers: readonly Delivery[];
+  readonly answers: readonly MessageArrival[];
 }
 
 /** Whether a delivery added its sender to a quorum's tally. A later reply to a heartbeat has the same type, but does not. */
 const addsSender = (
   protocol: Protocol,
   quorum: PastQuorum,
-  { after, before, message }: Delivery,
+  { after, before, message }: MessageArrival,
 ): boolean => {
   const counts = (state: NodeState | null): boolean | undefined =>
     (state ? pendingTallies(protocol, state) : [])
@@ -39,7 +39,7 @@ const addsSender = (
 const serverQuorums = (
   protocol: Protocol,
   event: EventRecord,
-  received: readonly Delivery[],
+  received: readonly MessageArrival[],
 ): readonly PathQuorum[] => {
   const { notes } = effectsByKind(event.effects);
   const deliveries = new Deliveries();
@@ -54,7 +54,7 @@ const serverQuorums = (
   // Keep only the last quorum. One answer can commit several entries, but that is a single moment in the wait.
   return log.past.slice(-1).map((quorum) => {
     const members = [...new Set(quorum.counts.flatMap(({ have }) => have))];
-    const answerOf = (member: NodeId): Delivery | undefined => {
+    const answerOf = (member: NodeId): MessageArrival | undefined => {
       const own = received.filter(
         ({ message: { from, message } }) => from === member && types.includes(message.type),
       );
@@ -79,12 +79,12 @@ const serverQuorums = (
 /** If a client needs several matching replies, returns them as a quorum. */
 const clientQuorums = (
   event: EventRecord,
-  received: readonly Delivery[],
+  received: readonly MessageArrival[],
 ): readonly PathQuorum[] => {
   if (event.kind !== 'deliver' || event.before === null) return [];
   const { id, servers, settings } = event.before.context as ClientContext;
   if ((settings.answersNeeded ?? 1) <= 1) return [];
-  const outcomeOf = ({ message }: Delivery) => (message.message as ReplyMessage).outcome;
+  const outcomeOf = ({ message }: MessageArrival) => (message.message as ReplyMessage).outcome;
   const matching = received.filter(
     (each) => each.operation === event.operation && isSameValue(outcomeOf(each), outcomeOf(event)),
   );
@@ -112,7 +112,7 @@ export const findPathQuorums = (
 ): readonly PathQuorum[] => {
   if (completedByEvent === null || answeredBy === null) return [];
   const onPath = new Set(path.map(({ index }) => index));
-  const inboxes = new Map(path.map(({ node }): [NodeId | null, Delivery[]] => [node, []]));
+  const inboxes = new Map(path.map(({ node }): [NodeId | null, MessageArrival[]] => [node, []]));
   const quorums: PathQuorum[] = [];
   for (const event of records.between(invokedByEvent + 1, completedByEvent + 1)) {
     const received = inboxes.get(event.node) ?? [];

@@ -10,7 +10,7 @@ import {
 } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { type CriticalPath, departureMicrosOf } from './critical-path.ts';
-import type { Delivery, PathQuorum } from './path-quorums.ts';
+import type { MessageArrival, PathQuorum } from './path-quorums.ts';
 import type { WaitMessage } from './request-wait.ts';
 
 /**
@@ -119,7 +119,7 @@ const describeFlight = (run: Run, flight: Flight, role: WaitMessage['role']): Wa
 };
 
 /** Describes a delivered message that is not on the critical path, and that no quorum counted. */
-export const describeDelivery = (run: Run, end: Delivery): WaitMessage =>
+export const describeDelivery = (run: Run, end: MessageArrival): WaitMessage =>
   describeFlight(run, { message: end.message, end }, 'other');
 
 /**

@@ -2,12 +2,12 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { broadcastName, receiversOf } from '../cluster/broadcast.ts';
-import { type Stop, stepOf } from '../model/stop.ts';
+import { type NarrationStop, stepOf } from '../model/stop.ts';
 import { locateAnchor, readAnchor } from '../replay/anchor.ts';
 import type { Baseline } from './baseline.ts';
-import type { Fault } from './question.ts';
+import type { WhatIfFault } from './question.ts';
 import { nameRow, numberRepeat, type RowName, sentAt } from './row-label.ts';
-import { REACH_IDS, type Reach } from './table.ts';
+import { type MessageReach, REACH_IDS } from './table.ts';
 
 const MAX_ROWS = 8;
 /**
@@ -39,7 +39,7 @@ export interface FaultPlan {
 /** A row, with the runs to try for each cell. */
 interface PlannedRow extends RowName {
   readonly cells: readonly {
-    readonly reaches: readonly Reach[];
+    readonly reaches: readonly MessageReach[];
     readonly plans: readonly FaultPlan[];
   }[];
 }
@@ -60,7 +60,7 @@ const majorityCountOf = ({ stops }: Baseline, node: NodeId): number => {
   return meter ? meter.needed - Number(meter.of?.includes(node) ?? true) : 0;
 };
 
-const situationAt = (baseline: Baseline, stop: Stop, node: NodeId): Situation => {
+const situationAt = (baseline: Baseline, stop: NarrationStop, node: NodeId): Situation => {
   const { refusers, run } = baseline;
   run.seekTo(stop.atMicros);
   return {
@@ -80,7 +80,11 @@ const situationAt = (baseline: Baseline, stop: Stop, node: NodeId): Situation =>
  * If a timer makes a server send a step's messages, returns the situation just before that timer fires. A pause there
  * falls between a check and the use of its result.
  */
-const situationBefore = (baseline: Baseline, stop: Stop, node: NodeId): Situation | null => {
+const situationBefore = (
+  baseline: Baseline,
+  stop: NarrationStop,
+  node: NodeId,
+): Situation | null => {
   const { run } = baseline;
   const situation = situationAt(baseline, stop, node);
   const sent = sentAt(baseline, stop, node);
@@ -117,10 +121,10 @@ const planReaching = (
 /** Plans the cells of one row. Columns with the same number of receivers share a cell. */
 const planCells = (
   situations: readonly Situation[],
-  columns: readonly Reach[],
+  columns: readonly MessageReach[],
 ): PlannedRow['cells'] => {
   const { majorityCount = 0, receivers: { length: all } = [] } = situations[0] ?? {};
-  const countOf = (reach: Reach): number =>
+  const countOf = (reach: MessageReach): number =>
     Math.min(all, { none: 0, one: 1, majority: Math.max(1, majorityCount), all }[reach]);
   return [...new Set(columns.map(countOf))].map((count) => ({
     reaches: columns.filter((reach) => countOf(reach) === count),
@@ -138,7 +142,7 @@ const planCells = (
 export const planRows = (
   baselines: readonly Baseline[],
   role: string | null,
-  fault: Fault,
+  fault: WhatIfFault,
 ): readonly PlannedRow[] => {
   const [first] = baselines;
   if (first === undefined) return [];

@@ -4,7 +4,7 @@ import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { type Stop, stepOf } from '../model/stop.ts';
+import { type NarrationStop, stepOf } from '../model/stop.ts';
 import { listRunStops } from '../stops/stops.ts';
 import { advanceToEnding } from './baseline.ts';
 import { presentStateOf } from './plots/judge.ts';
@@ -14,7 +14,10 @@ import type { StepRequest } from './table.ts';
  * Finds the first phase in `steps` that occurs, and returns its last stop (captioned moment). For the name `fault`, it
  * returns the first fault instead.
  */
-const findNamed = (stops: readonly Stop[], steps: readonly string[]): Stop | undefined =>
+const findNamed = (
+  stops: readonly NarrationStop[],
+  steps: readonly string[],
+): NarrationStop | undefined =>
   steps.flatMap(
     (id) =>
       stops.filter(({ kind, phase }) => (phase?.id ?? kind) === id).at(id === 'fault' ? 0 : -1) ??
@@ -25,7 +28,7 @@ const findNamed = (stops: readonly Stop[], steps: readonly string[]): Stop | und
  * Chooses the deciding step when the protocol names none: the violation, the first decision by a quorum, the last
  * phase, or the fault. A run with a read gets only a violation, since its final caption explains the read.
  */
-const findUnnamed = (run: Run, stops: readonly Stop[]): Stop | undefined => {
+const findUnnamed = (run: Run, stops: readonly NarrationStop[]): NarrationStop | undefined => {
   const violation = stops.find(({ kind }) => kind === 'violated');
   if (violation || run.operations.some(({ operation }) => isRead(operation.kind))) return violation;
   return (
@@ -39,7 +42,11 @@ const findUnnamed = (run: Run, stops: readonly Stop[]): Stop | undefined => {
  * For an election, returns a sentence that says which servers have the write at that moment. The election affects the
  * write only through those servers.
  */
-const describeHolders = (run: Run, phases: Phases<never>, { atMicros, kind }: Stop): string => {
+const describeHolders = (
+  run: Run,
+  phases: Phases<never>,
+  { atMicros, kind }: NarrationStop,
+): string => {
   if (kind !== 'elected') return '';
   run.seekTo(atMicros);
   const holders = presentStateOf(run, phases).fates[0]?.result.holders?.running;

@@ -10,11 +10,11 @@ import { clientIds } from '../../sim/world/nodes.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
 import { summariseCell } from '../failures/cell-words.ts';
 import {
-  type Failure,
   type FailureHarm,
   type FailureRow,
   type FailureScope,
   listFailures,
+  type RegionOrServerFailure,
   type Witness,
 } from '../failures/failure.ts';
 import { testFailure } from '../failures/test-failure.ts';
@@ -32,7 +32,7 @@ import { type CaseResult, type CaseTable, formatSummary, type TableRequest } fro
  */
 interface FoldedRow {
   readonly names: readonly string[];
-  readonly kind: Failure['kind'] | 'either';
+  readonly kind: RegionOrServerFailure['kind'] | 'either';
   readonly results: readonly (readonly CaseResult[])[];
   readonly runCount: number;
 }

@@ -5,12 +5,12 @@ import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
 import { endOnClaim } from '../experiments/case-claim.ts';
-import type { Failure, Witness } from '../failures/failure.ts';
+import type { RegionOrServerFailure, Witness } from '../failures/failure.ts';
 import { advanceToEnding } from './baseline.ts';
 import { FAILURE_QUESTIONS } from './question.ts';
-import type { Trial } from './table.ts';
+import type { WhatIfTrial } from './table.ts';
 
-const formatTitle = ({ kind, name }: Failure): string =>
+const formatTitle = ({ kind, name }: RegionOrServerFailure): string =>
   kind === 'none'
     ? 'What if nothing fails?'
     : `What if ${name} is ${kind === 'destroyed' ? 'destroyed' : 'cut off'}?`;
@@ -21,9 +21,9 @@ const formatTitle = ({ kind, name }: Failure): string =>
  */
 export const trialOfFailure = (
   protocol: Protocol,
-  failure: Failure,
+  failure: RegionOrServerFailure,
   { claim, fromMicros, scenario, untilMicros: claimMicros }: Witness,
-): Trial => {
+): WhatIfTrial => {
   const untilMicros = Math.max(freePlayOf(protocol).scenario.untilMicros, claimMicros);
   const labels = { question: FAILURE_QUESTIONS[failure.scope], title: formatTitle(failure), claim };
   return {

@@ -1,13 +1,13 @@
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { encodeLink } from '../../scenario/links/encode-link.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import { type CaseTable, scenarioOf, type Trial } from './table.ts';
+import { type CaseTable, scenarioOf, type WhatIfTrial } from './table.ts';
 
 /** Returns the URL hash that opens a What if run at its fault, or null if the run does not fit in a link. */
 export const linkToTrial = (
   protocol: Protocol,
   table: Pick<CaseTable, 'question' | 'title'>,
-  trial: Pick<Trial, 'faultAtMicros' | 'scenario'>,
+  trial: Pick<WhatIfTrial, 'faultAtMicros' | 'scenario'>,
 ): string | null => {
   const link = encodeLink(
     {

@@ -4,10 +4,10 @@ import { isChanged } from '../../sim/changes/changes.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type {
-  Plot,
-  Reason,
+  PaperCaseReason,
   TableCase,
   TableLevel,
+  TablePlot,
   TableQuestion,
   Tables,
   Theory,
@@ -20,7 +20,7 @@ import { findSetupProblem } from '../setup/setup.ts';
 import { applyLevel, levelsOf, mergeLevels } from './axes.ts';
 import { type Baseline, runBaseline } from './baseline.ts';
 import { type FaultPlan, MAX_SMALL_CLUSTER, planRows } from './cases.ts';
-import type { Adversary, Attempt, CaseSetup } from './plots/attempt.ts';
+import type { Adversary, CaseRunPlan, CaseSetup } from './plots/attempt.ts';
 import { planBothSides } from './plots/both-sides.ts';
 import { planCrashes } from './plots/crashes.ts';
 import { planFault } from './plots/fault.ts';
@@ -36,12 +36,18 @@ import {
   loadTables,
   requestsOf,
 } from './question.ts';
-import { type CaseTable, type Cell, REACHES, SEED_COUNT, type TableRequest } from './table.ts';
+import {
+  type CaseTable,
+  REACHES,
+  SEED_COUNT,
+  type TableRequest,
+  type WhatIfCell,
+} from './table.ts';
 
 /** A cell of a What if table before its runs have been simulated. */
-export interface PlannedCell extends Omit<Cell, 'results' | 'runCount'> {
+export interface PlannedCell extends Omit<WhatIfCell, 'results' | 'runCount'> {
   readonly scenario: Scenario;
-  readonly attempts: readonly Attempt[];
+  readonly attempts: readonly CaseRunPlan[];
   /** True if the runs are a search for one bad result, such as a stale read, so that only the worst result is shown. */
   readonly isSearch?: boolean;
 }
@@ -76,7 +82,7 @@ const reasonFor = (
   theory: Theory | undefined,
   setup: CaseSetup,
   plan?: Pick<FaultPlan, 'phase' | 'reached' | 'receivers'>,
-): Reason | null => {
+): PaperCaseReason | null => {
   const { count = 0, heals = false, protocol, scenario, writes } = setup;
   const facts: TableCase = {
     count,
@@ -168,7 +174,7 @@ const layOutReaches = (
 const layOutPhases = (
   base: CaseSetup,
   { columns, heading, theory }: TableQuestion,
-  { fault, race }: Extract<Plot, { kind: 'fault' }>,
+  { fault, race }: Extract<TablePlot, { kind: 'fault' }>,
 ): Layout => {
   const request = race ? { label: '', kind: race } : base.request;
   const planned = levelsOf(columns, base.scenario).map((level) => {
@@ -204,13 +210,13 @@ const layOutPhases = (
   };
 };
 
-type SettingsPlot = Exclude<Plot, { kind: 'fault' }>;
+type SettingsPlot = Exclude<TablePlot, { kind: 'fault' }>;
 
 const planPlot = (
   setup: CaseSetup,
   plot: SettingsPlot,
   replicas: readonly NodeId[],
-): readonly Attempt[] => {
+): readonly CaseRunPlan[] => {
   switch (plot.kind) {
     case 'stale-read':
       return planStaleReads(setup, replicas, plot.isOwnWrite === true);

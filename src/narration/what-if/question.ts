@@ -30,17 +30,17 @@ export const WHAT_IF_FOLLOW_UPS = {
   read: 'a read follows',
 } as const;
 
-export type Fault = TableFault;
+export type WhatIfFault = TableFault;
 export type WhatIfFollowUp = keyof typeof WHAT_IF_FOLLOW_UPS;
 
-export const FAULT_IDS = Object.keys(FAULTS) as readonly Fault[];
+export const FAULT_IDS = Object.keys(FAULTS) as readonly WhatIfFault[];
 export const FOLLOW_UP_IDS = Object.keys(WHAT_IF_FOLLOW_UPS) as readonly WhatIfFollowUp[];
 
 /** The question that a What if table answers. */
-export interface Question {
+export interface WhatIfQuestion {
   /** The role of the faulty server, with its article: `a follower`. Null means the server that acts first. */
   readonly role: string | null;
-  readonly fault: Fault;
+  readonly fault: WhatIfFault;
   readonly sequel: WhatIfFollowUp;
   /**
    * The ID of a question about failures, or of a question that the protocol defines. If set, `role`, `fault` and
@@ -50,7 +50,7 @@ export interface Question {
 }
 
 /** The question to use if a command or a link specifies none. */
-export const DEFAULT_QUESTION: Question = { role: null, fault: 'crash', sequel: 'nothing' };
+export const DEFAULT_QUESTION: WhatIfQuestion = { role: null, fault: 'crash', sequel: 'nothing' };
 
 /**
  * The IDs of the two questions, “What if a region fails?” and “What if a server fails?”, that every store answers with
@@ -65,13 +65,13 @@ export const FAILURES_SCENE =
   'Each failure comes at a bad moment. Outage times depend on the simulator’s timeouts, which grow with distance, so a real system’s will differ.';
 
 /** Returns the question of what happens if a region or a server fails. */
-export const failureQuestion = (scope: FailureScope): Question => ({
+export const failureQuestion = (scope: FailureScope): WhatIfQuestion => ({
   ...DEFAULT_QUESTION,
   id: FAILURE_QUESTIONS[scope],
 });
 
 /** Returns whether a question is about a failing `region` or `server`, or undefined for any other question. */
-export const failureScopeOf = ({ id }: Question): FailureScope | undefined =>
+export const failureScopeOf = ({ id }: WhatIfQuestion): FailureScope | undefined =>
   FAILURE_SCOPES.find((scope) => FAILURE_QUESTIONS[scope] === id);
 
 /**
@@ -88,7 +88,7 @@ export const supportsFailureTable = (protocol: Protocol, scenario: Scenario): bo
     supportsRegionPlacement(protocol, { ...scenario, freePlay: {}, captions: [] }));
 
 /** Formats a question: `What if the leader crashes, and a read follows?` */
-export const formatQuestion = (question: Question): string => {
+export const formatQuestion = (question: WhatIfQuestion): string => {
   const { fault, role, sequel } = question;
   const scope = failureScopeOf(question);
   return scope
@@ -104,15 +104,17 @@ export const loadTables = async ({ freePlay }: Protocol): Promise<Tables> =>
   (await freePlay?.loadTables?.()) ?? { questions: [] };
 
 /** Returns the protocol's definition of a question, or undefined if the protocol does not define that question. */
-export const findQuestion = ({ questions }: Tables, { id }: Question): TableQuestion | undefined =>
-  questions.find((each) => each.id === id);
+export const findQuestion = (
+  { questions }: Tables,
+  { id }: WhatIfQuestion,
+): TableQuestion | undefined => questions.find((each) => each.id === id);
 
 /** Returns the question that a protocol's What if tab shows first. */
-export const initialWhatIfQuestion = ({ freePlay }: Pick<Protocol, 'freePlay'>): Question =>
+export const initialWhatIfQuestion = ({ freePlay }: Pick<Protocol, 'freePlay'>): WhatIfQuestion =>
   decodeQuestion(freePlay?.question ?? '') ?? DEFAULT_QUESTION;
 
 /** Returns the question of the table from which a run was opened, or null if the run is not from a table. */
-export const questionOf = ({ freePlay }: Scenario): Question | null =>
+export const questionOf = ({ freePlay }: Scenario): WhatIfQuestion | null =>
   freePlay?.question === undefined ? null : decodeQuestion(freePlay.question);
 
 /** Returns the toolbar's first request, whose phases become the rows of a table, and the toolbar's read request. */
@@ -146,11 +148,11 @@ export const findRole = (roles: readonly string[], name: string): string | undef
   roles[['first server', 'server'].indexOf(withoutArticle(name))];
 
 /** Writes a question as one string, for links and files: `crash.read.the_leader`, or its ID. */
-export const encodeQuestion = ({ fault, id, role, sequel }: Question): string =>
+export const encodeQuestion = ({ fault, id, role, sequel }: WhatIfQuestion): string =>
   id ?? [fault, sequel, ...(role === null ? [] : [role.replaceAll(' ', '_')])].join('.');
 
 /** Parses a string that `encodeQuestion` wrote. Returns null if it is not a valid question. */
-export const decodeQuestion = (text: string): Question | null => {
+export const decodeQuestion = (text: string): WhatIfQuestion | null => {
   if (/^[a-z][a-z\d-]*$/.test(text)) return { ...DEFAULT_QUESTION, id: text };
   const [first, second, ...role] = text.split('.');
   const fault = FAULT_IDS.find((id) => id === first);

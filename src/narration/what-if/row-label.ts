@@ -3,7 +3,7 @@ import type { MessageInFlight } from '../../sim/run/record.ts';
 import { broadcastName, outgoingMessages } from '../cluster/broadcast.ts';
 import { withoutRoutine } from '../cluster/routine-messages.ts';
 import type { RecordedNote } from '../lookahead/notes.ts';
-import type { Stop } from '../model/stop.ts';
+import type { NarrationStop } from '../model/stop.ts';
 import { actorsOf, type Baseline } from './baseline.ts';
 
 /** The name of a row. Its key is the same for all seeds, although the label may quote values. */
@@ -17,7 +17,7 @@ const NOTE_TAIL = /(?:[,:;] | \(| (?:and|as|because|for|from|in|of|to|with) ).*/
 /** Matches a condition that comes before a note's step: `is the tail, so it`. */
 const NOTE_PREMISE = /^(?:is|has|already) .*?(?:so it|and) /;
 
-const previousMicros = ({ fromMicros, stops }: Baseline, stop: Stop): number =>
+const previousMicros = ({ fromMicros, stops }: Baseline, stop: NarrationStop): number =>
   stops[stops.indexOf(stop) - 1]?.atMicros ?? fromMicros;
 
 /**
@@ -26,7 +26,7 @@ const previousMicros = ({ fromMicros, stops }: Baseline, stop: Stop): number =>
  */
 export const sentAt = (
   baseline: Baseline,
-  stop: Stop,
+  stop: NarrationStop,
   sender: NodeId,
 ): readonly MessageInFlight[] =>
   stop.ending && !stop.phase
@@ -39,7 +39,7 @@ export const sentAt = (
  * Labels a step in which `node` neither sends nor receives a message, by the role that took the step: `After a replica
  * applies x=1`.
  */
-const describeStep = (baseline: Baseline, stop: Stop, node: NodeId): string => {
+const describeStep = (baseline: Baseline, stop: NarrationStop, node: NodeId): string => {
   const { roles, run, stops } = baseline;
   const actor = stop.node ?? node;
   const [role = 'another server', servers = []] =
@@ -58,7 +58,7 @@ const describeStep = (baseline: Baseline, stop: Stop, node: NodeId): string => {
 };
 
 /** Returns the row name for what a server is doing at a stop. The baseline's run must be at that stop. */
-export const nameRow = (baseline: Baseline, stop: Stop, node: NodeId): RowName => {
+export const nameRow = (baseline: Baseline, stop: NarrationStop, node: NodeId): RowName => {
   const { replyMicros, run } = baseline;
   const named = (label: string): RowName => ({ key: label, label });
   const sent = sentAt(baseline, stop, node);

@@ -1,11 +1,11 @@
 import type { SubjectHandlers } from '../../figures/ShapeView.tsx';
-import type { Subject } from '../../figures/shapes.ts';
-import type { Selection } from '../../session/state.ts';
+import type { ShapeSubject } from '../../figures/shapes.ts';
+import type { StageSelection } from '../../session/state.ts';
 import type { Session } from '../../session/store.ts';
 import { clusterSummaryOf } from '../../session/view/cluster-summary.ts';
 import { copiesInBox } from '../../session/view/hovered-box.ts';
 
-const selectionOf = ({ message, nodes: [id] }: Subject): Selection | null => {
+const selectionOf = ({ message, nodes: [id] }: ShapeSubject): StageSelection | null => {
   if (message !== undefined) return { kind: 'message', id: message };
   return id === undefined ? null : { kind: 'node', id };
 };

@@ -1,7 +1,7 @@
 import type { CompareServices } from '../../compare/compare.ts';
 import type { CompareApi } from '../../compare/jobs/jobs.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { createJob, type Job } from '../../workers/job.ts';
+import { createJob, type SingleInputJob } from '../../workers/job.ts';
 
 /** Summarising hundreds of runs is slow, so it is done at most this often. */
 const SUMMARY_MILLIS = 500;
@@ -12,7 +12,7 @@ export const createMeasuringJob = <
   Table extends { readonly done: number; readonly total: number },
 >(
   measure: (input: Input, services: CompareServices, previous?: Table) => AsyncIterable<Table>,
-): Job<Input, Table, void> =>
+): SingleInputJob<Input, Table, void> =>
   createJob(async (input, { previous, report, signal, startWorkers }) => {
     const workers = startWorkers<CompareApi>();
     for await (const table of measure(input, { loadProtocol, workers, signal }, previous)) {

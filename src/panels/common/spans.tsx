@@ -1,7 +1,7 @@
 import { Fragment, type ReactNode } from 'react';
 
 /** A range of a text, and the element to put around it. */
-export interface Span {
+export interface WrappedTextSpan {
   readonly start: number;
   readonly end: number;
   readonly wrap: (content: ReactNode) => ReactNode;
@@ -10,7 +10,7 @@ export interface Span {
 /** Renders a text with its spans nested. A span that straddles the end of an earlier one is left out. */
 export const renderSpans = (
   text: string,
-  spans: readonly Span[],
+  spans: readonly WrappedTextSpan[],
   from = 0,
   to = text.length,
 ): ReactNode[] => {

@@ -67,7 +67,7 @@ type Command = <Value>(
 ) => void;
 
 /** The state of the last command that a group of controls started. */
-export interface Action {
+export interface AsyncActionState {
   readonly status: string;
   readonly error: string | undefined;
   /** Starts a command. Starting another command or unmounting aborts it, in which case its `apply` is never called. */
@@ -85,7 +85,7 @@ export interface Action {
  * Runs a component's slow or fallible commands, one at a time, and tracks the latest command's status and error. The
  * returned functions are stable across renders.
  */
-export const useAction = (): Action => {
+export const useAction = (): AsyncActionState => {
   const [outcome, setOutcome] = useState<Outcome<string>>(NO_OUTCOME);
   const { value = '', error } = outcome;
   usePending(outcome === WORKING);

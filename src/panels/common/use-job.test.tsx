@@ -2,7 +2,7 @@
 import { act } from '@testing-library/react';
 import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
-import { createJob, type Job, type Work } from '../../workers/job.ts';
+import { createJob, type LongComputation, type SingleInputJob } from '../../workers/job.ts';
 import { mount, stubWorkers } from '../testing/mount.tsx';
 import { useJob, useKeptJob } from './use-job.ts';
 
@@ -15,7 +15,7 @@ const handlers = {
   },
 };
 
-const fill: Work<string, string, string> = (input, { startWorker, report }) =>
+const fill: LongComputation<string, string, string> = (input, { startWorker, report }) =>
   startWorker<typeof handlers>().call('fill', input, report);
 
 const Table = ({ input }: { readonly input: string }) => {
@@ -29,14 +29,14 @@ const Table = ({ input }: { readonly input: string }) => {
 
 type Seeded = { readonly seed: number };
 
-const Kept = ({ job, seed }: Seeded & { readonly job: Job<Seeded, unknown, string> }) =>
+const Kept = ({ job, seed }: Seeded & { readonly job: SingleInputJob<Seeded, unknown, string> }) =>
   useKeptJob(job, { seed }).result;
 
 const Echo = ({
   work,
   input,
 }: {
-  readonly work: Work<number, number, number>;
+  readonly work: LongComputation<number, number, number>;
   readonly input: number;
 }) => {
   const { progress, result } = useJob(work, input);
@@ -91,7 +91,7 @@ it('renders progress and results only beside their own input, in any order of ar
       fc.scheduler({ act: async (release) => act(release) }),
       fc.array(fc.nat(3), { maxLength: 6 }),
       async (order, inputs) => {
-        const echo: Work<number, number, number> = async (input, { report }) => {
+        const echo: LongComputation<number, number, number> = async (input, { report }) => {
           report(await order.schedule(Promise.resolve(input)));
           return order.schedule(Promise.resolve(input));
         };

@@ -21,7 +21,7 @@ export type Imports = 'lab' | 'kit';
 const KIT_PATHS = { quorate: ['/quorate/kit/index.d.ts'], xstate: ['/xstate/index.d.ts'] };
 
 /** A position in a version of the code. */
-export interface Cursor {
+export interface CodePosition {
   readonly source: string;
   readonly position: number;
 }
@@ -36,9 +36,11 @@ export interface Remark {
 /** The handlers of the type checker's worker. */
 export type TypeApi = {
   readonly findErrors: (source: string) => Promise<readonly TypeProblem[]>;
-  readonly complete: (cursor: Cursor) => Promise<readonly { label: string; isLocal: boolean }[]>;
+  readonly complete: (
+    cursor: CodePosition,
+  ) => Promise<readonly { label: string; isLocal: boolean }[]>;
   /** Returns the type and documentation of the name at a position. */
-  readonly describe: (cursor: Cursor) => Promise<Remark | null>;
+  readonly describe: (cursor: CodePosition) => Promise<Remark | null>;
 };
 
 /** Creates a TypeScript language service for one file of a user's code. */

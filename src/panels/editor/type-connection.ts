@@ -1,6 +1,6 @@
 import { LIMITS } from '../../sandbox/limits.ts';
 import { connectWorker } from '../../workers/connection.ts';
-import type { Cursor, Imports, TypeApi } from './type-checker.ts';
+import type { CodePosition, Imports, TypeApi } from './type-checker.ts';
 
 /** The note for an editor whose type checker is unavailable. */
 export const NO_TYPES =
@@ -37,9 +37,9 @@ export const connectTypeChecker = (imports: Imports, onUnavailable: () => void) 
       if (source.length > LIMITS.sourceCharacters) return [];
       return (await started().call('findErrors', source).catch(unavailable)) ?? [];
     },
-    complete: async (cursor: Cursor) =>
+    complete: async (cursor: CodePosition) =>
       (await started().call('complete', cursor).catch(unavailable)) ?? [],
-    describe: (cursor: Cursor) => started().call('describe', cursor).catch(unavailable),
+    describe: (cursor: CodePosition) => started().call('describe', cursor).catch(unavailable),
   };
 };
 

@@ -1,5 +1,5 @@
 import { defineNode } from '../../kit/node/node.ts';
-import type { AnyDefinition, Entry, NodeContext, NodeTypes } from '../../kit/node/types.ts';
+import type { AnyDefinition, HandlerEntry, NodeContext, NodeTypes } from '../../kit/node/types.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 
 /** A faulty handler. It may call the original one, with this event or another. */
@@ -17,7 +17,7 @@ export const mutantOf = <T extends NodeTypes, Event = never>(
 ): Protocol => {
   const definition: AnyDefinition = protocol.machine.config.meta.definition;
   const anyRole = Object.fromEntries(Object.keys(definition.states).map((role) => [role, '']));
-  const mutate = (entry: Entry<T, Event>): Entry<T, Event> => {
+  const mutate = (entry: HandlerEntry<T, Event>): HandlerEntry<T, Event> => {
     const handler = typeof entry === 'function' ? entry : entry[0];
     return [
       (node, event) => fault(node, event, (changed = event) => handler(node, changed)),
@@ -25,7 +25,7 @@ export const mutantOf = <T extends NodeTypes, Event = never>(
     ];
   };
   const states = Object.entries(definition.states).map(([role, handlers]) => {
-    const entry = handlers[eventType] as Entry<T, Event> | undefined;
+    const entry = handlers[eventType] as HandlerEntry<T, Event> | undefined;
     return [role, entry === undefined ? handlers : { ...handlers, [eventType]: mutate(entry) }];
   });
   const { machine } = defineNode({ ...definition, states: Object.fromEntries(states) });

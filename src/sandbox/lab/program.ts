@@ -19,7 +19,7 @@ export type { Request, Response };
 type HostCall = (name: string, args: string) => string | null;
 
 /** Compiled code in a QuickJS instance of its own. It can reach nothing but its arguments. */
-export interface Program {
+export interface SandboxedProgram {
   /** The name that errors give to the code. */
   readonly file: string;
   readonly traces: boolean;
@@ -104,7 +104,7 @@ export const loadProgram = async (
     traces = false,
     undoesGlobals = false,
   }: ProgramOptions = {},
-): Promise<Program> => {
+): Promise<SandboxedProgram> => {
   const script = compile(source, file, traces, undoesGlobals);
   const [context, guest] = await Promise.all([newContext(), loadAssets()]);
   let deadlineMillis = Number.POSITIVE_INFINITY;

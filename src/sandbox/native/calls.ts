@@ -7,14 +7,14 @@ import { CONSOLE_NOTE } from '../../sim/machine/console-notes.ts';
 import type { EventBase } from '../../sim/machine/wire.ts';
 import type { StartEvent } from '../../sim/protocol/protocol-setup.ts';
 import { createConstants } from '../prelude/constants.ts';
-import { createPrelude, type Server } from '../prelude/globals.ts';
+import { createPrelude, type ServerClockAndRandom } from '../prelude/globals.ts';
 import { withOneSort } from '../prelude/sort.ts';
 import { explainError } from './explain-error.ts';
 
 export type AnyFunction = (...args: unknown[]) => unknown;
 
 /** What differs between the sandbox and the places that run a user's files natively. */
-export interface Host {
+export interface UserCodeHost {
   /** Adds to an error what its stack says about the user's code, such as its `location`, and returns it. */
   readonly locate: (error: unknown) => unknown;
   /** Returns the user's code, as source or compiled. */
@@ -26,7 +26,7 @@ export interface Host {
 /** A running call of a handler, an initial state or a property. */
 interface Call {
   /** Null for a property, which belongs to no server. */
-  readonly server: Server | null;
+  readonly server: ServerClockAndRandom | null;
   readonly step: StepContext | null;
   readonly lines: string[];
 }
@@ -35,17 +35,17 @@ interface Call {
 const [INITIAL_STATE, START_HANDLER] = [-2, -3];
 
 /** Returns the clock and chance of a starting server. */
-const startingServer = ({ now, random }: EventBase, part: number): Server => {
+const startingServer = ({ now, random }: EventBase, part: number): ServerClockAndRandom => {
   let draws = 0;
   return { now, random: () => draw(split(random, part), draws++) };
 };
 
 /** Returns the globals of a user's code, and the functions through which it must be called. */
-export const createCalls = ({ isNative, locate }: Host) => {
+export const createCalls = ({ isNative, locate }: UserCodeHost) => {
   let call: Call | null = null;
   let isLoading = false;
   /** A step of `start` continues in `enter`, which does not get the event. */
-  const starts = new WeakMap<StepContext, Server>();
+  const starts = new WeakMap<StepContext, ServerClockAndRandom>();
   /** Tells a handler, an initial state and a property apart by their arguments. */
   const callWith = ([first, second]: readonly unknown[]): Call => {
     if (first instanceof StepContext) {

@@ -21,7 +21,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { HAS_PRELUDE } from '../../sim/protocol/protocol-setup.ts';
 import { InvariantError, type Mistake } from '../../sim/scenario/errors.ts';
 import { isMachine } from '../prelude/freeze.ts';
-import { type AnyFunction, createCalls, type Host } from './calls.ts';
+import { type AnyFunction, createCalls, type UserCodeHost } from './calls.ts';
 
 /** The members of a definition that hold code which runs in or after a step. */
 const CODE_MEMBERS = ['initialState', 'start', 'enter', 'states', 'inEveryState', 'invariants'];
@@ -48,7 +48,7 @@ const wrapFunctions = (
  * Returns the kit and the globals as a user's files see them, and the function that loads those files. A protocol
  * lists the `mistakes` in its definition, and its steps and invariants are checked as they run.
  */
-export const instrument = (host: Host) => {
+export const instrument = (host: UserCodeHost) => {
   const { readCode } = host;
   const { exempt, globals, guards, load, wrap } = createCalls(host);
   const machines: Protocol['machine'][] = [];

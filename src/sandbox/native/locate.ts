@@ -4,11 +4,16 @@ import type { SourceLocation } from '../../sim/scenario/errors.ts';
 export interface Origins {
   readonly files: readonly string[];
   /** For each line of the bundle, where its parts come from. `file` is an index into `files`. */
-  readonly lines: readonly (readonly Segment[])[];
+  readonly lines: readonly (readonly BundleLineSegment[])[];
 }
 
 /** A part of a line of the bundle, from the column `start` on. */
-export type Segment = readonly [start: number, file: number, line: number, column: number];
+export type BundleLineSegment = readonly [
+  start: number,
+  file: number,
+  line: number,
+  column: number,
+];
 
 const originOfFrame = (frame: string, { files, lines }: Origins): SourceLocation[] => {
   const [, line, column] = frame.match(/^(\d+):(\d+)/) ?? [];

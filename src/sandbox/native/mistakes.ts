@@ -5,7 +5,7 @@ import { locationOf, type Mistake, type SourceLocation } from '../../sim/scenari
 import { closestName } from '../../story/names.ts';
 
 /** The text of each of the user's files, by its name. */
-export type Sources = Readonly<Record<string, string>>;
+export type UserSourceFiles = Readonly<Record<string, string>>;
 
 /** Bounds the search for a word that is all over a file. */
 const MAX_USES = 50;
@@ -55,7 +55,7 @@ const findWord = (code: string, word: string, from: number): number => {
 };
 
 /** Follows the keys through each file, and returns the last key's place in the file that has the most of them. */
-const findKeys = (keys: readonly string[], sources: Sources): SourceLocation | null => {
+const findKeys = (keys: readonly string[], sources: UserSourceFiles): SourceLocation | null => {
   const found = Object.entries(sources).flatMap(([file, source]) => {
     const code = withoutComments(source);
     let [from, count, index] = [0, 0, -1];
@@ -78,7 +78,11 @@ const findKeys = (keys: readonly string[], sources: Sources): SourceLocation | n
 /** Converts XState's ID of a state, which starts with the machine's, to its path. */
 const pathOf = (id: string): readonly string[] => id.split('.').slice(1);
 
-const describeTarget = (path: readonly string[], target: string, sources: Sources): Mistake => {
+const describeTarget = (
+  path: readonly string[],
+  target: string,
+  sources: UserSourceFiles,
+): Mistake => {
   const keys = Object.values(sources).flatMap((text) => text.match(/\w+(?=['"]?\s*:\s*\{)/g) ?? []);
   const closest = closestName(target, keys);
   const guess = closest === undefined ? 'Add it to "states".' : `Did you mean "${closest}"?`;
@@ -93,7 +97,7 @@ const describeTarget = (path: readonly string[], target: string, sources: Source
 };
 
 /** Rewords an error of XState's `createMachine`, or returns null for any other. */
-const rewordXStateError = (message: string, sources: Sources): Mistake | null => {
+const rewordXStateError = (message: string, sources: UserSourceFiles): Mistake | null => {
   const [, id, target] =
     /for state node '(.*?)':\s.*child state '(.*?)'/i.exec(message) ??
     /^()(?:Invalid target: "|Child state node ')(.*?)['"]/.exec(message) ??
@@ -111,7 +115,7 @@ const rewordXStateError = (message: string, sources: Sources): Mistake | null =>
 };
 
 /** Returns a mistake, or an exception from loading the user's files, with its place in those files. */
-export const locateMistake = (found: unknown, sources: Sources): Mistake => {
+export const locateMistake = (found: unknown, sources: UserSourceFiles): Mistake => {
   const given: Mistake = { message: String(Object(found).message ?? found), ...Object(found) };
   const { keys, message } = rewordXStateError(given.message, sources) ?? given;
   return { message, location: (keys && findKeys(keys, sources)) ?? locationOf(found) };

@@ -8,12 +8,12 @@ export interface CustomSite {
   /** The compiled protocols. The file name contains a hash of their code. */
   readonly url: string;
   readonly catalogue: readonly CatalogueProtocol[];
-  /** Set by `serve`: the address that answers with a `ServerStatus`. */
+  /** Set by `serve`: the address that answers with a `ServedProtocolStatus`. */
   readonly statusUrl?: string;
 }
 
 /** The latest version that loaded, and the error in the current source, if any. */
-export interface ServerStatus {
+export interface ServedProtocolStatus {
   readonly url: string;
   readonly error: string | null;
 }

@@ -4,7 +4,7 @@ import { cloneData } from './clone.ts';
 import { createDate } from './date.ts';
 
 /** A server's clock in microseconds, and its 32-bit random draws. */
-export interface Server {
+export interface ServerClockAndRandom {
   readonly now: number;
   readonly random: () => number;
 }
@@ -12,7 +12,7 @@ export interface Server {
 /** Says what is running when the code uses a global. */
 export interface Caller {
   /** Returns the server whose step is running, if any. */
-  readonly server: () => Server | null;
+  readonly server: () => ServerClockAndRandom | null;
   /** Returns whether the code that threw this error is no part of a run, as a figure is, and so may use the computer's own globals. */
   readonly isOutsideRun: (error: Error) => boolean;
   /** Returns the function that adds a line to the running step's output, if any. */
@@ -81,7 +81,7 @@ export const createPrelude = (caller: Caller): Record<(typeof PRELUDE_NAMES)[num
   const virtual =
     <Args extends unknown[], Result>(
       name: string,
-      inStep: (server: Server, ...args: Args) => Result,
+      inStep: (server: ServerClockAndRandom, ...args: Args) => Result,
       outside: (...args: Args) => Result,
     ) =>
     (...args: Args): Result => {
@@ -105,7 +105,7 @@ export const createPrelude = (caller: Caller): Record<(typeof PRELUDE_NAMES)[num
       },
     });
   };
-  const randomByte = (server: Server): number => server.random() >>> 24;
+  const randomByte = (server: ServerClockAndRandom): number => server.random() >>> 24;
   const maths = Object.getOwnPropertyNames(Math).map((name) => [name, Reflect.get(Math, name)]);
   return {
     console: createConsole(console, caller),

@@ -2,7 +2,7 @@
 import { SharedList } from '../../sim/data/shared-list.ts';
 import { SharedMap } from '../../sim/data/shared-map.ts';
 import { malformed } from './codec.ts';
-import type { Change } from './wire.ts';
+import type { CollectionChange } from './wire.ts';
 
 /** A new collection, with the keys and values that it has gained and lost. */
 export interface Revised {
@@ -25,7 +25,7 @@ const indexIn = (length: number, key: unknown): number => {
 
 const reviseArray = (
   original: readonly unknown[],
-  changes: readonly Change[],
+  changes: readonly CollectionChange[],
   difference: Difference,
 ) => {
   const copy = [...original];
@@ -40,7 +40,7 @@ const reviseArray = (
 
 const reviseSet = (
   original: ReadonlySet<unknown>,
-  changes: readonly Change[],
+  changes: readonly CollectionChange[],
   difference: Difference,
 ) => {
   const copy = new Set(original);
@@ -56,7 +56,7 @@ const reviseSet = (
 
 const reviseMap = (
   original: ReadonlyMap<unknown, unknown>,
-  changes: readonly Change[],
+  changes: readonly CollectionChange[],
   difference: Difference,
 ) => {
   const copy = new Map(original);
@@ -72,7 +72,11 @@ const reviseMap = (
   return copy;
 };
 
-const reviseRecord = (original: object, changes: readonly Change[], difference: Difference) => {
+const reviseRecord = (
+  original: object,
+  changes: readonly CollectionChange[],
+  difference: Difference,
+) => {
   let copy: Record<string, unknown> = { ...original };
   for (const change of changes) {
     const [key, value] = change;
@@ -91,7 +95,7 @@ const reviseRecord = (original: object, changes: readonly Change[], difference: 
 
 const reviseSharedList = (
   original: SharedList<unknown>,
-  changes: readonly Change[],
+  changes: readonly CollectionChange[],
   difference: Difference,
 ) => {
   let list = original;
@@ -107,7 +111,7 @@ const reviseSharedList = (
 
 const reviseSharedMap = (
   original: SharedMap<unknown, unknown>,
-  changes: readonly Change[],
+  changes: readonly CollectionChange[],
   difference: Difference,
 ) => {
   let map = original;
@@ -120,7 +124,7 @@ const reviseSharedMap = (
 };
 
 /** Returns a new collection with some changes. They come from the sandbox, so an impossible one is an Error. */
-export const applyChanges = (original: object, changes: readonly Change[]): Revised => {
+export const applyChanges = (original: object, changes: readonly CollectionChange[]): Revised => {
   const difference: Difference = { added: [], removed: [] };
   const revised = (value: object, copiedItems = 0): Revised => ({
     ...difference,

@@ -38,7 +38,7 @@ export interface Encoding {
 }
 
 /** A decoded object, with its number of values and of levels. */
-export interface Measured {
+export interface DecodedWithSize {
   readonly value: object;
   readonly size: number;
   readonly height: number;
@@ -46,9 +46,9 @@ export interface Measured {
 
 /** The page's objects, to which a reply may refer and add. */
 export interface KeptObjects {
-  find(id: unknown): Measured | undefined;
-  build(name: unknown, content: unknown): Measured;
-  add(decoded: Measured): void;
+  find(id: unknown): DecodedWithSize | undefined;
+  build(name: unknown, content: unknown): DecodedWithSize;
+  add(decoded: DecodedWithSize): void;
 }
 
 /** How to decode what is not data. */
@@ -200,7 +200,7 @@ export const decode = (
     revive = refuseFunction,
   }: Pick<Decoding, 'revive'> & { readonly kept?: KeptObjects } = {},
 ): unknown => {
-  const completed: Measured[] = [];
+  const completed: DecodedWithSize[] = [];
   let size = 0;
   let deepest = 0;
   const count = (values: number, depth: number): void => {
@@ -208,7 +208,7 @@ export const decode = (
     if (depth > deepest) deepest = depth;
     requireBounded(size, depth);
   };
-  const complete = (decoded: Measured): object => {
+  const complete = (decoded: DecodedWithSize): object => {
     completed.push(decoded);
     kept?.add(decoded);
     return decoded.value;

@@ -10,7 +10,7 @@ import { decode, type Encoding, encode } from './codec.ts';
 import { describeLargeReply, explainLimit } from './limit-errors.ts';
 import { MACHINE_LIMITS } from './limits.ts';
 import { ObjectTable } from './object-table.ts';
-import { type Exchange, FILE } from './sandbox.ts';
+import { FILE, type SandboxExchange } from './sandbox.ts';
 import { definitionSchema } from './schema/definition.ts';
 import { describeIssue, RemoteFunction } from './schema/parts.ts';
 import { errorSchema, outlineSchema, questionSchema } from './schema/replies.ts';
@@ -31,13 +31,13 @@ export class Connection {
   /** For each server state of the page, an equal one among `objects`. Equal states mostly share it. */
   readonly twins = new WeakMap<object, object>();
   readonly source: string;
-  readonly #exchange: Exchange;
+  readonly #exchange: SandboxExchange;
   /** The functions of a definition are pure, so a call need not be repeated. */
   readonly #replies = new TextCache<string>(CACHED_CHARACTERS);
 
   #isLoaded = false;
 
-  constructor(exchange: Exchange, source: string) {
+  constructor(exchange: SandboxExchange, source: string) {
     this.#exchange = exchange;
     this.source = source;
   }

@@ -9,7 +9,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import { InvariantError, ScenarioError } from '../../sim/scenario/errors.ts';
 import { connectProtocol } from './load.ts';
-import { type Exchange, startSandbox } from './sandbox.ts';
+import { type SandboxExchange, startSandbox } from './sandbox.ts';
 import { EVERYTHING } from './testing/everything.ts';
 
 const ADDRESS = 'https://example.com/';
@@ -73,7 +73,7 @@ const use = (protocol: Protocol): unknown => {
 describe('a damaged reply from the sandbox', () => {
   const recorded = new Map<string, string>();
   const kinds = new Map<string, string[]>();
-  let exchange: Exchange;
+  let exchange: SandboxExchange;
 
   beforeAll(async () => {
     exchange = await startSandbox(EVERYTHING);

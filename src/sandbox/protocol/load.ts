@@ -2,7 +2,7 @@
 import { mapValues, omitBy } from 'es-toolkit/object';
 import type * as v from 'valibot';
 import { defineHandlerNode } from '../../kit/node/handler-node.ts';
-import { type Interpreter, REMOTE } from '../../kit/node/interpreter.ts';
+import { type NodeInterpreter, REMOTE } from '../../kit/node/interpreter.ts';
 import type { AnyDefinition, NodeTypes, StartInput } from '../../kit/node/types.ts';
 import { nodeDescription } from '../../kit/presentation/explain.ts';
 import { defineProtocol } from '../../kit/protocol/define-protocol.ts';
@@ -24,7 +24,7 @@ import { describeManyTransitions } from './limit-errors.ts';
 import { MACHINE_LIMITS } from './limits.ts';
 import { createRemoteWatch } from './remote-monitors.ts';
 import { RemoteSteps } from './remote-steps.ts';
-import type { Exchange } from './sandbox.ts';
+import type { SandboxExchange } from './sandbox.ts';
 import { definitionSchema, mistakesSchema } from './schema/definition.ts';
 
 type NodeOutline = v.InferOutput<typeof definitionSchema>['node'];
@@ -56,7 +56,7 @@ const defineRemoteNode = (connection: Connection, id: string, outline: NodeOutli
       },
       [TRACED]: () => define(true),
       [HAS_PRELUDE]: true,
-      [REMOTE]: (local: Interpreter) => steps.interpreter(local, isTraced),
+      [REMOTE]: (local: NodeInterpreter) => steps.interpreter(local, isTraced),
     }) as never;
   return defineHandlerNode(define(false));
 };
@@ -131,7 +131,7 @@ const describingErrors =
  * Returns the protocol that the file in a sandbox exports, as `quorate --protocol FILE` would.
  * @throws CodeError, with the line if there is one
  */
-export const connectProtocol = (exchange: Exchange, source: string): Protocol => {
+export const connectProtocol = (exchange: SandboxExchange, source: string): Protocol => {
   const connection = new Connection(exchange, source);
   const { node, inputEvents, mistakes, monitors = [], ...options } = readDefinition(connection);
   // The stamp that the ID gets below keeps it apart from every built-in protocol.

@@ -4,7 +4,7 @@
 const BLOCK_WORDS = 65_536;
 
 /** The parts of an instance that change. */
-export interface Instance {
+export interface MutableInstanceParts {
   readonly memory: WebAssembly.Memory;
   readonly stackPointer: WebAssembly.Global<'i32'>;
 }
@@ -15,7 +15,7 @@ const isZero = (words: Int32Array): boolean => {
 };
 
 /** Copies an instance between two calls, and returns the function that puts it back as it is now. */
-export const saveInstance = ({ memory, stackPointer }: Instance): (() => void) => {
+export const saveInstance = ({ memory, stackPointer }: MutableInstanceParts): (() => void) => {
   const words = new Int32Array(memory.buffer);
   const blocks = new Map<number, Int32Array>();
   for (let start = 0; start < words.length; start += BLOCK_WORDS) {

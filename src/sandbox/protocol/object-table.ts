@@ -9,22 +9,22 @@ import { isObject } from '../../sim/data/type-guards.ts';
 import { CodeError } from '../errors.ts';
 import { applyChanges } from './apply-changes.ts';
 import {
+  type DecodedWithSize,
   decode,
   encode,
   type KeptObjects,
-  type Measured,
   malformed,
   requireBounded,
   sizeOfPrimitive,
 } from './codec.ts';
 import { STATE_TOO_LARGE } from './limit-errors.ts';
-import { type Change, FORGET } from './wire.ts';
+import { type CollectionChange, FORGET } from './wire.ts';
 
 /** The sandbox forgets everything when it may hold this many items. Three characters of a text count as one. */
 const MAX_KEPT_ITEMS = 400_000;
 const CHARACTERS_PER_ITEM = 3;
 
-interface Entry extends Measured {
+interface Entry extends DecodedWithSize {
   /** Negative for a constant of the code, which the sandbox never forgets. */
   readonly id: number;
   /** Whether a step has reached it through several references. */
@@ -125,7 +125,7 @@ export class ObjectTable implements KeptObjects {
    * Returns the state that the sandbox keeps under an ID, given its changed fields.
    * @throws CodeError if it is too large
    */
-  reviseState(before: object | null, fields: object, id: number): Measured {
+  reviseState(before: object | null, fields: object, id: number): DecodedWithSize {
     const original = (before && this.#entries.get(before)) ?? { value: {}, size: 1, height: 0 };
     const state = this.#revise(original, Object.entries(fields));
     try {
@@ -137,11 +137,11 @@ export class ObjectTable implements KeptObjects {
     return state;
   }
 
-  find(id: unknown): Measured | undefined {
+  find(id: unknown): DecodedWithSize | undefined {
     return this.#inSandbox.get(id) ?? this.#constants.get(id as number);
   }
 
-  build(name: unknown, content: unknown): Measured {
+  build(name: unknown, content: unknown): DecodedWithSize {
     const [first, second] = content as readonly unknown[];
     if (name === 'constant') return this.#constantOf(first, second);
     const original = isObject(first) ? this.#entries.get(first) : undefined;
@@ -149,12 +149,16 @@ export class ObjectTable implements KeptObjects {
     return original && isValid ? this.#revise(original, second as never) : malformed();
   }
 
-  add(decoded: Measured): void {
+  add(decoded: DecodedWithSize): void {
     const id = this.reserveId();
     this.#inSandbox.set(id, this.#entries.get(decoded.value) ?? this.#register(decoded, id));
   }
 
-  #register({ height, size, value }: Measured, id: number, items?: readonly unknown[]): Entry {
+  #register(
+    { height, size, value }: DecodedWithSize,
+    id: number,
+    items?: readonly unknown[],
+  ): Entry {
     const entry = {
       value: Object.freeze(value),
       size,
@@ -179,7 +183,7 @@ export class ObjectTable implements KeptObjects {
   }
 
   /** Returns the page's one copy of a shared collection outside the code's functions. */
-  #constantOf(id: unknown, copy: unknown): Measured {
+  #constantOf(id: unknown, copy: unknown): DecodedWithSize {
     const decoded = isObject(copy) ? this.#entries.get(copy) : undefined;
     if (typeof id !== 'number' || !(id < 0) || decoded === undefined) return malformed();
     const entry = this.#constants.get(id) ?? this.#register(decoded, id);
@@ -187,7 +191,7 @@ export class ObjectTable implements KeptObjects {
     return entry;
   }
 
-  #measure(values: readonly unknown[]): Omit<Measured, 'value'> {
+  #measure(values: readonly unknown[]): Omit<DecodedWithSize, 'value'> {
     let [size, height] = [0, 1];
     for (const each of values) {
       const entry = isObject(each) ? this.#entries.get(each) : undefined;
@@ -197,7 +201,7 @@ export class ObjectTable implements KeptObjects {
     return { size, height };
   }
 
-  #revise(original: Measured, changes: readonly Change[]): Measured {
+  #revise(original: DecodedWithSize, changes: readonly CollectionChange[]): DecodedWithSize {
     const { added, copiedItems, removed, value } = applyChanges(original.value, changes);
     this.copiedItems += copiedItems;
     this.#keptItems += copiedItems;

@@ -10,14 +10,14 @@ import { saveInstance } from './memory-copy.ts';
 export const ALL_FUEL = 2 ** 31 - 1;
 
 /** How a request ended. After one that reached a limit, the memory is inconsistent until it is restored. */
-export type Result =
+export type SandboxRequestResult =
   | { readonly limit: null; readonly reply: string; readonly fuel: number }
   | { readonly limit: 'fuel' | 'memory' | 'stack'; readonly reply?: string };
 
 /** The script in `guest`, running in QuickJS. */
 export interface QuickJs {
   /** Sends a request, which may take a number of instructions. */
-  readonly run: (request: string, maxFuel: number) => Result;
+  readonly run: (request: string, maxFuel: number) => SandboxRequestResult;
   /** Returns the function that puts the instance back as it is now. */
   readonly save: () => () => void;
 }

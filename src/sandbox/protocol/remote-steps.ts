@@ -1,7 +1,7 @@
 /* The page's side of a server's steps. A step is a pure function, so it is taken only once for each state and event. */
 import type { AnyStateMachine } from 'xstate';
-import type { Interpreter } from '../../kit/node/interpreter.ts';
-import type { StepResult } from '../../kit/node/step-context.ts';
+import type { NodeInterpreter } from '../../kit/node/interpreter.ts';
+import type { NodeStepResult } from '../../kit/node/step-context.ts';
 import type { AnyState, NodeTypes, StartInput } from '../../kit/node/types.ts';
 import { isDeepEqual } from '../../kit/node/values.ts';
 import type { AnyEffect } from '../../sim/machine/effect.ts';
@@ -80,12 +80,12 @@ export class RemoteSteps {
   };
 
   /** Returns an interpreter with the chart of `local`. A traced one reports guards and actions as notes. */
-  interpreter(local: Interpreter, isTraced: boolean): Interpreter {
+  interpreter(local: NodeInterpreter, isTraced: boolean): NodeInterpreter {
     const transitionsOf = (role: string, on: ReadonlyMap<string, object>) =>
       [...on].map(([type, transition]) => {
         const handler = [role, type, isTraced];
         const kind = JSON.stringify(handler);
-        const step = (state: AnyState, event: EventBase): StepResult => {
+        const step = (state: AnyState, event: EventBase): NodeStepResult => {
           const result = this.#step(kind, state, event, handler);
           if (type !== 'peersChanged') return result;
           const self = { ...state.self, peers: (event as PeersChanged).peers };
@@ -105,7 +105,12 @@ export class RemoteSteps {
   }
 
   /** Takes a step. `handler` is the role, the event type and whether to trace. A server's start has no role. */
-  #step(kind: string, before: AnyState, event: EventBase, handler: readonly unknown[]): StepResult {
+  #step(
+    kind: string,
+    before: AnyState,
+    event: EventBase,
+    handler: readonly unknown[],
+  ): NodeStepResult {
     const { objects, twins } = this.#connection;
     const twin = this.#states.twinOf(before);
     const { now, random, ...content } = event;

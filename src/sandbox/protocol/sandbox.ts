@@ -4,7 +4,7 @@
  */
 import { compile } from '../source/compile.ts';
 import { MACHINE_LIMITS } from './limits.ts';
-import { ALL_FUEL, type QuickJs, type Result, startQuickJs } from './quickjs.ts';
+import { ALL_FUEL, type QuickJs, type SandboxRequestResult, startQuickJs } from './quickjs.ts';
 import { OUT_OF_FUEL, OUT_OF_MEMORY, STACK_OVERFLOW } from './wire.ts';
 
 /** The name that errors give to the code. */
@@ -14,7 +14,7 @@ export const FILE = 'your code';
  * Sends a request to the script in `guest`, and returns its reply. The first request loads the code. One that `isAlone`
  * runs in the sandbox as that request left it, with all of its memory free, and changes nothing.
  */
-export type Exchange = (request: string, isAlone?: boolean) => string;
+export type SandboxExchange = (request: string, isAlone?: boolean) => string;
 
 /** A checkpoint is due when the log would take as long to repeat as one step may take, or is this large. */
 const MAX_LOGGED_CHARACTERS = 4_000_000;
@@ -22,12 +22,12 @@ const MAX_LOGGED_CHARACTERS = 4_000_000;
 const ERRORS = { fuel: OUT_OF_FUEL, memory: OUT_OF_MEMORY, stack: STACK_OVERFLOW };
 
 /** Returns a request's reply. The sandbox's own report of a limit is preferred, because it has the line. */
-const replyOf = ({ limit, reply = '' }: Result): string =>
+const replyOf = ({ limit, reply = '' }: SandboxRequestResult): string =>
   limit === null || reply.includes(ERRORS[limit])
     ? reply
     : `!${JSON.stringify({ message: ERRORS[limit] })}`;
 
-const withRecovery = ({ run, save }: QuickJs): Exchange => {
+const withRecovery = ({ run, save }: QuickJs): SandboxExchange => {
   const createLog = () => ({ restore: save(), requests: [] as string[], fuel: 0, characters: 0 });
   let log: ReturnType<typeof createLog> | undefined;
   let restoreLoaded: (() => void) | undefined;
@@ -64,5 +64,5 @@ const withRecovery = ({ run, save }: QuickJs): Exchange => {
  * Compiles a protocol file and puts it into a new sandbox, without running it.
  * @throws CompileError
  */
-export const startSandbox = async (source: string): Promise<Exchange> =>
+export const startSandbox = async (source: string): Promise<SandboxExchange> =>
   withRecovery(await startQuickJs(compile(source, FILE, false, false, true)));

@@ -21,12 +21,12 @@ export const isOutOfMemory = (reply: string): boolean =>
   reply.startsWith(`!{"message":"${OUT_OF_MEMORY}"`);
 
 /** A key's new value in a collection, or its removal. In a `SharedList`, a removal ends the list at that index. */
-export type Change = readonly [key: unknown, value: unknown] | readonly [key: unknown];
+export type CollectionChange = readonly [key: unknown, value: unknown] | readonly [key: unknown];
 
 /** A collection as the changes to an earlier one. */
 export interface Revision {
   readonly original: object;
-  readonly changes: readonly Change[];
+  readonly changes: readonly CollectionChange[];
 }
 
 /** The line before a request that empties the sandbox's table of objects. Each other such line defines one of them. */

@@ -1,4 +1,4 @@
-import type { Block } from '../../kit/algorithm/listing.ts';
+import type { PseudocodeBlock } from '../../kit/algorithm/listing.ts';
 import { loadListing } from '../../kit/algorithm/parse.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { findName, foldName } from '../../story/names.ts';
@@ -8,7 +8,10 @@ import { messageTypes } from './find-problems.ts';
 const NAME = /(?:^on|,| or) ([A-Z\d][\w-]+(?: [A-Z]{2,})*)/g;
 
 /** Pairs the names in a handler's heading with its types: `on ACK or VALUE(v)  @on writeAck readReply`. */
-const listNames = ({ heading, triggers }: Block): readonly { name: string; type: string }[] => {
+const listNames = ({
+  heading,
+  triggers,
+}: PseudocodeBlock): readonly { name: string; type: string }[] => {
   const matches = [...heading.text.replace(/\(.*?\)/g, '').matchAll(NAME)];
   const types = [...new Set(triggers.map(({ event }) => event))].filter(
     (type) => type !== 'request',

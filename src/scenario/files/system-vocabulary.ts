@@ -3,7 +3,7 @@ import type { StorySettings } from '../../sim/protocol/story-words.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { findName } from '../../story/names.ts';
 import { isTimeNext } from '../../story/time-text.ts';
-import { Reader, type Token, tokenize } from '../../story/tokens.ts';
+import { Reader, type StoryToken, tokenize } from '../../story/tokens.ts';
 import type { SettingItem, Vocabulary } from '../../story/vocabulary.ts';
 import {
   findSystemSetting,
@@ -19,7 +19,7 @@ import {
 const MAX_SETTING_TOKENS = 8;
 
 /** Returns the next tokens that could belong to one setting. */
-const peekSetting = (reader: Reader): readonly Token[] => {
+const peekSetting = (reader: Reader): readonly StoryToken[] => {
   const tokens = Array.from(
     { length: MAX_SETTING_TOKENS },
     (_, index) => reader.peek(index) ?? [],
@@ -28,7 +28,7 @@ const peekSetting = (reader: Reader): readonly Token[] => {
   return end < 0 ? tokens : tokens.slice(0, end);
 };
 
-const textOf = (tokens: readonly Token[]): string => tokens.map(({ text }) => text).join(' ');
+const textOf = (tokens: readonly StoryToken[]): string => tokens.map(({ text }) => text).join(' ');
 
 /** QUORUM depends on settings that may follow it. Its text stands in until they are read, so that a later value still wins. */
 const toItem = (protocol: Protocol, setting: SystemSetting): SettingItem => {
@@ -77,7 +77,7 @@ const tokenizeSettings = (
   { parameters }: Protocol,
   words: readonly SystemWord[],
   text: string,
-): readonly Token[] => {
+): readonly StoryToken[] => {
   const isPunctuated = (item: string): boolean =>
     /['"{]/.test(item) && findSystemSetting(words, item) !== undefined;
   if (!text.split(',').some(isPunctuated)) return tokenize(text);

@@ -24,10 +24,10 @@ const differenceSchema = v.strictObject({
 });
 
 /** The changes to a library scenario. Its values are not yet validated. */
-export type Difference = v.InferOutput<typeof differenceSchema>;
+export type LibraryScenarioChanges = v.InferOutput<typeof differenceSchema>;
 
 /** Validates the shape of a difference; null if it is invalid. */
-export const parseDifference = (value: unknown): Difference | null => {
+export const parseDifference = (value: unknown): LibraryScenarioChanges | null => {
   const result = v.safeParse(differenceSchema, value, { abortEarly: true });
   return result.success ? result.output : null;
 };
@@ -41,7 +41,7 @@ const commonStart = (one: readonly unknown[], other: readonly unknown[]): number
 };
 
 /** Computes the changes from `base` to `scenario`. Both must come from `parseScenario`. */
-export const differenceBetween = (base: Scenario, scenario: Scenario): Difference => {
+export const differenceBetween = (base: Scenario, scenario: Scenario): LibraryScenarioChanges => {
   const set: Record<string, unknown> = {};
   const unset: string[] = [];
   const inherited = scenario.title === base.title ? base : withoutOrigin(base);
@@ -70,7 +70,7 @@ export const differenceBetween = (base: Scenario, scenario: Scenario): Differenc
  */
 export const applyDifference = (
   base: Scenario,
-  difference: Difference,
+  difference: LibraryScenarioChanges,
   formerly: readonly string[] = [],
 ): ParsedScenario | { readonly kind: 'other-base' } => {
   const { of } = difference;

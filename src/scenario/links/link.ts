@@ -10,7 +10,7 @@ import { parseScenario } from '../schema/schema.ts';
 import { CURRENT_VERSION, OLDEST_DIFFERENCE_VERSION, upgrade } from '../schema/versions.ts';
 import { uncapitalised } from '../wording.ts';
 import { parseTree, type SharedTree } from './branch-tree.ts';
-import { type Difference, parseDifference } from './difference.ts';
+import { type LibraryScenarioChanges, parseDifference } from './difference.ts';
 import { type LinkFailure, libraryChanged, linkFailure } from './link-problem.ts';
 import { salvageQuery } from './link-query.ts';
 import { normalizeLink } from './link-text.ts';
@@ -54,7 +54,7 @@ export type DecodedLink =
       /** Null for the protocol's first scenario. */
       readonly scenarioId: string | null;
       /** The changes to that scenario; null if there are none. */
-      readonly difference: Difference | null;
+      readonly difference: LibraryScenarioChanges | null;
       readonly position: LinkPosition | null;
       readonly revision?: number;
       /** The revision of the engine for those changes, unless it is the current one. */

@@ -13,7 +13,7 @@ import { parseScenario } from '../schema/schema.ts';
 import { identifyStory } from '../stories/story-titles.ts';
 import { quoted, uncapitalised } from '../wording.ts';
 import type { SharedTree } from './branch-tree.ts';
-import { applyDifference, type Difference } from './difference.ts';
+import { applyDifference, type LibraryScenarioChanges } from './difference.ts';
 import type { DecodedLink, LinkPosition } from './link.ts';
 import { type LinkFailure, libraryChanged, linkFailure } from './link-problem.ts';
 
@@ -43,7 +43,7 @@ const currentScenario = ({ branches, current }: SharedTree): Scenario => {
 const applyToRetired = async (
   address: string,
   present: Scenario,
-  difference: Difference,
+  difference: LibraryScenarioChanges,
 ): Promise<ReturnType<typeof applyDifference>> => {
   const { formerBases, retiredStories } = await import('./retired-stories.ts');
   const formerly = formerBases[address] ?? [];

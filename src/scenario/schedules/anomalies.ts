@@ -1,9 +1,9 @@
 import { readSchedule } from '../../check/schedules/read-schedule.ts';
 import type { Schedule } from '../../check/schedules/schedule.ts';
-import type { StepResult } from './play-schedule.ts';
+import type { ScheduleStepResult } from './play-schedule.ts';
 
 /** A schedule that shows an anomaly if all its steps succeed and its reads return `reads`. */
-export interface Anomaly {
+export interface AnomalySchedule {
   /** Its name in the literature: `G1a`. */
   readonly id: string;
   readonly title: string;
@@ -13,7 +13,7 @@ export interface Anomaly {
 }
 
 /** The ten anomalies that Martin Kleppmann's Hermitage tests. x and y start at 100. */
-export const ANOMALIES: readonly Anomaly[] = [
+export const ANOMALIES: readonly AnomalySchedule[] = [
   {
     id: 'G0',
     title: 'Dirty write',
@@ -90,10 +90,13 @@ export const ANOMALIES: readonly Anomaly[] = [
 export type AnomalyResult = 'occurs' | 'abort' | 'wait' | 'versions';
 
 /** Returns an anomaly's schedule. */
-export const scheduleOf = ({ text }: Anomaly): Schedule => readSchedule(text).schedule;
+export const scheduleOf = ({ text }: AnomalySchedule): Schedule => readSchedule(text).schedule;
 
 /** Judges the results of an anomaly's steps. */
-export const judgeAnomaly = (anomaly: Anomaly, results: readonly StepResult[]): AnomalyResult => {
+export const judgeAnomaly = (
+  anomaly: AnomalySchedule,
+  results: readonly ScheduleStepResult[],
+): AnomalyResult => {
   const replies = results.map(({ reply }) => reply);
   if (replies.includes('fail')) return 'abort';
   if (replies.filter((reply) => reply !== 'ok').join() === anomaly.reads.join()) return 'occurs';

@@ -6,13 +6,13 @@ import { Run } from '../../sim/run/run.ts';
 import { clientNumbers, scheduleScenario } from './schedule-scenario.ts';
 
 /** What a client saw of one step. */
-export interface StepResult {
+export interface ScheduleStepResult {
   /** `ok`, `fail`, `blocked` if it never ended, or what a read returned: `100`, `x=1 y=2` or `none`. */
   readonly reply: string;
   readonly hasWaited: boolean;
 }
 
-/** Returns the reply that a step got, as in `StepResult`. */
+/** Returns the reply that a step got, as in `ScheduleStepResult`. */
 export const replyOf = ({ outcome, result }: OperationRecord): string => {
   if (result?.kind === 'value') return result.value ?? 'none';
   return outcome === 'ok' || outcome === 'fail' ? outcome : 'blocked';
@@ -31,7 +31,7 @@ export const operationAt = (
 };
 
 /** Runs a schedule under a method, and returns the result of each step. */
-export const playSchedule = (schedule: Schedule, method: Method): readonly StepResult[] => {
+export const playSchedule = (schedule: Schedule, method: Method): readonly ScheduleStepResult[] => {
   const scenario = scheduleScenario(schedule, method);
   const run = Run.start(concurrencyControl, scenario, { monitors: false });
   run.advanceTo(scenario.untilMicros);

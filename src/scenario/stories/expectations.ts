@@ -23,7 +23,7 @@ export interface ReportedVerdict extends PropertyVerdict {
 }
 
 /** All verdicts on a run, and whether the run passes. */
-export interface Judgement {
+export interface ScenarioJudgement {
   /** Whether the scenario's expectations decide or the protocol's invariants. Guarantees count in both cases. */
   readonly judgedBy: 'expectations' | 'promises';
   readonly asExpected: boolean;
@@ -52,7 +52,7 @@ export const wrongExpectation = (
 export const compareWithExpectations = (
   { operations, protocol, scenario }: Run,
   judged: readonly PropertyVerdict[],
-): Judgement => {
+): ScenarioJudgement => {
   const { expectations = [], expectedValues = [] } = scenario;
   const parameters = parametersOf(protocol, scenario);
   const judgedBy = expectations.length + expectedValues.length > 0 ? 'expectations' : 'promises';

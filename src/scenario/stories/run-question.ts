@@ -199,7 +199,7 @@ export const matchAnswer = (
 };
 
 /** The run's answer and the index of the correct option, which is null if no option matches. */
-export interface Solution {
+export interface RunQuestionSolution {
   readonly option: number | null;
   /** The correct option's text, or else the run's own answer. */
   readonly answer: string;
@@ -213,7 +213,7 @@ export const solutionOf = (
   scenario: Scenario,
   { options, answer }: Prediction,
   runOptions: RunOptions = {},
-): Solution => {
+): RunQuestionSolution => {
   const text = (place: number): string => {
     const option = options[place];
     if (option === undefined) throw new InvariantError(`There is no option ${place + 1}.`);

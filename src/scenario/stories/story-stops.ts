@@ -1,12 +1,12 @@
 import type { Micros } from '../../sim/data/time.ts';
 import type { AwaitedAction, Caption, Pointer, Prediction } from '../../sim/scenario/scenario.ts';
-import { parseSubject, type Subject } from './subject.ts';
+import { parseSubject, type StopSubject } from './subject.ts';
 
 /** The captions of one instant, at which playback pauses. */
 export interface StoryStop {
   readonly atMicros: Micros;
   readonly text: string;
-  readonly subject: Subject;
+  readonly subject: StopSubject;
   readonly ask: Prediction | null;
   readonly points: readonly Pointer[];
   readonly awaits: AwaitedAction | null;

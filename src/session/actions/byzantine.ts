@@ -6,7 +6,7 @@ import { behaviourNames } from '../../sim/protocol/parts/byzantine.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
-import type { Selection } from '../store.ts';
+import type { StageSelection } from '../store.ts';
 import { toSentence, wordsOf } from '../text/format.ts';
 
 interface BehaviourChoice {
@@ -30,7 +30,7 @@ export const behaviourChoices = (protocol: Protocol): readonly BehaviourChoice[]
 ];
 
 /** Returns the selected server, or else the leader, or else the first server. */
-export const defaultServer = (run: Run, selection: Selection | null): NodeId => {
+export const defaultServer = (run: Run, selection: StageSelection | null): NodeId => {
   const { servers } = membersOf(run.world);
   if (selection?.kind === 'node' && servers.includes(selection.id)) return selection.id;
   return currentLeader(run)?.id ?? servers[0] ?? 'n1';

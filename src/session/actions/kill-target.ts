@@ -2,7 +2,7 @@ import { currentLeader } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { requestSides } from '../network/sides.ts';
-import type { Selection } from '../view/selection.ts';
+import type { StageSelection } from '../view/selection.ts';
 import { killOrRestart } from './node-actions.ts';
 
 /** The server that the crash button acts on, and what the button calls it. */
@@ -26,7 +26,7 @@ const cutOffServers = (run: Run): readonly NodeId[] => {
  * Picks the selected server, else the leader, else the first running server, else the first crashed one.
  * During a partition, it picks from the larger side. Null without servers.
  */
-export const killTarget = (run: Run, selection: Selection | null): KillTarget | null => {
+export const killTarget = (run: Run, selection: StageSelection | null): KillTarget | null => {
   const { world } = run;
   if (selection?.kind === 'node' && killOrRestart(world, selection.id) !== null) {
     return { node: selection.id, name: selection.id };
@@ -55,7 +55,7 @@ export const killTarget = (run: Run, selection: Selection | null): KillTarget | 
  */
 export const toolbarTarget = (
   run: Run,
-  selection: Selection | null,
+  selection: StageSelection | null,
   isInspecting: boolean,
 ): KillTarget | null => {
   const selected = killTarget(run, selection);

@@ -1,12 +1,21 @@
-import { coreOf, type Line, type Listing, linesOf, partsOf } from '../../kit/algorithm/listing.ts';
+import {
+  coreOf,
+  type Listing,
+  linesOf,
+  type PseudocodeLine,
+  partsOf,
+} from '../../kit/algorithm/listing.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** Returns true if a pseudocode line has one of these blanks (formulas that the user can retype). */
-export const hasBlank = ({ slots = [] }: Line, blanks: readonly string[]): boolean =>
+export const hasBlank = ({ slots = [] }: PseudocodeLine, blanks: readonly string[]): boolean =>
   slots.some(({ blank }) => blanks.includes(blank));
 
 /** Returns a line's text with the changed formulas in place of the originals. */
-export const changedTextOf = ({ slots = [], text }: Line, changes: Scenario['changes']): string =>
+export const changedTextOf = (
+  { slots = [], text }: PseudocodeLine,
+  changes: Scenario['changes'],
+): string =>
   slots.reduceRight(
     (rest, { blank, end, start }) =>
       rest.slice(0, start) + (changes?.[blank] ?? text.slice(start, end)) + rest.slice(end),
@@ -29,7 +38,7 @@ export const changedListingOf = (listing: Listing, changes: Scenario['changes'])
  */
 export const listingOfChanges = (listing: Listing, changes: Scenario['changes'] = {}): Listing => {
   const changed = linesOf(listing).filter((line) => hasBlank(line, Object.keys(changes)));
-  const commentOf = ({ slots = [], text }: Line): string | null =>
+  const commentOf = ({ slots = [], text }: PseudocodeLine): string | null =>
     slots
       .flatMap(({ blank, end, start }) =>
         blank in changes ? `was: ${text.slice(start, end)}` : [],

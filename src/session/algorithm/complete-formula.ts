@@ -1,7 +1,7 @@
-import type { Blank, Span } from '../../sim/changes/blank.ts';
+import type { Blank, CharacterSpan } from '../../sim/changes/blank.ts';
 
 /** A name, and the characters of the formula that it would replace. */
-export interface Completion extends Span {
+export interface FormulaCompletion extends CharacterSpan {
   readonly name: string;
   readonly description: string;
 }
@@ -29,7 +29,7 @@ export const completeFormula = (
   { variables }: Pick<Blank, 'variables'>,
   text: string,
   caret: number,
-): readonly Completion[] => {
+): readonly FormulaCompletion[] => {
   if (/\w/.test(text.charAt(caret)) || text.charAt(caret - 1) === ' ') return [];
   const known = [...variables, ...WORDS];
   for (const { index: start } of text.slice(0, caret).matchAll(/(?<![\w.])[a-z]/gi)) {
@@ -51,9 +51,9 @@ export const completeFormula = (
  */
 export const insertName = (
   text: string,
-  { end, start }: Span,
+  { end, start }: CharacterSpan,
   name: string,
-): Span & { readonly text: string } => {
+): CharacterSpan & { readonly text: string } => {
   const before = text.slice(0, start).replace(/\w$/, '$& ');
   const index = name.indexOf('[i]');
   const caret = before.length + (index < 0 ? name.length : index + 1);

@@ -1,5 +1,10 @@
 import { executionOf } from '../../kit/algorithm/follow.ts';
-import { type Block, type Line, type Listing, variantOf } from '../../kit/algorithm/listing.ts';
+import {
+  type Listing,
+  type PseudocodeBlock,
+  type PseudocodeLine,
+  variantOf,
+} from '../../kit/algorithm/listing.ts';
 import { type Micros, seconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
@@ -24,8 +29,10 @@ export const listingFor = (listing: Listing, protocol: Protocol, scenario: Scena
  * line counts as run together with a line with a note that it encloses or is nested in, or else with its block.
  */
 export const runsLine = (listing: Listing, lineId: string): ((record: EventRecord) => boolean) => {
-  const isIt = ({ id }: Line): boolean => id === lineId;
-  const block = listing.find(({ heading, lines }: Block) => isIt(heading) || lines.some(isIt));
+  const isIt = ({ id }: PseudocodeLine): boolean => id === lineId;
+  const block = listing.find(
+    ({ heading, lines }: PseudocodeBlock) => isIt(heading) || lines.some(isIt),
+  );
   if (block === undefined) return () => false;
   const line = block.lines.find(isIt);
   const marked = block.lines.filter(({ notes }) => notes.length > 0);

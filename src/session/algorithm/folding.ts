@@ -1,20 +1,20 @@
-import type { Execution } from '../../kit/algorithm/follow.ts';
+import type { ExecutedPseudocode } from '../../kit/algorithm/follow.ts';
 import { isSwitchedOff } from '../../kit/algorithm/format.ts';
 import {
-  type Block,
   isShown,
-  type Line,
   type Listing,
   linesOf,
+  type PseudocodeBlock,
+  type PseudocodeLine,
   partsOf,
 } from '../../kit/algorithm/listing.ts';
 import type { RuleId } from '../../sim/data/identifiers.ts';
 import { hasBlank } from './changed-listing.ts';
 
 /** The places in the pseudocode that the run or the user is pointing to. */
-export interface Focus {
-  readonly step: Execution | null;
-  readonly chosen: Line | undefined;
+export interface ListingFocus {
+  readonly step: ExecutedPseudocode | null;
+  readonly chosen: PseudocodeLine | undefined;
   readonly rulesOff: readonly RuleId[];
   /** The IDs of the blanks (editable formulas) that are changed or being edited. */
   readonly blanks?: readonly string[];
@@ -26,7 +26,7 @@ export interface Focus {
  */
 export const neededParts = (
   listing: Listing,
-  { blanks = [], chosen, rulesOff, step }: Focus,
+  { blanks = [], chosen, rulesOff, step }: ListingFocus,
 ): readonly string[] =>
   partsOf([
     ...(step?.blocks.map(({ heading }) => heading) ?? []),
@@ -46,8 +46,8 @@ export const blocksOf = (listing: Listing, part: string | undefined): Listing =>
  */
 export const startsOpen = (
   listing: Listing,
-  block: Block,
-  step: Execution | null,
+  block: PseudocodeBlock,
+  step: ExecutedPseudocode | null,
   unfolded: readonly string[],
 ): boolean =>
   block.lines.some((line) => line.slots !== undefined && isShown(line, unfolded)) ||

@@ -1,4 +1,4 @@
-import { type Condition, findLine, type Listing } from '../../kit/algorithm/listing.ts';
+import { findLine, type Listing, type ParameterCondition } from '../../kit/algorithm/listing.ts';
 import type { ParameterSpecification } from '../../sim/protocol/paper.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { ParameterValue } from '../../sim/protocol/protocol-setup.ts';
@@ -13,7 +13,7 @@ import { listingFor } from './find-line.ts';
 const candidatesOf = (
   { scenarios }: Protocol,
   parameter: ParameterSpecification,
-  conditions: readonly Condition[],
+  conditions: readonly ParameterCondition[],
 ): readonly ParameterValue[] => {
   if (parameter.kind === 'switch') return [true, false];
   if (parameter.kind === 'choice') return parameter.choices.map(({ value }) => value);

@@ -1,5 +1,5 @@
-import type { Execution } from '../../kit/algorithm/follow.ts';
-import type { Block, Line } from '../../kit/algorithm/listing.ts';
+import type { ExecutedPseudocode } from '../../kit/algorithm/follow.ts';
+import type { PseudocodeBlock, PseudocodeLine } from '../../kit/algorithm/listing.ts';
 
 /**
  * How a pseudocode line is drawn after a step. `ran` and `skipped` are known from the step's notes. A line without a
@@ -8,17 +8,24 @@ import type { Block, Line } from '../../kit/algorithm/listing.ts';
 export type LineState = 'ran' | 'skipped' | 'plain';
 
 /** Returns the lines that are nested under a line. */
-export const nestedIn = ({ lines }: Block, line: Line): readonly Line[] => {
+export const nestedIn = (
+  { lines }: PseudocodeBlock,
+  line: PseudocodeLine,
+): readonly PseudocodeLine[] => {
   const after = lines.slice(lines.indexOf(line) + 1);
   const end = after.findIndex(({ depth }) => depth <= line.depth);
   return end < 0 ? after : after.slice(0, end);
 };
 
 /** Returns the state of each line of a block after a step. */
-export const lineStatesOf = (block: Block, step: Execution | null): readonly LineState[] => {
+export const lineStatesOf = (
+  block: PseudocodeBlock,
+  step: ExecutedPseudocode | null,
+): readonly LineState[] => {
   if (step === null || !step.blocks.includes(block)) return block.lines.map(() => 'plain');
-  const hasRun = (line: Line): boolean => step.lines.some((each) => each.line === line);
-  const isTaken = (line: Line): boolean => hasRun(line) || nestedIn(block, line).some(hasRun);
+  const hasRun = (line: PseudocodeLine): boolean => step.lines.some((each) => each.line === line);
+  const isTaken = (line: PseudocodeLine): boolean =>
+    hasRun(line) || nestedIn(block, line).some(hasRun);
   const skipped = new Set(
     block.lines
       .filter((line) => line.notes.length > 0 && !isTaken(line))

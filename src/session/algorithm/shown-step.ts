@@ -1,4 +1,4 @@
-import { type Execution, executionOf } from '../../kit/algorithm/follow.ts';
+import { type ExecutedPseudocode, executionOf } from '../../kit/algorithm/follow.ts';
 import type { Listing } from '../../kit/algorithm/listing.ts';
 import { stopsOf } from '../../narration/index.ts';
 import { isChanged } from '../../sim/changes/changes.ts';
@@ -8,7 +8,7 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { captionStepOf, stepJustTaken } from '../follow/caption-step.ts';
 import { findRecentStep } from '../inspector/find-step.ts';
-import { type Selection, selectedServerOf } from '../view/selection.ts';
+import { type StageSelection, selectedServerOf } from '../view/selection.ts';
 
 /**
  * How many events back to look for a server's step. Older steps are not shown, because finding them would replay the
@@ -17,7 +17,7 @@ import { type Selection, selectedServerOf } from '../view/selection.ts';
 const EVENTS_LOOKED_BACK = 600;
 
 /** A server's step, and the part of the pseudocode listing that it executed. */
-export interface AlgorithmStep extends Execution {
+export interface AlgorithmStep extends ExecutedPseudocode {
   readonly record: EventRecord;
 }
 
@@ -88,7 +88,7 @@ const latestStep = (run: Run, listing: Listing, node: NodeId | null): AlgorithmS
 export const shownStep = (
   run: Run,
   listing: Listing,
-  selection: Selection | null,
+  selection: StageSelection | null,
   playCaption: string | null = null,
 ): AlgorithmStep | null => {
   if (selection?.kind === 'event') return stepAt(run, listing, selection.index);

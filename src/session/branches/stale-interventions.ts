@@ -1,4 +1,4 @@
-import { complete, type Task } from '../../narration/index.ts';
+import { complete, type InterruptibleTask } from '../../narration/index.ts';
 import { interventionText } from '../../narration/text.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
@@ -14,7 +14,7 @@ const MAX_EVENTS = 50_000;
 const EVENTS_PER_STEP = 200;
 
 /** Runs a scenario up to its last intervention. The budget is a count, so the result is machine-independent. */
-function* playScript(protocol: Protocol, scenario: Scenario): Task<void> {
+function* playScript(protocol: Protocol, scenario: Scenario): InterruptibleTask<void> {
   const world = new World(protocol, scenario);
   const lastMicros = Math.max(0, ...scenario.script.map(({ atMicros }) => atMicros));
   while (world.eventCount < MAX_EVENTS && world.step(lastMicros))
@@ -38,7 +38,7 @@ export function* findStaleInSteps(
   protocol: Protocol,
   scenario: Scenario,
   asked: ScriptEntry | null = null,
-): Task<readonly ScriptEntry[]> {
+): InterruptibleTask<readonly ScriptEntry[]> {
   const found: ScriptEntry[] = [];
   for (;;) {
     const script = scenario.script.filter((entry) => !found.includes(entry));

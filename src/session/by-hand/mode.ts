@@ -1,7 +1,7 @@
 import { messageIdOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
-import type { Limits } from '../challenge/limits.ts';
+import type { AllowedStageMoves } from '../challenge/limits.ts';
 import type { SessionState } from '../state.ts';
 import { isStory } from '../story/story-state.ts';
 
@@ -13,7 +13,10 @@ export const isDrivenByHand = (run: Run | null): boolean =>
   run?.world.isByHand === true && !isStory(run.scenario);
 
 /** Returns the reason why By hand mode is unavailable in a session, or null if it is available. */
-export const whyNotByHand = (limits: Limits | null, { companion }: SessionState): string | null => {
+export const whyNotByHand = (
+  limits: AllowedStageMoves | null,
+  { companion }: SessionState,
+): string | null => {
   if (limits !== null) return 'a challenge has its own moves';
   return companion === null ? null : 'the two clusters send different messages';
 };

@@ -123,4 +123,4 @@ export const createAttempt = (
   };
 };
 
-export type Attempt = ReturnType<typeof createAttempt>;
+export type ChallengeAttempt = ReturnType<typeof createAttempt>;

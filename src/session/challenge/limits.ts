@@ -3,7 +3,7 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 
 /** The moves that a challenge lets the stage offer at the moment shown. */
-export interface Limits {
+export interface AllowedStageMoves {
   readonly allows: (action: Intervention) => boolean;
   /** Returns true if a client takes part in the challenge. The stage hides the other clients. */
   readonly usesClient: (client: NodeId) => boolean;

@@ -1,6 +1,6 @@
 import { movesQuery } from '../../course/challenges/address.ts';
 import { replaceAddress } from '../routing/browser-history.ts';
-import type { Attempt, AttemptState } from './attempt.ts';
+import type { AttemptState, ChallengeAttempt } from './attempt.ts';
 
 /**
  * Returns the moves to put in a link. While a win is being replayed with the protection restored, these are the
@@ -12,7 +12,7 @@ export const playedMoves = ({ attack, game }: AttemptState): readonly string[] =
 const currentPath = (): string => location.hash.replace(/\?.*/, '');
 
 /** Keeps an attempt's moves in the page's address. Returns a function that stops. */
-export const keepMovesInAddress = ({ store }: Attempt): (() => void) => {
+export const keepMovesInAddress = ({ store }: ChallengeAttempt): (() => void) => {
   const path = currentPath();
   const write = (): void => {
     const hash = path + movesQuery(playedMoves(store.getState()));

@@ -4,7 +4,7 @@ import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { printMove } from '../../story/print-challenge.ts';
 import { createSession, type Session } from '../store.ts';
-import type { Attempt } from './attempt.ts';
+import type { ChallengeAttempt } from './attempt.ts';
 import { createAttemptClock } from './clock.ts';
 import { concerns, labelOf, listOptions, usesClient } from './move-menu.ts';
 
@@ -33,7 +33,7 @@ const withoutClients = (action: Intervention): Intervention =>
  * Creates the session that draws an attempt at a challenge. Its stage offers only the allowed moves, and every action
  * on it becomes a move of the attempt.
  */
-export const createAttemptView = (attempt: Attempt, isAnimated: boolean) => {
+export const createAttemptView = (attempt: ChallengeAttempt, isAnimated: boolean) => {
   const view = createSession();
   // Turn off the introductory caption, which would postpone loading the captions that the challenge waits for.
   view.store.setState({ greeting: 'none' });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { formatAriaShortcut, formatShortcut } from '../../text/shortcut.ts';
 import { createSession } from '../store.ts';
 import { ALL_COMMANDS } from './all-commands.ts';
-import type { Command, CommandContext } from './command.ts';
+import type { CommandContext, PageCommand } from './command.ts';
 import { editorShortcuts, toCodeMirrorKey } from './editor.ts';
 import { findCommand, isEnabled } from './find-command.ts';
 
@@ -33,7 +33,7 @@ const ALL_CONTEXTS = Object.values(VIEWS).flatMap((view) =>
 );
 
 /** Lists each key that several commands have in one context, with their labels. */
-const findClashes = (commands: readonly Command[]): readonly string[] => {
+const findClashes = (commands: readonly PageCommand[]): readonly string[] => {
   const keys = [...new Set(commands.flatMap((command) => command.keys))];
   const clashes = ALL_CONTEXTS.flatMap((context) =>
     keys.flatMap((key) => {

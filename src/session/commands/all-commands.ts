@@ -1,6 +1,6 @@
 import { standalone } from '../../standalone/page.ts';
 import { cameraCommands } from './camera.ts';
-import type { Command, Commands } from './command.ts';
+import type { Commands, PageCommand } from './command.ts';
 import { crashCommands } from './crash.ts';
 import { dismissCommands } from './dismiss.ts';
 import { historyCommands } from './history.ts';
@@ -20,14 +20,14 @@ import { sideViewCommands } from './side-view.ts';
 import { speedCommands } from './speed.ts';
 import { themeCommands } from './theme.ts';
 
-const listOf = (...files: readonly Commands[]): readonly Command[] =>
+const listOf = (...files: readonly Commands[]): readonly PageCommand[] =>
   files.flatMap((commands) => Object.values(commands));
 
 /**
  * Every command, under its heading in the list of shortcuts. A component imports only the file of the command that
  * it shows, so that the others load after the first frame.
  */
-export const COMMANDS_BY_HEADING: Readonly<Record<string, readonly Command[]>> = {
+export const COMMANDS_BY_HEADING: Readonly<Record<string, readonly PageCommand[]>> = {
   Time: listOf(playbackCommands, seekCommands, historyCommands, speedCommands),
   View: listOf(cameraCommands, sideViewCommands),
   Choose: listOf(selectionCommands, dismissCommands),
@@ -41,4 +41,4 @@ export const COMMANDS_BY_HEADING: Readonly<Record<string, readonly Command[]>> =
 };
 
 /** Every command. */
-export const ALL_COMMANDS: readonly Command[] = Object.values(COMMANDS_BY_HEADING).flat();
+export const ALL_COMMANDS: readonly PageCommand[] = Object.values(COMMANDS_BY_HEADING).flat();

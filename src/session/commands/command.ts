@@ -1,5 +1,5 @@
 import type { Shortcut } from '../../text/shortcut.ts';
-import type { View, ViewHandlers } from '../page/controls.ts';
+import type { KeyHandlingView, ViewHandlers } from '../page/controls.ts';
 import type { Session } from '../store.ts';
 
 /** What the page is showing, which decides the commands that are enabled. */
@@ -10,7 +10,7 @@ export interface CommandContext {
    * The view that receives the keys in place of the page's run, such as a comparison or a challenge. Null if there is
    * none.
    */
-  readonly view: View | null;
+  readonly view: KeyHandlingView | null;
   readonly isPresenting: boolean;
   readonly isInLecture: boolean;
   readonly isEmbedded: boolean;
@@ -25,7 +25,7 @@ export interface LabelledShortcut extends Shortcut {
 }
 
 /** Something that the user can do with a key, and often with a button or a menu too. */
-export interface Command extends LabelledShortcut {
+export interface PageCommand extends LabelledShortcut {
   /** The label in a menu or on an icon, if `label` is too long there: "Drop". */
   readonly shortLabel?: string;
   /** Whether the key works. The default is `isRunShown`. A disabled key is left to the browser. */
@@ -49,4 +49,4 @@ export interface Command extends LabelledShortcut {
 }
 
 /** The commands of one file, by name, in the order of the list of shortcuts. */
-export type Commands = Readonly<Record<string, Command>>;
+export type Commands = Readonly<Record<string, PageCommand>>;

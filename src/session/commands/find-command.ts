@@ -3,7 +3,7 @@ import { usePageLayout } from '../page/layout.ts';
 import { lectureExit } from '../page/stepping.ts';
 import { pageSession } from '../store.ts';
 import { ALL_COMMANDS } from './all-commands.ts';
-import type { Command, CommandContext } from './command.ts';
+import type { CommandContext, PageCommand } from './command.ts';
 import { isRunShown } from './conditions.ts';
 
 /** Returns what the page is showing now. */
@@ -21,17 +21,17 @@ export const readCommandContext = (): CommandContext => {
 };
 
 /** Whether a key of a command works in a context. */
-export const isEnabled = (command: Command, key: string, context: CommandContext): boolean =>
+export const isEnabled = (command: PageCommand, key: string, context: CommandContext): boolean =>
   context.view && command.inView
     ? command.inView(context.view.handlers, key) !== undefined
     : (command.isEnabled ?? isRunShown)(context);
 
 /** Returns the enabled command that has a key, such as `Shift+K`. There is at most one. */
-export const findCommand = (key: string, context: CommandContext): Command | undefined =>
+export const findCommand = (key: string, context: CommandContext): PageCommand | undefined =>
   ALL_COMMANDS.find((command) => command.keys.includes(key) && isEnabled(command, key, context));
 
 /** Runs an enabled command, or the view's handler for it. */
-export const runCommand = (command: Command, key: string, { view }: CommandContext): void => {
+export const runCommand = (command: PageCommand, key: string, { view }: CommandContext): void => {
   if (view && command.inView) command.inView(view.handlers, key)?.();
   else command.run(view?.cluster ?? pageSession, key);
 };

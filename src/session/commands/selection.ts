@@ -1,7 +1,7 @@
 import { messageIdOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { openCard } from '../messages/open-card.ts';
-import { pageSession, type Selection } from '../store.ts';
+import { pageSession, type StageSelection } from '../store.ts';
 import { story } from '../story/story.ts';
 import type { Commands } from './command.ts';
 
@@ -24,7 +24,7 @@ const chooseByNumber = (number: number): void => {
 };
 
 /** Returns the message after the selected one, restricted to the selected node if there is one. */
-const findNextMessage = (run: Run, selection: Selection | null): string | null => {
+const findNextMessage = (run: Run, selection: StageSelection | null): string | null => {
   const node = selection?.kind === 'node' ? selection.id : null;
   const ids = run.world
     .messages()

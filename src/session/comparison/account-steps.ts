@@ -1,5 +1,5 @@
 import { toSentence } from '../../kit/presentation/words.ts';
-import { episodeAt, hasAccount, type Stop } from '../../narration/index.ts';
+import { episodeAt, hasAccount, type NarrationStop } from '../../narration/index.ts';
 import { describeEvent, narration } from '../../narration/text.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -35,7 +35,7 @@ export const describeInterval = (run: Run, afterMicros: Micros, atMicros: Micros
  * Returns the stops of a run's account, which is the narration of a whole scripted run of a changed algorithm. Empty
  * for any other run. The protocol's narrator must be loaded.
  */
-export const accountOf = (run: Run): readonly Stop[] =>
+export const accountOf = (run: Run): readonly NarrationStop[] =>
   (hasAccount(run) && episodeAt(run)?.stops) || [];
 
 /**
@@ -44,7 +44,7 @@ export const accountOf = (run: Run): readonly Stop[] =>
  */
 export const stepsByAccount = (
   runs: readonly Run[],
-  accounts: readonly (readonly Stop[])[],
+  accounts: readonly (readonly NarrationStop[])[],
   partingMicros: Micros,
   last: ComparisonStep,
 ): { readonly steps: readonly ComparisonStep[]; readonly difference: number } => {

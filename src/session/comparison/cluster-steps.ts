@@ -1,4 +1,9 @@
-import { type ActionRow, type Cell, compareActions, listActions } from '../../narration/pairs.ts';
+import {
+  type ActionRow,
+  compareActions,
+  listActions,
+  type PairResultCell,
+} from '../../narration/pairs.ts';
 import { isRead } from '../../sim/clients/operation.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -50,7 +55,7 @@ export const syncTimesOf = (run: Run): readonly Micros[] =>
  */
 const findDifference = (results: ClusterSteps['results']): number | null => {
   const last = results.at(-1)?.rows ?? [];
-  const firstWith = (test: (cell: Cell | null, row: ActionRow) => boolean): number =>
+  const firstWith = (test: (cell: PairResultCell | null, row: ActionRow) => boolean): number =>
     results.findIndex(({ rows }) =>
       rows.some((row) => row.differs && row.cells.some((cell) => test(cell, row))),
     );

@@ -1,7 +1,7 @@
 import { judgeRun } from '../../check/run/judge-run.ts';
-import { BUDGET_STEPS, type Harm } from '../../hunt/safeguards/harm.ts';
+import { BUDGET_STEPS, type DescribedViolation } from '../../hunt/safeguards/harm.ts';
 import { delayOf, descriptionOf } from '../../narration/cluster.ts';
-import type { Stop } from '../../narration/index.ts';
+import type { NarrationStop } from '../../narration/index.ts';
 import { tellShortQuorum } from '../../narration/rules.ts';
 import { quoteAll } from '../../narration/text.ts';
 import { harmAt, type MarkedHarm } from '../../narration/violations.ts';
@@ -39,7 +39,7 @@ export const calloutOf = (run: Run, property: string): MarkedHarm | undefined =>
  * Returns the first time at which to show a violation, before anything repairs it. If the violating step sent a reply
  * to a client, this is when that reply arrives.
  */
-const firstMicrosOf = (run: Run, harm: Harm): Micros => {
+const firstMicrosOf = (run: Run, harm: DescribedViolation): Micros => {
   const arrivals = (run.records.at(harm.atEvent ?? 0)?.sent ?? []).flatMap(
     ({ arrivesAtMicros, to }) => (isServerId(to) ? [] : (arrivesAtMicros ?? [])),
   );
@@ -50,7 +50,7 @@ const firstMicrosOf = (run: Run, harm: Harm): Micros => {
  * Returns the best time at which to show a violation: after the replies that follow it, provided that its evidence is
  * unchanged by then.
  */
-export const clearestMicrosOf = (run: Run, harm: Harm): Micros => {
+export const clearestMicrosOf = (run: Run, harm: DescribedViolation): Micros => {
   const firstMicros = firstMicrosOf(run, harm);
   const limitMicros = harm.atMicros + REPLY_DELAYS * delayOf(run.scenario);
   const replies = run.operations
@@ -82,7 +82,11 @@ const hasAllWords = (text: string, phrase: string): boolean => {
   return tokensOf(phrase.toLowerCase()).every((word) => words.has(word));
 };
 
-const tellHarm = (harm: Harm, callout?: MarkedHarm, flattered?: OperationRecord): string => {
+const tellHarm = (
+  harm: DescribedViolation,
+  callout?: MarkedHarm,
+  flattered?: OperationRecord,
+): string => {
   const sentence = withoutAssumption(harm.sentence);
   // A consistency checker's sentence already describes what the clients saw, so it needs no label.
   if (!callout?.isWorded || (harm.kind === 'history' && harm.id !== 'no-lost-writes'))
@@ -124,7 +128,7 @@ const tellRivals = ([real, altered]: RunPair, callout?: MarkedHarm): string | un
  * Quotes what the ending of the run with the rule says about the request that is harmed without the rule, or else about
  * the latest requests.
  */
-const tellEnding = ({ ending }: Stop, harmed?: OperationRecord): string => {
+const tellEnding = ({ ending }: NarrationStop, harmed?: OperationRecord): string => {
   const { allClaims = [], claims = [] } = ending ?? {};
   const own = allClaims.filter(({ request }) => harmed && request?.id === harmed.id);
   // Prefer claims about requests. Beside a violation, a claim about the cluster, such as “The logs have diverged”,
@@ -137,7 +141,7 @@ const tellEnding = ({ ending }: Stop, harmed?: OperationRecord): string => {
   return text.length > MAX_ENDING_CHARACTERS ? quoteAll(chosen.slice(0, 1)) : text;
 };
 
-const tellVerdict = (real: Run, harm: Harm): string => {
+const tellVerdict = (real: Run, harm: DescribedViolation): string => {
   const [verdict] = judgeRun(real, { properties: [harm.id], budgetSteps: BUDGET_STEPS });
   if (verdict?.status === 'violated') return `This run violates “${propertyNameOf(harm)}” too.`;
   return `“${propertyNameOf(harm)}” ${verdict?.holds ? 'holds' : 'is not violated'}.`;
@@ -147,7 +151,11 @@ const tellVerdict = (real: Run, harm: Harm): string => {
  * Returns a stop for the run with the rule at the time of the other run's violation, if it would violate the same
  * property later. That happens only because its story was cut short before a repair.
  */
-const stopBeforeLapse = (real: Run, harm: Harm, atMicros: Micros): RunStop | undefined => {
+const stopBeforeLapse = (
+  real: Run,
+  harm: DescribedViolation,
+  atMicros: Micros,
+): RunStop | undefined => {
   const [verdict] = judgeRun(real, { properties: [harm.id], budgetSteps: BUDGET_STEPS });
   return verdict?.status === 'violated' && (verdict.atMicros ?? 0) > atMicros
     ? { atMicros, text: `At the same moment, “${propertyNameOf(harm)}” is not violated.` }
@@ -161,7 +169,7 @@ const stopBeforeLapse = (real: Run, harm: Harm, atMicros: Micros): RunStop | und
 interface HarmMoment {
   readonly harmMicros: Micros;
   /** The ending of the run with the rule. `last` is that run's last stop. */
-  readonly ending: Stop | undefined;
+  readonly ending: NarrationStop | undefined;
   readonly last: RunStop;
 }
 
@@ -171,7 +179,7 @@ interface HarmMoment {
  */
 export const tellHarmStep = (
   runs: RunPair,
-  harm: Harm,
+  harm: DescribedViolation,
   { ending, harmMicros, last }: HarmMoment,
 ): readonly [RunStop, RunStop] => {
   const [real, altered] = runs;

@@ -5,8 +5,8 @@ import {
   episodeAt,
   followsPhases,
   loadNarrator,
+  type NarrationStop,
   outcomesOf,
-  type Stop,
   violationsOf,
 } from '../../narration/index.ts';
 import type { Micros } from '../../sim/data/time.ts';
@@ -18,7 +18,7 @@ import { alignStops, matchActions, type RunStop, unionOf } from './steps.ts';
 const BRIEF_MICROS = 50_000;
 
 /** Lists the phases after each action, without the retries and recoveries, which had no number. */
-const listPhases = (run: Run): readonly Stop[] =>
+const listPhases = (run: Run): readonly NarrationStop[] =>
   [{ atMicros: 0, index: -1 }, ...run.interventions].flatMap((start, index, all) => {
     const nextMicros = all[index + 1]?.atMicros ?? Number.POSITIVE_INFINITY;
     if (nextMicros <= start.atMicros) return [];
@@ -27,7 +27,7 @@ const listPhases = (run: Run): readonly Stop[] =>
     );
   });
 
-const listOutcomes = (run: Run): readonly Stop[] =>
+const listOutcomes = (run: Run): readonly NarrationStop[] =>
   outcomesOf(run)
     .filter(({ type }) => type !== 'arrival')
     .filter(({ isRoutine }) => !isRoutine)

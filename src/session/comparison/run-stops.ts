@@ -4,11 +4,11 @@ import {
   listRunStops,
   loadNarrator,
   momentOf,
+  type NarrationStop,
   type OutcomeKind,
-  type Stop,
   withQuestion,
 } from '../../narration/index.ts';
-import type { Claim } from '../../narration/results.ts';
+import type { CaptionClaim } from '../../narration/results.ts';
 import { quote, quoteAll } from '../../narration/text.ts';
 import { scriptedWrites } from '../../scenario/scripted-writes.ts';
 import type { Micros } from '../../sim/data/time.ts';
@@ -19,17 +19,17 @@ const ACTION_KINDS: readonly OutcomeKind[] = ['fault', 'repair', 'request'];
 const MINOR_KINDS: readonly OutcomeKind[] = ['step', 'suspected', 'blocked', 'recovered'];
 const MAX_SENTENCES = 2;
 
-const isAnswered = ({ request }: Claim): boolean =>
+const isAnswered = ({ request }: CaptionClaim): boolean =>
   request !== undefined && request.outcome !== 'open';
 
-const roleOf = ({ ending, kind }: Stop): NonNullable<RunStop['role']> => {
+const roleOf = ({ ending, kind }: NarrationStop): NonNullable<RunStop['role']> => {
   if (ending !== undefined) return 'ending';
   if (kind === 'violated') return 'violation';
   if (!ACTION_KINDS.includes(kind)) return 'phase';
   return kind === 'request' ? 'request' : 'fault';
 };
 
-const toRunStop = (run: Run, stop: Stop, hasEndings: boolean): RunStop => {
+const toRunStop = (run: Run, stop: NarrationStop, hasEndings: boolean): RunStop => {
   const { atMicros, ending, event, kind, phase, type } = stop;
   const claims = ending?.claims.filter((each) => hasEndings || isAnswered(each));
   // A comparison seeks by time only. So a stop at whose instant an action was taken is moved one microsecond earlier,

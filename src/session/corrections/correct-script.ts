@@ -1,4 +1,4 @@
-import type { Task } from '../../narration/index.ts';
+import type { InterruptibleTask } from '../../narration/index.ts';
 import { asFreePlay, divideAtEdit, repeatLaterInSteps } from '../../narration/retelling.ts';
 import { sameData } from '../../scenario/schema/same-data.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -17,7 +17,10 @@ export interface CorrectedScript {
 }
 
 /** Leaves an edited story's actions at their times, except those that have become impossible. */
-export function* keepTimes(protocol: Protocol, edited: Scenario): Task<CorrectedScript> {
+export function* keepTimes(
+  protocol: Protocol,
+  edited: Scenario,
+): InterruptibleTask<CorrectedScript> {
   const stale = yield* findStaleInSteps(protocol, edited);
   const script =
     stale.length === 0 ? edited.script : edited.script.filter((entry) => !stale.includes(entry));
@@ -29,7 +32,7 @@ export function* repeatByPhase(
   protocol: Protocol,
   edited: Scenario,
   original: Scenario,
-): Task<CorrectedScript> {
+): InterruptibleTask<CorrectedScript> {
   const correction = divideAtEdit(original.script, edited.script);
   if (correction === null) return yield* keepTimes(protocol, edited);
   const { notice, script, stale } = yield* keepTimes(protocol, {

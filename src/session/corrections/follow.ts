@@ -1,4 +1,4 @@
-import { loadNarrator, type Task } from '../../narration/index.ts';
+import { type InterruptibleTask, loadNarrator } from '../../narration/index.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -107,7 +107,7 @@ export const followOwnWords = (session: Session): (() => void) => {
     session.showError(`The captions still describe the run before this edit. ${reason}`);
   };
 
-  function* update({ protocol, scenario }: Run): Task<void> {
+  function* update({ protocol, scenario }: Run): InterruptibleTask<void> {
     try {
       isNarrated = yield* reteller.recognise(protocol, scenario);
       if (isNarrated && reteller.isOutdated(scenario)) {

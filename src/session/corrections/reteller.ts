@@ -1,9 +1,9 @@
-import type { Task } from '../../narration/index.ts';
+import type { InterruptibleTask } from '../../narration/index.ts';
 import {
+  type ComputedNarration,
   isEditedRun,
   isSameRun,
   mergeCaptions,
-  type Narration,
   narrate,
 } from '../../narration/retelling.ts';
 import type { Micros } from '../../sim/data/time.ts';
@@ -32,11 +32,14 @@ export const createReteller = () => {
   /** The outdated stories whose later actions are to be repeated by phase. */
   const corrected = new WeakSet<Scenario>();
   const doubts = new WeakMap<object, readonly string[]>();
-  let narrations: readonly Narration[] = [];
+  let narrations: readonly ComputedNarration[] = [];
 
   const toCheckIn = ({ captions = [] }: Scenario): readonly string[] => doubts.get(captions) ?? [];
 
-  function* narrationOf(protocol: Protocol, scenario: Scenario): Task<Narration> {
+  function* narrationOf(
+    protocol: Protocol,
+    scenario: Scenario,
+  ): InterruptibleTask<ComputedNarration> {
     const found =
       narrations.find((each) => isSameRun(each.scenario, scenario)) ??
       (yield* narrate(protocol, scenario));
@@ -69,14 +72,14 @@ export const createReteller = () => {
     },
 
     /** Returns an outdated story's new script, including the actions that come after the edit. */
-    correct(protocol: Protocol, story: Scenario): Task<CorrectedScript> {
+    correct(protocol: Protocol, story: Scenario): InterruptibleTask<CorrectedScript> {
       return corrected.has(story)
         ? repeatByPhase(protocol, story, described.get(story) ?? story)
         : keepTimes(protocol, story);
     },
 
     /** Returns true if a story is an edited run: free play whose computed captions its author has taken over. */
-    *recognise(protocol: Protocol, story: Scenario): Task<boolean> {
+    *recognise(protocol: Protocol, story: Scenario): InterruptibleTask<boolean> {
       return isEditedRun(yield* narrationOf(protocol, described.get(story) ?? story), story);
     },
 
@@ -84,7 +87,7 @@ export const createReteller = () => {
      * Returns the scenario `edited` with the story's captions updated to match it. The result ends just after its last
      * step, unless the story had continued beyond its own last step.
      */
-    *retell(protocol: Protocol, story: Scenario, edited: Scenario): Task<Scenario> {
+    *retell(protocol: Protocol, story: Scenario, edited: Scenario): InterruptibleTask<Scenario> {
       const basis = described.get(story) ?? story;
       const before = yield* narrationOf(protocol, basis);
       const after = yield* narrationOf(protocol, edited);

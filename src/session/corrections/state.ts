@@ -1,5 +1,5 @@
-import type { Task } from '../../narration/index.ts';
-import type { Replay } from '../../narration/setup.ts';
+import type { InterruptibleTask } from '../../narration/index.ts';
+import type { ReplayInOtherSetup } from '../../narration/setup.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
@@ -8,9 +8,9 @@ export interface StoryEditor {
   /** Returns a story's run as free play. */
   readonly asFreePlay: (story: Scenario) => Scenario;
   /** Converts an edited run of that free play back into the story, with its captions updated. */
-  readonly asStory: (story: Scenario, edited: Run) => Task<Run>;
+  readonly asStory: (story: Scenario, edited: Run) => InterruptibleTask<Run>;
   /** Replays a story's actions in another setup by phase and role, with its captions up to date. */
-  readonly replayIn: (story: Run, setup: Scenario) => Task<Replay>;
+  readonly replayIn: (story: Run, setup: Scenario) => InterruptibleTask<ReplayInOtherSetup>;
 }
 
 /** The state of the open story's captions. */

@@ -1,6 +1,6 @@
-import { advanceInSteps, type Task } from '../../narration/index.ts';
+import { advanceInSteps, type InterruptibleTask } from '../../narration/index.ts';
 import { asFreePlay } from '../../narration/retelling.ts';
-import { askAgainInSteps, type Replay } from '../../narration/setup.ts';
+import { askAgainInSteps, type ReplayInOtherSetup } from '../../narration/setup.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import { Run } from '../../sim/run/run.ts';
 import { withoutOrigin } from '../../sim/scenario/origin.ts';
@@ -10,7 +10,10 @@ import type { StoryEditor } from './state.ts';
 
 /** Creates the conversions between a story and the run of free play that it narrates. */
 export const createStoryEditor = ({ retell }: Reteller): StoryEditor => {
-  function* asStory(story: Scenario, { nowMicros, protocol, scenario }: Run): Task<Run> {
+  function* asStory(
+    story: Scenario,
+    { nowMicros, protocol, scenario }: Run,
+  ): InterruptibleTask<Run> {
     const retold = yield* retell(protocol, story, {
       ...withoutOrigin(scenario),
       ...(story.title !== undefined && { title: story.title }),
@@ -21,7 +24,10 @@ export const createStoryEditor = ({ retell }: Reteller): StoryEditor => {
     return run;
   }
 
-  function* replayIn({ nowMicros, protocol, scenario }: Run, setup: Scenario): Task<Replay> {
+  function* replayIn(
+    { nowMicros, protocol, scenario }: Run,
+    setup: Scenario,
+  ): InterruptibleTask<ReplayInOtherSetup> {
     const original = Run.start(protocol, asFreePlay(scenario));
     yield* advanceInSteps(original, nowMicros);
     const replay = yield* askAgainInSteps(original, asFreePlay(setup));

@@ -1,10 +1,10 @@
 import type { PathStep } from '../../course/unit-path.ts';
 import type { BarLink, CourseLinks } from './bar.ts';
-import type { Stop } from './context.ts';
-import { itemAddress, type Position, placeInLecture, placeInUnit } from './position.ts';
+import type { UnitPathStop } from './context.ts';
+import { type CoursePosition, itemAddress, placeInLecture, placeInUnit } from './position.ts';
 import type { UnitPosition } from './unit-position.ts';
 
-const STEP_LABELS: Readonly<Record<PathStep<Stop>['kind'], string>> = {
+const STEP_LABELS: Readonly<Record<PathStep<UnitPathStop>['kind'], string>> = {
   chapter: 'Chapter',
   story: 'Story',
   'role-play': 'Role play',
@@ -39,14 +39,14 @@ const unitLinks = (position: UnitPosition, backAddress: string): CourseLinks => 
 
 interface Circumstances {
   /** The position of the item that was open last, to which a detour returns. */
-  readonly last: Position | null;
+  readonly last: CoursePosition | null;
   readonly isAssigned: boolean;
   readonly isOnPlatform: boolean;
 }
 
 /** Returns the top bar's links at a position in a course or lesson. */
 export const courseLinksAt = (
-  { backAddress, index, inUnit, next, path }: Position,
+  { backAddress, index, inUnit, next, path }: CoursePosition,
   { isAssigned, isOnPlatform, last }: Circumstances,
 ): CourseLinks => {
   if (inUnit) return unitLinks(inUnit, backAddress);

@@ -26,16 +26,19 @@ const draftSchema = v.object({
 });
 
 /** One version of a course or story that was edited on this device, as the text of its file. */
-export type Draft = v.InferOutput<typeof draftSchema>;
+export type StoredDraft = v.InferOutput<typeof draftSchema>;
 
 /** Returns the ID that a draft shares with its other versions. */
-export const idOf = ({ id, title }: Draft): string => id ?? title;
+export const idOf = ({ id, title }: StoredDraft): string => id ?? title;
 
-const firstOfEach = (drafts: readonly Draft[], keyOf: (draft: Draft) => string): readonly Draft[] =>
+const firstOfEach = (
+  drafts: readonly StoredDraft[],
+  keyOf: (draft: StoredDraft) => string,
+): readonly StoredDraft[] =>
   drafts.filter((draft) => drafts.find((each) => keyOf(each) === keyOf(draft)) === draft);
 
 /** Lists the drafts stored under a storage key, newest first and with earlier versions last. */
-export const readDrafts = (key = STORAGE_KEY): readonly Draft[] => {
+export const readDrafts = (key = STORAGE_KEY): readonly StoredDraft[] => {
   // Read both this tab's unsaved list and the stored one. If the browser refused this tab's list, another tab may have
   // stored its own.
   const all = [...new Set([loadText(key), readStored(key)])].flatMap(
@@ -47,10 +50,10 @@ export const readDrafts = (key = STORAGE_KEY): readonly Draft[] => {
 };
 
 /** Lists the latest version of each course, newest first. */
-export const listDrafts = (): readonly Draft[] => firstOfEach(readDrafts(), idOf);
+export const listDrafts = (): readonly StoredDraft[] => firstOfEach(readDrafts(), idOf);
 
 /** Lists the versions of one course, newest first. */
-export const listVersions = (id: string): readonly Draft[] =>
+export const listVersions = (id: string): readonly StoredDraft[] =>
   readDrafts().filter((draft) => idOf(draft) === id);
 
 const numbered = (name: string, taken: readonly string[]): string => {
@@ -78,7 +81,7 @@ export const unusedId = (title: string, key = STORAGE_KEY): string =>
  * Stores the list of drafts. To stay within the limit, it drops only superseded versions, so saving one course never
  * deletes another.
  */
-const writeDrafts = (key: string, drafts: readonly Draft[]): void => {
+const writeDrafts = (key: string, drafts: readonly StoredDraft[]): void => {
   const needed = new Set([
     ...firstOfEach(drafts, idOf),
     ...drafts.filter(({ isSuperseded }) => !isSuperseded),
@@ -96,7 +99,7 @@ const writeDrafts = (key: string, drafts: readonly Draft[]): void => {
  */
 export const createDraftSaver = (
   key = STORAGE_KEY,
-): ((draft: Draft, baseTexts?: readonly string[]) => void) => {
+): ((draft: StoredDraft, baseTexts?: readonly string[]) => void) => {
   let addedText: string | null = null;
   return (draft, baseTexts) => {
     const stored = readDrafts(key);

@@ -1,6 +1,6 @@
 import type { ListedItem } from '../../course/listing.ts';
 import { measureProgress, type Progress } from '../../course/progress.ts';
-import type { ItemWork, Work } from '../../course/work.ts';
+import type { ItemWork, StudentWork } from '../../course/work.ts';
 import { loadResult } from './results.ts';
 import { readTable } from './storage.ts';
 
@@ -8,7 +8,7 @@ const hasAnswers = ({ kind, questionCount }: ListedItem): boolean =>
   kind === 'story' && questionCount > 0;
 
 /** Reads the student's answers to stories. It loads only the stories that may have stored answers. */
-const readAnswers = async (stories: readonly ListedItem[]): Promise<Work> => {
+const readAnswers = async (stories: readonly ListedItem[]): Promise<StudentWork> => {
   const names = [...readTable('answers').keys(), ...readTable('predictions').keys()];
   const started = stories.filter(({ key }) => {
     const [protocol] = key.split('/');

@@ -1,11 +1,11 @@
-import { type Block, type Course, CourseError } from '../../course/course.ts';
+import { type Course, CourseError, type UnitBlock } from '../../course/course.ts';
 import { parseCourse } from '../../course/course-text.ts';
 import { formatCourse } from '../../course/format-course.ts';
-import type { Draft } from './drafts.ts';
+import type { StoredDraft } from './drafts.ts';
 
 /** A stored version of a course, with work that the editor does not show. */
 export interface OtherVersion {
-  readonly draft: Draft;
+  readonly draft: StoredDraft;
   readonly course: Course;
   /** True if this is the version that was saved last. */
   readonly isLatest: boolean;
@@ -21,11 +21,11 @@ export const tryParseCourse = (text: string): Course | null => {
   }
 };
 
-const keyOf = (block: Block): string =>
+const keyOf = (block: UnitBlock): string =>
   block.kind === 'item' ? block.link : JSON.stringify({ ...block, line: undefined });
 
 /** Lists, for each unit of `other`, the blocks that a course lacks. A repeated block counts each time. */
-const findMissing = (course: Course, other: Course): readonly (readonly Block[])[] => {
+const findMissing = (course: Course, other: Course): readonly (readonly UnitBlock[])[] => {
   const unmatched = course.units.flatMap(({ blocks }) => blocks.map(keyOf));
   return other.units.map(({ blocks }) =>
     blocks.filter((block) => {
@@ -52,7 +52,7 @@ export const addMissing = (course: Course, other: Course): Course => {
 };
 
 /** Returns true if a stored version contains no work that `course` lacks, so that it need not be offered. */
-export const isCoveredBy = (draft: Draft, course: Course): boolean => {
+export const isCoveredBy = (draft: StoredDraft, course: Course): boolean => {
   const stored = tryParseCourse(draft.text);
   if (stored === null) return false;
   // A draft without an ID is from an earlier release, which did not record which versions were superseded. It counts as
@@ -68,7 +68,7 @@ export const isCoveredBy = (draft: Draft, course: Course): boolean => {
  */
 export const findOtherVersions = (
   shown: Course,
-  versions: readonly Draft[],
+  versions: readonly StoredDraft[],
 ): readonly OtherVersion[] => {
   const shownText = formatCourse(shown);
   const rank = ({ course, isLatest }: OtherVersion): number =>

@@ -17,7 +17,7 @@ import { readTable, useWorkStorage, writeRow } from './storage.ts';
 import { watchWork } from './watch-work.ts';
 
 /** A student's attempt at a SCORM package, which stays open until they finish it. */
-export interface Attempt {
+export interface ScormAttempt {
   /** A sentence about the attempt's status. */
   readonly summary: string;
   /** The titles of the items whose work stays in this browser, because the platform has room only for their scores. */
@@ -36,7 +36,7 @@ export interface Attempt {
 }
 
 /** The store of the current attempt, which is null unless a learning platform is recording this visit. */
-export const useAttempt = createGlobalStore<{ readonly attempt: Attempt | null }>(() => ({
+export const useAttempt = createGlobalStore<{ readonly attempt: ScormAttempt | null }>(() => ({
   attempt: null,
 }));
 
@@ -100,7 +100,7 @@ const describeOpenAttempt = ({ passMark, withholdsScore }: ScormSession): string
     ...(passMark === null ? [] : [`The pass mark is ${passMark}%.`]),
   ].join(' ');
 
-const updateAttempt = (changes: Partial<Attempt>): void =>
+const updateAttempt = (changes: Partial<ScormAttempt>): void =>
   useAttempt.setState(({ attempt }) => ({ attempt: attempt && { ...attempt, ...changes } }));
 
 /**

@@ -1,11 +1,11 @@
 import { type StoryIdentity, storyName } from '../../sim/scenario/origin.ts';
-import { isAssignedWork, type Path, useCourseContext } from './context.ts';
+import { type FollowedCourse, isAssignedWork, useCourseContext } from './context.ts';
 
 /**
  * Returns the key under which these courses or lessons list a story. A path that an earlier release stored lists a
  * library story by the title that it had then.
  */
-export const nameOn = (paths: readonly (Path | null)[], story: StoryIdentity): string => {
+export const nameOn = (paths: readonly (FollowedCourse | null)[], story: StoryIdentity): string => {
   const name = storyName(story);
   const released = `${story.protocol}: ${story.title}`;
   const step = paths
@@ -17,7 +17,7 @@ export const nameOn = (paths: readonly (Path | null)[], story: StoryIdentity): s
 };
 
 /** Returns the index of a story on a path, or -1. */
-export const indexOfStory = (path: Path | null, story: StoryIdentity): number => {
+export const indexOfStory = (path: FollowedCourse | null, story: StoryIdentity): number => {
   const name = nameOn([path], story);
   return path?.steps.findIndex(({ match }) => match === name) ?? -1;
 };

@@ -1,22 +1,22 @@
 import { contentsOf, membersOf, type PathStep, type UnitPath } from '../../course/unit-path.ts';
-import type { Stop } from './context.ts';
+import type { UnitPathStop } from './context.ts';
 
 /** The user's position in a unit of the built-in course. */
 export interface UnitPosition {
   readonly number: number;
-  readonly unit: UnitPath<Stop>;
+  readonly unit: UnitPath<UnitPathStop>;
   /** The step of the unit's path. Undefined in a lab or in further practice. */
-  readonly step: PathStep<Stop> | undefined;
-  readonly stop: Stop;
+  readonly step: PathStep<UnitPathStop> | undefined;
+  readonly stop: UnitPathStop;
   /** The item that the "Next item" button opens. */
-  readonly following: Pick<Stop, 'address' | 'title'>;
+  readonly following: Pick<UnitPathStop, 'address' | 'title'>;
 }
 
 /**
  * Returns the order in which "Next item" goes through a unit. From a lab or further practice, it goes through the rest
  * of that group, and then to the quiz.
  */
-const orderAround = (unit: UnitPath<Stop>, stop: Stop): readonly Stop[] => {
+const orderAround = (unit: UnitPath<UnitPathStop>, stop: UnitPathStop): readonly UnitPathStop[] => {
   const group = [unit.labs, unit.more].find((each) => each.includes(stop));
   return group ? [...group, ...membersOf(unit).slice(-1)] : membersOf(unit);
 };
@@ -26,7 +26,7 @@ const orderAround = (unit: UnitPath<Stop>, stop: Stop): readonly Stop[] => {
  * @param end the item that follows the last unit
  */
 export const findInUnits = (
-  units: readonly UnitPath<Stop>[],
+  units: readonly UnitPath<UnitPathStop>[],
   screen: string,
   end: UnitPosition['following'],
 ): UnitPosition | undefined => {

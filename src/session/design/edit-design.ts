@@ -1,14 +1,18 @@
 /* The changes that a learner can make to a design. Servers are named by their index. */
 
 import { DESIGN_OPTIONS, modesOfDesign } from '../../course/design/design-options.ts';
-import { DESIGN_SIZES, type Design, type DesignProtocol } from '../../course/design/problem.ts';
+import {
+  DESIGN_SIZES,
+  type DesignProtocol,
+  type LearnerDesign,
+} from '../../course/design/problem.ts';
 import type { WorldRegion } from '../../sim/scenario/world-regions.ts';
 
 /**
  * Returns the number of servers at the end of a design's list that store no data: 1 for a chain's master or a
  * controller, and otherwise 0.
  */
-export const countManagers = (design: Design): number =>
+export const countManagers = (design: LearnerDesign): number =>
   Number(
     design.protocol === 'chain-replication' ||
       modesOfDesign(design).some(
@@ -20,7 +24,7 @@ export const countManagers = (design: Design): number =>
  * Adds a replica after the other replicas, but before any master or controller, which must stay last to keep its
  * region.
  */
-export const addServer = (design: Design, region: WorldRegion): Design => {
+export const addServer = (design: LearnerDesign, region: WorldRegion): LearnerDesign => {
   const { servers } = design;
   return servers.length >= DESIGN_SIZES.maximum
     ? design
@@ -32,7 +36,11 @@ export const addServer = (design: Design, region: WorldRegion): Design => {
  * freed name and the others keep theirs. If the protocol's roles follow the order of names, the later servers move up
  * instead.
  */
-export const removeServer = (design: Design, index: number, leaderIndex = -1): Design => {
+export const removeServer = (
+  design: LearnerDesign,
+  index: number,
+  leaderIndex = -1,
+): LearnerDesign => {
   const { servers } = design;
   if (servers.length <= DESIGN_SIZES.minimum) return design;
   if (DESIGN_OPTIONS[design.protocol].roles === 'order')
@@ -49,18 +57,18 @@ export const removeServer = (design: Design, index: number, leaderIndex = -1): D
 
 /** Moves a server to a region. If it is the first leader, it stays the leader there. */
 export const moveServer = (
-  design: Design,
+  design: LearnerDesign,
   index: number,
   region: WorldRegion,
   isLeader: boolean,
-): Design => ({
+): LearnerDesign => ({
   ...design,
   servers: design.servers.with(index, region),
   ...(isLeader && DESIGN_OPTIONS[design.protocol].roles === 'leader' && { leader: region }),
 });
 
 /** Moves a server to another index in the design's list. */
-export const reorderServer = (design: Design, from: number, to: number): Design => ({
+export const reorderServer = (design: LearnerDesign, from: number, to: number): LearnerDesign => ({
   ...design,
   servers: design.servers
     .toSpliced(from, 1)
@@ -68,7 +76,7 @@ export const reorderServer = (design: Design, from: number, to: number): Design 
 });
 
 /** Removes the last replicas, or adds each new one to whichever region in use has the fewest servers. */
-export const resizeDesign = (design: Design, size: number): Design => {
+export const resizeDesign = (design: LearnerDesign, size: number): LearnerDesign => {
   const { servers } = design;
   const countIn = (region: WorldRegion): number => servers.filter((each) => each === region).length;
   const [emptiest = 'virginia'] = servers.toSorted((a, b) => countIn(a) - countIn(b));
@@ -80,7 +88,7 @@ export const resizeDesign = (design: Design, size: number): Design => {
 };
 
 /** Changes the protocol, in its default modes. The servers stay where they are, and the leader's region comes first. */
-export const changeProtocol = (design: Design, protocol: DesignProtocol): Design => {
+export const changeProtocol = (design: LearnerDesign, protocol: DesignProtocol): LearnerDesign => {
   if (protocol === design.protocol) return design;
   const leader = design.leader ? design.servers.indexOf(design.leader) : 0;
   return { protocol, modes: {}, servers: reorderServer(design, Math.max(0, leader), 0).servers };

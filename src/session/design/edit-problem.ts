@@ -1,7 +1,7 @@
 /* The changes that a lecturer can make to a problem. Each keeps it valid. */
 
 import { type LinkedProblem, type OwnProblem, problemLimits } from '../../course/design/address.ts';
-import type { Problem, Requirement } from '../../course/design/problem.ts';
+import type { DesignProblem, DesignRequirement } from '../../course/design/problem.ts';
 import type { WorldRegion } from '../../sim/scenario/world-regions.ts';
 import { parseMicros } from '../../text/time.ts';
 
@@ -20,7 +20,7 @@ export const editProblem = (
 
 /** Returns the change that gives a problem other users. A requirement that loses all its users applies to those that remain. */
 export const setUsers = (
-  { requirements }: Problem,
+  { requirements }: DesignProblem,
   users: readonly WorldRegion[],
 ): Partial<OwnProblem> => ({
   users,
@@ -40,7 +40,10 @@ const USUAL_LIMIT_MILLIS = 100;
 export const listNewRequirements = ({
   requirements,
   users,
-}: Problem): readonly { readonly label: string; readonly requirement: Requirement }[] => {
+}: DesignProblem): readonly {
+  readonly label: string;
+  readonly requirement: DesignRequirement;
+}[] => {
   const failures = ['server-destroyed'] as const;
   const limitMillis = USUAL_LIMIT_MILLIS;
   if (requirements.length >= problemLimits.requirements) return [];

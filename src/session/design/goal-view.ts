@@ -7,7 +7,7 @@ import type { DesignReport } from '../../course/design/judge-design.ts';
 import { PROBLEMS } from '../../course/design/problems.ts';
 import { formatCount, formatList } from '../../kit/presentation/words.ts';
 import { formatRegion } from '../../sim/scenario/regions.ts';
-import type { Draft } from './workbench.ts';
+import type { DesignDraft } from './workbench.ts';
 
 type AnyProblem = LinkedProblem['problem'];
 
@@ -31,7 +31,7 @@ export const introduce = (problem: AnyProblem) => {
 
 /** Summarises the verdicts on the requirements that the learner has not dropped. */
 export const summarise = (
-  { dropped, problem, source }: Draft,
+  { dropped, problem, source }: DesignDraft,
   report: DesignReport | undefined,
 ) => {
   const kept = [...problem.requirements.keys()].filter((index) => !dropped.includes(index));

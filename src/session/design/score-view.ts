@@ -3,21 +3,21 @@
 import { findLowerBound } from '../../course/design/conflicts.ts';
 import type { DesignReport } from '../../course/design/judge-design.ts';
 import { describeObjective, findImprovement, timeMillisOf } from '../../course/design/objective.ts';
-import type { Solution } from '../../course/design/problem.ts';
+import type { DesignSolution } from '../../course/design/problem.ts';
 import { summarise } from './goal-view.ts';
-import type { Draft, TimedDesign } from './workbench.ts';
+import type { DesignDraft, TimedDesign } from './workbench.ts';
 
 /** The hints that apply now, and the solution to which they lead. */
 export interface Help {
   readonly hints: readonly { readonly number: number; readonly text: string }[];
-  readonly solution: Solution | undefined;
+  readonly solution: DesignSolution | undefined;
 }
 
 const NO_HELP: Help = { hints: [], solution: undefined };
 
 /** Returns the help towards a solution, or in a problem with an objective towards the next improvement. */
 export const findHelp = (
-  { dropped, problem }: Draft,
+  { dropped, problem }: DesignDraft,
   isSolved: boolean,
   reachedMillis: number | undefined,
 ): Help => {
@@ -36,7 +36,7 @@ export const findHelp = (
 };
 
 /** A design's score in a problem with an objective, which asks for the fastest design. */
-export interface Score {
+export interface DesignScore {
   readonly goal: string;
   /**
    * The score as text, such as `Yours: 213 ms. Best known: 105 ms.` The design's own time is included only if it meets
@@ -61,10 +61,10 @@ const remarkOn = (gapMillis: number, slowest = ''): string => {
 
 /** Scores a draft, if its problem has an objective. */
 export const scoreDraft = (
-  draft: Draft,
+  draft: DesignDraft,
   report: DesignReport | undefined,
   best: TimedDesign | undefined,
-): Score | undefined => {
+): DesignScore | undefined => {
   const { problem, source } = draft;
   if (!('id' in problem) || !problem.objective) return undefined;
   const measuredMillis = timeMillisOf(problem, report);

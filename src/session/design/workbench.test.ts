@@ -6,7 +6,7 @@ import {
   readDesignAddress,
 } from '../../course/design/address.ts';
 import { buildDesign } from '../../course/design/build-design.ts';
-import { DESIGN_PROTOCOLS, type Design } from '../../course/design/problem.ts';
+import { DESIGN_PROTOCOLS, type LearnerDesign } from '../../course/design/problem.ts';
 import { PROBLEMS } from '../../course/design/problems.ts';
 import { mergeResults } from '../../course/merge-work.ts';
 import { loadProtocol } from '../../protocols/index.ts';
@@ -139,7 +139,7 @@ describe('editing a problem', () => {
 });
 
 describe('editing a design', () => {
-  const chain: Design = {
+  const chain: LearnerDesign = {
     protocol: 'chain-replication',
     modes: {},
     servers: ['virginia', 'dublin', 'tokyo'],

@@ -7,9 +7,9 @@ import {
 } from '../../course/design/address.ts';
 import { type DesignAttempt, formatAttempt, parseAttempt } from '../../course/design/attempt.ts';
 import { listJudged } from '../../course/design/objective.ts';
-import type { Design, Solution } from '../../course/design/problem.ts';
+import type { DesignSolution, LearnerDesign } from '../../course/design/problem.ts';
 import type { ItemWork } from '../../course/work.ts';
-import type { Trial } from '../../narration/what-if.ts';
+import type { WhatIfTrial } from '../../narration/what-if.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { loadResult, recordAttempt } from '../course/results.ts';
@@ -21,7 +21,7 @@ import { LATEST_WAIT } from '../view/wait-tab.ts';
 import { editProblem } from './edit-problem.ts';
 
 /** A problem and the attempt at it: one step of the undo history. */
-export interface Draft extends DesignAttempt {
+export interface DesignDraft extends DesignAttempt {
   readonly problem: LinkedProblem['problem'];
   /**
    * Where the design came from. Only the learner's own design, or a starting design that already solves the problem,
@@ -34,7 +34,7 @@ export interface Draft extends DesignAttempt {
 export interface WatchedRun {
   readonly session: Session;
   readonly protocol: Protocol;
-  readonly trial: Trial;
+  readonly trial: WhatIfTrial;
   /** The index of the requirement that the run tests, if any. */
   readonly requirement?: number | undefined;
   /** True if that requirement limits a request's time. The page then shows what the run's last request waited for. */
@@ -43,36 +43,41 @@ export interface WatchedRun {
 
 /** A design that solves a problem with an objective. */
 export interface TimedDesign {
-  readonly design: Design;
+  readonly design: LearnerDesign;
   readonly timeMillis: number;
 }
 
 /** The state of the design page. */
 export interface WorkbenchState {
-  readonly draft: Draft;
+  readonly draft: DesignDraft;
   /** The earlier drafts, the latest last. */
-  readonly past: readonly Draft[];
+  readonly past: readonly DesignDraft[];
   readonly watched: WatchedRun | null;
   /** The learner's fastest solution. */
   readonly best: TimedDesign | undefined;
   /** The shortest time of any solution that has been shown, whoever made it. The hints continue from that time. */
   readonly reachedMillis: number | undefined;
   /** The versions of the problem, including edited ones, that some design has solved since the page opened. */
-  readonly solved: readonly Draft['problem'][];
+  readonly solved: readonly DesignDraft['problem'][];
 }
 
-const startOf = (problem: Draft['problem']): Draft => ({
+const startOf = (problem: DesignDraft['problem']): DesignDraft => ({
   problem,
   design: problem.start,
   dropped: [],
   source: 'start',
 });
 
-const isOwn = ({ source }: Draft, isSolved: boolean): boolean =>
+const isOwn = ({ source }: DesignDraft, isSolved: boolean): boolean =>
   source === 'learner' || (source === 'start' && isSolved);
 
 /** Stores an attempt as the learner's work, if it is theirs. */
-const record = (folder: string, draft: Draft, isSolved: boolean, timeMillis?: number): void => {
+const record = (
+  folder: string,
+  draft: DesignDraft,
+  isSolved: boolean,
+  timeMillis?: number,
+): void => {
   if (isOwn(draft, isSolved) && recordsAnswers())
     inFolder(folder, () =>
       recordAttempt(designKey(draft.problem), [formatAttempt(draft)], isSolved, timeMillis),
@@ -83,10 +88,10 @@ const record = (folder: string, draft: Draft, isSolved: boolean, timeMillis?: nu
  * Returns the stored work on a problem. In front of a class it returns none, so that the class does not see the
  * lecturer's solution.
  */
-const loadWork = (problem: Draft['problem']): ItemWork =>
+const loadWork = (problem: DesignDraft['problem']): ItemWork =>
   (recordsAnswers() && loadResult(designKey(problem))) || {};
 
-const loadBest = (problem: Draft['problem']): TimedDesign | undefined => {
+const loadBest = (problem: DesignDraft['problem']): TimedDesign | undefined => {
   const { moves: [text = ''] = [], timeMillis } = loadWork(problem);
   const stored = parseAttempt(problem.requirements, text);
   return typeof stored === 'string' || timeMillis === undefined
@@ -94,7 +99,7 @@ const loadBest = (problem: Draft['problem']): TimedDesign | undefined => {
     : { design: stored.design, timeMillis };
 };
 
-const resume = ({ attempt, problem }: LinkedProblem): Draft => {
+const resume = ({ attempt, problem }: LinkedProblem): DesignDraft => {
   const [text] = loadWork(problem).moves ?? [];
   // After a reload, the design in the address may be the learner's own, which is recognised by comparing it with the
   // stored one.
@@ -120,7 +125,7 @@ export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: strin
   }));
   const { getState: get, setState: set } = store;
 
-  const show = (draft: Draft, past: readonly Draft[]): void => {
+  const show = (draft: DesignDraft, past: readonly DesignDraft[]): void => {
     set({ draft, past, watched: null });
     showAddress(designAddress({ problem: draft.problem, attempt: draft }));
     // Store the design at once, because the learner may hand in before its verdicts arrive. Marking judges the design
@@ -128,7 +133,7 @@ export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: strin
     record(folder, draft, false);
   };
 
-  const change = (changes: Partial<Draft>): void => {
+  const change = (changes: Partial<DesignDraft>): void => {
     const { draft, past } = get();
     const next = { ...draft, ...changes };
     if (!isSameValue({ ...next, source: draft.source }, draft)) show(next, [...past, draft]);
@@ -136,12 +141,12 @@ export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: strin
 
   return {
     store,
-    setDesign: (design: Design): void => change({ design, source: 'learner' }),
+    setDesign: (design: LearnerDesign): void => change({ design, source: 'learner' }),
     setDropped: (dropped: readonly number[]): void => change({ dropped, source: 'learner' }),
     startAgain: (): void => change(startOf(get().draft.problem)),
 
     /** Records that a draft meets its requirements, with its time if the problem has an objective. */
-    recordSolved(draft: Draft, timeMillis?: number): void {
+    recordSolved(draft: DesignDraft, timeMillis?: number): void {
       const { best, reachedMillis, solved } = get();
       record(folder, draft, true, timeMillis);
       set({ solved: [...new Set([...solved, draft.problem])] });
@@ -163,7 +168,7 @@ export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: strin
       );
     },
 
-    showSolution({ design, dropped }: Solution): void {
+    showSolution({ design, dropped }: DesignSolution): void {
       change({ design, dropped: dropped === undefined ? [] : [dropped], source: 'solution' });
     },
 
@@ -187,7 +192,7 @@ export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: strin
     },
 
     /** Plays a run in a separate session, so that the page keeps its address and its design. */
-    watch(protocol: Protocol, trial: Trial, requirement?: number): void {
+    watch(protocol: Protocol, trial: WhatIfTrial, requirement?: number): void {
       const session = get().watched?.session ?? createSession();
       playTrial(session, protocol, trial);
       const isTimed = listJudged(get().draft.problem)[requirement ?? -1]?.kind === 'time';

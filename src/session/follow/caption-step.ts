@@ -3,8 +3,8 @@ import {
   captionOf,
   currentOutcome,
   hasHappened,
+  type NarrationStop,
   outcomesOf,
-  type Stop,
   shownEpisode,
 } from '../../narration/index.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
@@ -54,7 +54,7 @@ const stepOfMove = (run: Run, action: EventRecord): EventRecord | null => {
   return first ? stepBehind(run, first.index) : null;
 };
 
-const stepOfStop = (run: Run, stop: Stop): EventRecord | null => {
+const stepOfStop = (run: Run, stop: NarrationStop): EventRecord | null => {
   const episode = shownEpisode(run);
   if (episode?.isMove && episode.firstAction && stop.kind !== 'violated')
     return stepOfMove(run, episode.firstAction);

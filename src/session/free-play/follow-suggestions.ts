@@ -19,7 +19,7 @@ import {
 import { neededRemedyOf } from './remedy.ts';
 import { createRemedySearch } from './remedy-search.ts';
 import { repeatsCrash } from './repeats-crash.ts';
-import type { NextStep } from './step.ts';
+import type { FreePlayNextStep } from './step.ts';
 import { repairStep } from './suggest-action.ts';
 import { NOTHING_TRIED, recordTried, type Tried } from './tried.ts';
 
@@ -40,7 +40,7 @@ const UNDER_WAY: MainButtonSuggestion = { kind: 'step', step: { kind: 'phase' } 
  * The kinds of step that are never ranked against other suggestions. They do not come at an ending, or they belong to a
  * What if case, a challenge or a changed algorithm.
  */
-const UNRANKED: readonly NextStep['kind'][] = [
+const UNRANKED: readonly FreePlayNextStep['kind'][] = [
   'phase',
   'outcome',
   'turn',
@@ -78,7 +78,7 @@ const seeksRemedy = (state: SessionState, run: Run): boolean => {
 };
 
 /** Returns the run's next step at the moment shown, skipping experiments whose lesson the user has already seen. */
-const freshStepOf = (run: Run, tried: Tried): NextStep =>
+const freshStepOf = (run: Run, tried: Tried): FreePlayNextStep =>
   nextStepOf(
     run,
     (each) => tried.experiments.includes(experimentId(each)) || repeatsCrash(run, each, tried),

@@ -1,6 +1,6 @@
 import { chapterOf } from '../../course/chapters/protocols.ts';
 import { pairAddress, preparedPairsOf } from '../../scenario/prepared-pairs.ts';
-import type { NextStep } from './step.ts';
+import type { FreePlayNextStep } from './step.ts';
 
 /**
  * The ID of the first challenge of each protocol that has no prepared pair. They are repeated here because the full
@@ -26,7 +26,7 @@ const CHALLENGES: ReadonlyMap<string, string> = new Map([
  * Returns the follow-up that ends a protocol's free play: a link to its prepared pair, or else its challenge, or else
  * its chapter.
  */
-export const followUpActivityOf = (protocol: string): NextStep | null => {
+export const followUpActivityOf = (protocol: string): FreePlayNextStep | null => {
   const pair = preparedPairsOf(protocol).find(({ protocols }) => protocols[0] === protocol);
   if (pair) return { kind: 'pair', name: pair.title, address: pairAddress(pair) };
   const challenge = CHALLENGES.get(protocol);

@@ -1,6 +1,6 @@
 import type { Safeguard } from '../../hunt/safeguards/safeguard.ts';
 import type { OfferedCrash } from '../moments/state.ts';
-import type { NextStep } from './step.ts';
+import type { FreePlayNextStep } from './step.ts';
 
 /**
  * What the main button offers at an ending:
@@ -10,7 +10,7 @@ import type { NextStep } from './step.ts';
  * - `wait`: nothing yet, because a search may still find one of those two, or a remedy.
  */
 export type MainButtonSuggestion =
-  | { readonly kind: 'step'; readonly step: NextStep }
+  | { readonly kind: 'step'; readonly step: FreePlayNextStep }
   | { readonly kind: 'finding'; readonly finding: Safeguard }
   | { readonly kind: 'crash'; readonly crash: OfferedCrash }
   | { readonly kind: 'wait'; readonly isForRemedy?: true };
@@ -21,7 +21,7 @@ export type MainButtonSuggestion =
  */
 export interface SuggestionInputs {
   /** The step that the run itself suggests. */
-  readonly step: NextStep;
+  readonly step: FreePlayNextStep;
   readonly finding: Safeguard | null;
   /** True if `finding` is the rule that the experiment which has just ended needed. */
   readonly answersExperiment: boolean;
@@ -34,10 +34,11 @@ export interface SuggestionInputs {
   readonly awaitsSearch: boolean;
 }
 
-const CONTINUING: readonly NextStep['kind'][] = ['fault', 'advice', 'repair', 'reset'];
+const CONTINUING: readonly FreePlayNextStep['kind'][] = ['fault', 'advice', 'repair', 'reset'];
 
 /** Returns true if a step replaces the open run, after which that run's other suggestions are lost. */
-export const leavesRun = (step: NextStep): boolean => 'experiment' in step || 'address' in step;
+export const leavesRun = (step: FreePlayNextStep): boolean =>
+  'experiment' in step || 'address' in step;
 
 /** Lists the main button's suggestions at an ending (the last stop after an action), the best first. */
 export const rankSuggestions = (facts: SuggestionInputs): readonly MainButtonSuggestion[] => {

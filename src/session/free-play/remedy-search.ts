@@ -1,4 +1,4 @@
-import { episodeAt, type Task } from '../../narration/index.ts';
+import { episodeAt, type InterruptibleTask } from '../../narration/index.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { runInSlices, type SlicedTask } from '../moments/slices.ts';
 import type { MainButtonSuggestion } from './rank-suggestions.ts';
@@ -25,7 +25,7 @@ export const createRemedySearch = (onDone: () => void): RemedySearch => {
   let suggestion: MainButtonSuggestion | null = null;
   let task: SlicedTask | undefined;
 
-  function* search(steps: ReturnType<typeof findRemedy>): Task<void> {
+  function* search(steps: ReturnType<typeof findRemedy>): InterruptibleTask<void> {
     const step = yield* steps;
     suggestion = step && { kind: 'step', step };
     onDone();

@@ -7,9 +7,9 @@ import { partition, sortBy } from 'es-toolkit';
 import {
   advanceInSteps,
   episodeAt,
+  type InterruptibleTask,
+  type NarrationStop,
   prepareEpisodeAt,
-  type Stop,
-  type Task,
 } from '../../narration/index.ts';
 import { harmOf } from '../../narration/results.ts';
 import {
@@ -28,11 +28,11 @@ import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import { MAX_REPLAYED_EVENTS } from '../setup/last-ending.ts';
-import type { NextStep } from './step.ts';
+import type { FreePlayNextStep } from './step.ts';
 import { suggestAction } from './suggest-action.ts';
 
-type Remedy = Extract<NextStep, { readonly kind: 'remedy' }>;
-type Ending = Stop<'ending'>['ending'];
+type Remedy = Extract<FreePlayNextStep, { readonly kind: 'remedy' }>;
+type Ending = NarrationStop<'ending'>['ending'];
 
 /** How long a trial run continues past the ending, since a mode that waits for more replicas answers later. */
 const GRACE_MICROS = seconds(1);
@@ -66,7 +66,7 @@ export const neededRemedyOf = (run: Run): 'timeouts' | 'mode' | null => {
 };
 
 /** Returns what a task finds, or null if its run is refused or stops with an error. */
-function* orNull<Result>(steps: Task<Result>): Task<Result | null> {
+function* orNull<Result>(steps: InterruptibleTask<Result>): InterruptibleTask<Result | null> {
   try {
     return yield* steps;
   } catch (error) {
@@ -79,7 +79,7 @@ function* runUntil(
   { protocol }: Pick<Run, 'protocol'>,
   scenario: Scenario,
   untilMicros: number,
-): Task<Run> {
+): InterruptibleTask<Run> {
   const run = Run.start(protocol, scenario, { monitors: false });
   yield* advanceInSteps(run, Math.min(untilMicros, scenario.untilMicros));
   return run;
@@ -100,7 +100,7 @@ const servesFreshReads = (original: Run, { operations }: Run): boolean =>
  * Runs the unchanged script in another mode, and returns the clients' total waiting time, or null if a read is still
  * stale. Another mode also sends other messages, so a second seed is tried to rule out luck.
  */
-function* tryMode(original: Run, changes: ScenarioChanges): Task<number | null> {
+function* tryMode(original: Run, changes: ScenarioChanges): InterruptibleTask<number | null> {
   const changed = changeKeepingLeader(original.protocol, original.scenario, changes);
   let waitMicros = 0;
   for (const seed of [changed.seed, changed.seed + 1]) {
@@ -120,7 +120,7 @@ function* tryMode(original: Run, changes: ScenarioChanges): Task<number | null> 
  * Lists the modes that seem to avoid a stale read, the one with the shortest waits first. If reverting one of the
  * user's own settings is enough, that setting is the cause, and no other is tried.
  */
-function* listModes(original: Run): Task<readonly Remedy[]> {
+function* listModes(original: Run): InterruptibleTask<readonly Remedy[]> {
   const { protocol, scenario } = original;
   const usual = parametersOf(protocol, freePlayOf(protocol).scenario);
   const groups = partition(
@@ -148,7 +148,7 @@ const longerTimeouts = ({ protocol, scenario }: Run, { messageFault }: Ending): 
 });
 
 /** Replays the user's actions as the button would, and returns whether the harm is gone. */
-function* cures(original: Run, ending: Ending, { changes }: Remedy): Task<boolean> {
+function* cures(original: Run, ending: Ending, { changes }: Remedy): InterruptibleTask<boolean> {
   const { protocol, scenario } = original;
   const setup = changeKeepingLeader(protocol, setupOf(scenario), changes);
   const { run } = yield* askAgainInSteps(original, setup);
@@ -163,7 +163,7 @@ function* cures(original: Run, ending: Ending, { changes }: Remedy): Task<boolea
 function* searchCopy(
   shown: Pick<Run, 'nowMicros' | 'protocol' | 'scenario'>,
   ending: Ending,
-): Task<Remedy | null> {
+): InterruptibleTask<Remedy | null> {
   const original = yield* runUntil(shown, shown.scenario, shown.nowMicros);
   yield* prepareEpisodeAt(original);
   const candidates = hasStaleRead(ending)
@@ -177,7 +177,7 @@ function* searchCopy(
 /**
  * Starts the search for the remedy that `neededRemedyOf` asks for. It works on a copy, so the run may move meanwhile.
  */
-export const findRemedy = (run: Run): Task<Remedy | null> => {
+export const findRemedy = (run: Run): InterruptibleTask<Remedy | null> => {
   const { nowMicros, protocol, scenario } = run;
   const ending = endingAt(run);
   if (ending === undefined) throw new Error('Only an ending has a remedy.');

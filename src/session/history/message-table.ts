@@ -8,14 +8,14 @@ import type { Records } from '../../sim/run/records.ts';
 export type DeliveryStatus = 'on-its-way' | 'delivered' | 'lost';
 
 /** A message's endpoints and timing. The payload is in the event that sent it. */
-export type SentMessage = Pick<
+export type MessageEndpointsAndTiming = Pick<
   MessageInFlight,
   'from' | 'to' | 'sequence' | 'copy' | 'sentAtMicros' | 'arrivesAtMicros' | 'diesAtMicros'
 >;
 
 /** One message of the run, as a row of the table. */
 export interface MessageRow {
-  readonly message: SentMessage;
+  readonly message: MessageEndpointsAndTiming;
   readonly epoch: number | null;
   readonly sentEvent: number;
   /** The index of the event that delivered or lost the message, or null while it is in flight. */
@@ -270,7 +270,7 @@ export class MessageTable {
     else this.#arrivesOtherwise.set(row, micros);
   }
 
-  #messageOf(row: number): SentMessage {
+  #messageOf(row: number): MessageEndpointsAndTiming {
     return {
       from: this.#nodes[this.#from[row] ?? -1] ?? '',
       to: this.#nodes[this.#to[row] ?? -1] ?? '',
@@ -290,7 +290,7 @@ export class MessageTable {
     this.#blockEnd[block] = Math.max(this.#blockEnd[block] ?? Number.NEGATIVE_INFINITY, end);
   }
 
-  #remember(message: SentMessage, row: number): void {
+  #remember(message: MessageEndpointsAndTiming, row: number): void {
     if (message.copy > 0) {
       this.#rowsOfCopies.set(messageIdOf(message), row);
       return;

@@ -1,4 +1,4 @@
-import { type StateChange, stateChanges } from '../../kit/steps/changes.ts';
+import { type StateDifference, stateChanges } from '../../kit/steps/changes.ts';
 import { describeStep } from '../../kit/steps/describe-step.ts';
 import { TimerUnitCheck } from '../../kit/steps/timer-units.ts';
 import { consoleLinesOf } from '../../sim/machine/console-notes.ts';
@@ -9,7 +9,7 @@ export interface StepDetails {
   /** The event in full, such as `n1 receives Vote from n2: term=3 granted=true`. */
   readonly description: string;
   readonly consoleLines: readonly string[];
-  readonly changes: readonly StateChange[];
+  readonly changes: readonly StateDifference[];
   /** Probable mistakes, such as a delay given in milliseconds. */
   readonly warnings: readonly string[];
 }

@@ -1,4 +1,9 @@
-import { type Block, type Line, type Listing, linesOf } from '../../kit/algorithm/listing.ts';
+import {
+  type Listing,
+  linesOf,
+  type PseudocodeBlock,
+  type PseudocodeLine,
+} from '../../kit/algorithm/listing.ts';
 import { nestedIn } from '../algorithm/line-states.ts';
 
 const CONDITION = /\b(if|unless|until|while|once|only)\b/;
@@ -14,30 +19,37 @@ const SENDING =
 const BODY_START = /\b(then|else|do)$/;
 
 /** Returns whether a line only continues the statement on the line before it. */
-const continues = (previous: Line | undefined, line: Line | undefined): boolean =>
+const continues = (
+  previous: PseudocodeLine | undefined,
+  line: PseudocodeLine | undefined,
+): boolean =>
   /( and| or|,)$/.test(previous?.text ?? '') || /^(and|or|but|then)\b|^do$/.test(line?.text ?? '');
 
 /** Returns the condition or loop that directly encloses a line. For an `else`, that is its `if`. */
-const parentOf = ({ lines }: Block, line: Line): Line | undefined => {
+const parentOf = ({ lines }: PseudocodeBlock, line: PseudocodeLine): PseudocodeLine | undefined => {
   const depth = line.text.startsWith('else') ? line.depth : line.depth - 1;
   return lines.findLast((each, index) => index < lines.indexOf(line) && each.depth <= depth);
 };
 
 /** Returns whether a line tests a condition. */
-export const isGuard = ({ text }: Line): boolean => CONDITION.test(text);
+export const isGuard = ({ text }: PseudocodeLine): boolean => CONDITION.test(text);
 
 /** Returns whether a line can end its handler early, so that the later lines depend on it. */
-export const isExit = (block: Block, line: Line): boolean =>
+export const isExit = (block: PseudocodeBlock, line: PseudocodeLine): boolean =>
   isGuard(line) && [line, ...nestedIn(block, line)].some(({ text }) => EXIT.test(text));
 
-const hasRule = ({ rules }: Line): boolean => rules.length > 0;
+const hasRule = ({ rules }: PseudocodeLine): boolean => rules.length > 0;
 
 /**
  * If a line is a guard that implements one of the protocol's rules, returns it, and otherwise an empty list. The rule
  * may be attached to the guard itself, or to a definition, procedure or assignment that the guard tests. Such an
  * assignment is returned with the guard.
  */
-const ruleGuardOf = (listing: Listing, block: Block, line: Line): readonly Line[] => {
+const ruleGuardOf = (
+  listing: Listing,
+  block: PseudocodeBlock,
+  line: PseudocodeLine,
+): readonly PseudocodeLine[] => {
   if (!isGuard(line)) return [];
   const test = { ...line, text: line.text.split(' then')[0] ?? '' };
   const assignments = isExit(block, line) ? assignmentsFor(block, line).filter(hasRule) : [];
@@ -51,8 +63,10 @@ const ruleGuardOf = (listing: Listing, block: Block, line: Line): readonly Line[
 };
 
 /** Returns the lines of a block before one of them, the nearest first. */
-export const linesBefore = ({ lines }: Block, line: Line): readonly Line[] =>
-  lines.slice(0, Math.max(0, lines.indexOf(line))).reverse();
+export const linesBefore = (
+  { lines }: PseudocodeBlock,
+  line: PseudocodeLine,
+): readonly PseudocodeLine[] => lines.slice(0, Math.max(0, lines.indexOf(line))).reverse();
 
 /**
  * Returns a line together with the lines that it would be misleading without: the conditions around it, the rest of its
@@ -61,10 +75,10 @@ export const linesBefore = ({ lines }: Block, line: Line): readonly Line[] =>
  */
 export const withConditions = (
   listing: Listing,
-  block: Block,
-  line: Line,
-  isRelevant: (line: Line) => boolean,
-): readonly Line[] => {
+  block: PseudocodeBlock,
+  line: PseudocodeLine,
+  isRelevant: (line: PseudocodeLine) => boolean,
+): readonly PseudocodeLine[] => {
   const needed = new Set([line]);
   // A set's iterator also visits the items that are added meanwhile.
   for (const each of needed) {
@@ -95,11 +109,14 @@ const spaceWords = (text: string): string =>
     .join(' ')
     .trim()} `;
 
-const mentions = ({ text }: Line, name: string): boolean =>
+const mentions = ({ text }: PseudocodeLine, name: string): boolean =>
   spaceWords(text).includes(spaceWords(name));
 
 /** Returns the earlier lines of a block that assign a name which a line uses. */
-export const assignmentsFor = (block: Block, line: Line): readonly Line[] =>
+export const assignmentsFor = (
+  block: PseudocodeBlock,
+  line: PseudocodeLine,
+): readonly PseudocodeLine[] =>
   linesBefore(block, line).filter(({ text }) =>
     [...text.matchAll(/(\p{L}+)(?:\[[^\]]*\])* :=/gu)].some(([, name = '']) =>
       mentions(line, name),
@@ -107,7 +124,7 @@ export const assignmentsFor = (block: Block, line: Line): readonly Line[] =>
   );
 
 /** Returns the lines under `define` that a line names, each with the lines nested in it. */
-export const definitionsFor = (listing: Listing, line: Line): readonly Line[] =>
+export const definitionsFor = (listing: Listing, line: PseudocodeLine): readonly PseudocodeLine[] =>
   listing
     .filter(({ kind }) => kind === 'define')
     .flatMap((block) =>
@@ -130,7 +147,7 @@ export const definitionsFor = (listing: Listing, line: Line): readonly Line[] =>
  * Returns the procedures that a line calls. A name after a word such as `force` is not a call: in `force commit(T)`,
  * `commit(T)` is a log record.
  */
-export const proceduresFor = (listing: Listing, line: Line): Listing => {
+export const proceduresFor = (listing: Listing, line: PseudocodeLine): Listing => {
   const called = [...line.text.matchAll(/(\w+)\(/g)]
     .filter(({ index }) => !/\b(force|append|has|each|no) $/.test(line.text.slice(0, index)))
     .map(([, name]) => name);
@@ -141,18 +158,21 @@ export const proceduresFor = (listing: Listing, line: Line): Listing => {
 };
 
 /** Returns whether a line is a condition or a loop that needs a quorum. */
-export const testsQuorum = (line: Line): boolean =>
+export const testsQuorum = (line: PseudocodeLine): boolean =>
   QUORUM.test(line.text) && (isGuard(line) || BODY_START.test(line.text));
 
 /**
  * Returns true if a line is a guard that decides whether a procedure with a rule runs, like the test for a snapshot's
  * first marker.
  */
-export const triggersRule = (listing: Listing, line: Line): boolean =>
+export const triggersRule = (listing: Listing, line: PseudocodeLine): boolean =>
   isGuard(line) && linesOf(proceduresFor(listing, line)).some(hasRule);
 
 /** Returns the name of the message that a line sends to a handler, if it sends one. */
-export const messageSentTo = ({ heading, kind }: Block, { text }: Line): string | undefined =>
+export const messageSentTo = (
+  { heading, kind }: PseudocodeBlock,
+  { text }: PseudocodeLine,
+): string | undefined =>
   [...text.matchAll(SENDING)]
     .map(([, name = '']) => name)
     .find((name) => kind === 'on' && heading.text.split(/[^\w-]/).includes(name));
@@ -161,7 +181,11 @@ export const messageSentTo = ({ heading, kind }: Block, { text }: Line): string 
  * Returns the line beside which a note's values are shown. Usually that is `line`, but values such as `3 ≥ 3` cannot be
  * about `if chosen = none`, so they go beside the preceding exit that has a comparison.
  */
-export const lineForValues = (block: Block, line: Line, values: string): Line => {
+export const lineForValues = (
+  block: PseudocodeBlock,
+  line: PseudocodeLine,
+  values: string,
+): PseudocodeLine => {
   const isMisplaced =
     /^\d+ [<≥] \d+$/.test(values) && /^(if|else) /.test(line.text) && !COMPARISON.test(line.text);
   const exit = isMisplaced && linesBefore(block, line).find((each) => isExit(block, each));
@@ -169,8 +193,12 @@ export const lineForValues = (block: Block, line: Line, values: string): Line =>
 };
 
 /** Returns the shortest chain of calls from one block to another, the innermost first. Empty if there is none. */
-export const callsBetween = (listing: Listing, from: Block, to: Block): readonly Line[] => {
-  const chains = new Map<Block, readonly Line[]>([[from, []]]);
+export const callsBetween = (
+  listing: Listing,
+  from: PseudocodeBlock,
+  to: PseudocodeBlock,
+): readonly PseudocodeLine[] => {
+  const chains = new Map<PseudocodeBlock, readonly PseudocodeLine[]>([[from, []]]);
   for (const [{ lines }, chain] of chains)
     for (const procedure of lines.flatMap((line) => proceduresFor(listing, line))) {
       // The record does not say which of several calls was made, so all of them count.

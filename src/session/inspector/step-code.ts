@@ -1,7 +1,7 @@
 import { nameFields } from '../../kit/algorithm/fields.ts';
 import {
   type ExecutedLine,
-  type Execution,
+  type ExecutedPseudocode,
   executionOf,
   handlerOf,
   handles,
@@ -9,11 +9,11 @@ import {
 } from '../../kit/algorithm/follow.ts';
 import { isSwitchedOff } from '../../kit/algorithm/format.ts';
 import {
-  type Block,
   isShown,
-  type Line,
   type Listing,
   linesOf,
+  type PseudocodeBlock,
+  type PseudocodeLine,
   partsOf,
 } from '../../kit/algorithm/listing.ts';
 import { formatTime } from '../../kit/presentation/words.ts';
@@ -38,7 +38,7 @@ import {
 
 /** A line of pseudocode that is shown for a step. */
 export interface StepLine {
-  readonly line: Line;
+  readonly line: PseudocodeLine;
   /**
    * True if a note that the step emitted proves that it reached this line. The line's condition may still have been
    * false.
@@ -56,7 +56,7 @@ export interface StepLine {
 /** The pseudocode of one step, in reading order. */
 export interface StepCode {
   readonly lines: readonly StepLine[];
-  readonly deciding: Line;
+  readonly deciding: PseudocodeLine;
   /**
    * The highest rank among the lines of the blocks that ran. Higher ranks add optional parts, and the definitions and
    * procedures that those blocks name.
@@ -71,9 +71,9 @@ export interface StepCode {
  * sent its messages.
  */
 interface KeyLines {
-  readonly deciding: Line;
-  readonly noted: readonly Line[];
-  readonly sends: readonly Line[];
+  readonly deciding: PseudocodeLine;
+  readonly noted: readonly PseudocodeLine[];
+  readonly sends: readonly PseudocodeLine[];
 }
 
 interface Options {
@@ -84,7 +84,7 @@ interface Options {
 
 /** Formats the numbers and flags that a message gives to its handler's parameters: `match = 2`. */
 const formatArguments = (
-  handler: Block,
+  handler: PseudocodeBlock,
   message: WireMessage,
   times: readonly string[],
 ): string => {
@@ -108,7 +108,7 @@ const isUnambiguous = (listing: Listing, handlers: Listing, { note }: ExecutedLi
     .map((blocks) => linesOf(blocks).filter(({ notes }) => notes.includes(note.id ?? '')).length)
     .find((count) => count > 0) === 1;
 
-const findDeciding = (lines: readonly ExecutedLine[]): Line | undefined =>
+const findDeciding = (lines: readonly ExecutedLine[]): PseudocodeLine | undefined =>
   (
     lines.findLast(({ note }) => note.important) ??
     lines.findLast(({ note }) => note.text) ??
@@ -123,9 +123,9 @@ const findDeciding = (lines: readonly ExecutedLine[]): Line | undefined =>
 const findSends = (
   listing: Listing,
   { effects }: EventRecord,
-  { blocks, lines }: Execution,
-  deciding: Line,
-): readonly Line[] => {
+  { blocks, lines }: ExecutedPseudocode,
+  deciding: PseudocodeLine,
+): readonly PseudocodeLine[] => {
   const ran = linesOf(blocks);
   const own = [...lines.map(({ line }) => line), ...ran.slice(ran.indexOf(deciding)), ...ran];
   const candidates = [...own, ...linesOf(own.flatMap((line) => proceduresFor(listing, line)))];
@@ -135,7 +135,7 @@ const findSends = (
     ),
   );
   return [...receivers].flatMap((handler) => {
-    const sends = (line: Line) => messageSentTo(handler, line);
+    const sends = (line: PseudocodeLine) => messageSentTo(handler, line);
     // Fall back to the only procedure that sends this message. A channel's procedure also describes its receiver's
     // answer, although no handler calls it for that.
     const others = linesOf(listing.filter(({ kind }) => kind === 'procedure')).filter(sends);
@@ -146,18 +146,18 @@ const findSends = (
 /** Ranks the lines of the blocks that ran, and the definitions and procedures that they name. */
 const rankLines = (
   listing: Listing,
-  [entry, ...others]: readonly [Block, ...Block[]],
+  [entry, ...others]: readonly [PseudocodeBlock, ...PseudocodeBlock[]],
   { deciding, noted, sends }: KeyLines,
   rulesOff: readonly RuleId[],
 ) => {
-  const blockOf = (line: Line): Block =>
+  const blockOf = (line: PseudocodeLine): PseudocodeBlock =>
     listing.find(({ heading, lines }) => heading === line || lines.includes(line)) ?? entry;
   const unfolded = partsOf([entry.heading, ...noted]);
-  const isRelevant = (line: Line): boolean =>
+  const isRelevant = (line: PseudocodeLine): boolean =>
     isShown(line, [...unfolded, ...blockOf(line).heading.parts]) || isSwitchedOff(line, rulesOff);
-  const ranks = new Map<Line, number>();
+  const ranks = new Map<PseudocodeLine, number>();
   let lastRank = -1;
-  const add = (lines: readonly Line[]): void => {
+  const add = (lines: readonly PseudocodeLine[]): void => {
     for (const line of lines) {
       if (ranks.has(line)) continue;
       lastRank += 1;
@@ -168,24 +168,27 @@ const rankLines = (
         if (!ranks.has(each)) ranks.set(each, lastRank);
     }
   };
-  const defined = (lines: readonly Line[]) =>
+  const defined = (lines: readonly PseudocodeLine[]) =>
     lines.flatMap((line) => definitionsFor(listing, line));
-  const called = (lines: readonly Line[]) =>
+  const called = (lines: readonly PseudocodeLine[]) =>
     lines.flatMap((line) => proceduresFor(listing, line)).flatMap((block) => block.lines);
   const main = blockOf(deciding);
   const isHeading = deciding === main.heading;
   add([(isHeading && main.lines.find(isRelevant)) || deciding]);
   if (isHeading) ranks.set(deciding, 0);
-  const exitsBefore = (line: Line) =>
+  const exitsBefore = (line: PseudocodeLine) =>
     linesBefore(blockOf(line), line).filter((each) => isExit(blockOf(line), each));
-  const addCore = (...groups: readonly (readonly Line[])[]): void =>
+  const addCore = (...groups: readonly (readonly PseudocodeLine[])[]): void =>
     add(groups.flat().filter(isRelevant));
   // Include earlier exits that have a note, such as the wait for a quorum, because the protocol means to teach those.
   const taught = exitsBefore(deciding).filter(({ notes }) => notes.length > 0);
   addCore(taught, callsBetween(listing, entry, main));
   const path = [...ranks.keys()].filter(({ depth }) => depth > 0);
   const earlier = [...path, ...noted].flatMap((line) => linesBefore(blockOf(line), line));
-  const withCalls = (line: Line) => [...callsBetween(listing, entry, blockOf(line)), line];
+  const withCalls = (line: PseudocodeLine) => [
+    ...callsBetween(listing, entry, blockOf(line)),
+    line,
+  ];
   addCore(
     earlier.filter(testsQuorum),
     taught.flatMap((line) => assignmentsFor(main, line)),
@@ -213,7 +216,7 @@ const rankLines = (
   addCore(defined(path), called(path), defined(core));
   add(ran);
   addCore(called(core));
-  const callers = (block: Block) =>
+  const callers = (block: PseudocodeBlock) =>
     callsBetween(listing, entry, block)
       .filter((line) => ranks.has(line))
       .map(blockOf)

@@ -1,4 +1,4 @@
-import type { Command, CommandContext } from '../commands/command.ts';
+import type { CommandContext, PageCommand } from '../commands/command.ts';
 import { always } from '../commands/conditions.ts';
 
 const BUTTONS = 'button, a, summary, [role="button"], [role="switch"], [role="tab"]';
@@ -10,7 +10,7 @@ const BUTTONS = 'button, a, summary, [role="button"], [role="switch"], [role="ta
 const isKeptByDialog = (
   target: Element,
   key: string,
-  command: Command | undefined,
+  command: PageCommand | undefined,
   { view }: CommandContext,
 ): boolean =>
   !view?.isDialog ||
@@ -23,7 +23,7 @@ const isKeptByDialog = (
 export const isKeptByFocus = (
   target: EventTarget | null,
   key: string,
-  command: Command | undefined,
+  command: PageCommand | undefined,
   context: CommandContext,
 ): boolean => {
   if (!(target instanceof Element)) return false;

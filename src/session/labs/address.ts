@@ -4,10 +4,10 @@ import { type LabLink, labAddress, readLabAddress } from '../../labs/link.ts';
 import { loadLab } from '../../labs/load.ts';
 import { linkFailure } from '../../scenario/links/link-problem.ts';
 import { shareUrl } from '../routing/public-site.ts';
-import type { Link, PageRoute } from '../routing/route.ts';
+import type { LinkOrError, PageRoute } from '../routing/route.ts';
 
 /** Returns a link to share, or the reason why its content does not fit. */
-export const linkToLab = (link: LabLink): Link => {
+export const linkToLab = (link: LabLink): LinkOrError => {
   try {
     const hash = labAddress(link);
     return { kind: 'link', hash, url: shareUrl(hash) };

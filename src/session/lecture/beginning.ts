@@ -8,7 +8,7 @@ import { firstStopMicros, isStory } from '../story/story-state.ts';
 import { runKeyOf } from './span.ts';
 
 /** A run that a lecture has shown, and the virtual time at which the lecture left it. */
-export interface ShownRun {
+export interface RunShownInLecture {
   readonly scenario: Scenario;
   readonly endMicros: Micros;
 }
@@ -33,7 +33,7 @@ export const beginningOf = (
 /** Returns the time of a run's first new action, if it continues one that has been shown. */
 export const continuationOf = (
   scenario: Scenario,
-  { endMicros, scenario: earlier }: ShownRun,
+  { endMicros, scenario: earlier }: RunShownInLecture,
 ): Micros | undefined => {
   if (isStory(scenario) || isStory(earlier) || scenario.protocol !== earlier.protocol)
     return undefined;

@@ -11,7 +11,7 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { ComparisonPlayer } from '../comparison/player.ts';
-import type { Moment } from '../state.ts';
+import type { RunMoment } from '../state.ts';
 import { playStops } from '../two-clusters/open-pair-link.ts';
 import type { Still } from './last-run.ts';
 import { openStills } from './open-still.ts';
@@ -24,7 +24,7 @@ export interface StillSide extends Still {
 
 /** Both clusters of a pair at one moment, and the rows of its table so far. */
 interface PairPage {
-  readonly atMicros: Moment['atMicros'];
+  readonly atMicros: RunMoment['atMicros'];
   readonly sides: readonly StillSide[];
   readonly runs: readonly Run[];
   readonly rows: readonly ActionRow[];
@@ -40,8 +40,8 @@ const toPages = (clusters: readonly (readonly StillSide[])[]): readonly (readonl
 export const listPairMoments = async (
   protocol: Protocol,
   secondCluster: SecondCluster,
-  from: Moment,
-): Promise<readonly Moment[]> => {
+  from: RunMoment,
+): Promise<readonly RunMoment[]> => {
   await Promise.all([protocol, secondCluster.protocol].map(loadNarrator));
   const first = Run.start(protocol, secondCluster.basis);
   const second = Run.start(secondCluster.protocol, secondCluster.scenario);
@@ -52,7 +52,7 @@ export const listPairMoments = async (
 export const loadPairPages = async (
   protocol: Protocol,
   secondCluster: SecondCluster,
-  moments: readonly Moment[],
+  moments: readonly RunMoment[],
   view: View,
   signal: AbortSignal,
 ): Promise<readonly PairPage[]> => {

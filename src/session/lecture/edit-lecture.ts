@@ -14,7 +14,7 @@ import { isRolePlayLink } from '../../scenario/links/role-play-address.ts';
 import { isComparisonLink, readView } from '../../scenario/links/view.ts';
 import { slideIndexOfItem } from '../../standalone/slides.ts';
 import { createDraftSaver, listVersions, unusedTitle } from '../course/drafts.ts';
-import type { ShownRun } from './beginning.ts';
+import type { RunShownInLecture } from './beginning.ts';
 import { listLectures, type StoredLecture } from './stored-lectures.ts';
 
 /** A lecture item to save. If its title is empty, the item is named after what it shows. */
@@ -95,7 +95,7 @@ export const updateItem = async (
 export const loadRunBefore = async (
   id: string | undefined,
   index?: number,
-): Promise<ShownRun | undefined> => {
+): Promise<RunShownInLecture | undefined> => {
   const course = listLectures().find((each) => each.id === id)?.course;
   const block =
     course &&

@@ -1,4 +1,4 @@
-import { type Stop, stopsSoFar } from '../../narration/index.ts';
+import { type NarrationStop, stopsSoFar } from '../../narration/index.ts';
 import { scriptedWrites } from '../../scenario/scripted-writes.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { sentencesOf } from '../../text/prose.ts';
@@ -8,7 +8,7 @@ import { shownSpan } from './span.ts';
  * Removes from a phase's caption any explanation that an earlier caption on the same slide has given. The first
  * sentence says what happens, and is always kept.
  */
-export const explainOnce = (caption: string, stop: Stop, run: Run): string => {
+export const explainOnce = (caption: string, stop: NarrationStop, run: Run): string => {
   const start = stop.phase && shownSpan(run.scenario)?.start;
   if (!start) return caption;
   const [first, ...explanation] = sentencesOf(caption, scriptedWrites(run.scenario));

@@ -1,16 +1,21 @@
-import { followsPhases, loadNarrator, type Stop, stopsInOrder } from '../../narration/index.ts';
+import {
+  followsPhases,
+  loadNarrator,
+  type NarrationStop,
+  stopsInOrder,
+} from '../../narration/index.ts';
 import { differencesOf } from '../../narration/setup.ts';
 import { isFreePlay } from '../../protocols/free-play.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { MAX_REPLAYED_EVENTS } from '../setup/last-ending.ts';
-import type { ShownRun } from './beginning.ts';
+import type { RunShownInLecture } from './beginning.ts';
 
 /**
  * Lists a run's stops from its first action on. Server names are removed from the captions, so that runs whose setups
  * have different leaders can be compared.
  */
-const listLessons = (run: Run): readonly Stop[] => {
+const listLessons = (run: Run): readonly NarrationStop[] => {
   const stops = [...stopsInOrder(run)];
   const first = stops.findIndex(({ atMicros, type }) => type === 'action' && atMicros > 0);
   return first < 0
@@ -22,7 +27,10 @@ const listLessons = (run: Run): readonly Stop[] => {
  * Compares a run with one that the lecture has shown with other settings. Returns the time of the first action whose
  * steps differ, or else of the last action. Returns undefined if the runs are unrelated, or too long to compare.
  */
-export const findFirstChange = async (run: Run, shown: ShownRun): Promise<Micros | undefined> => {
+export const findFirstChange = async (
+  run: Run,
+  shown: RunShownInLecture,
+): Promise<Micros | undefined> => {
   const { protocol, scenario } = run;
   const isChanged =
     [scenario, shown.scenario].every((each) => isFreePlay(each) && each.protocol === protocol.id) &&

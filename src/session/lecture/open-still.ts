@@ -6,9 +6,9 @@ import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { BranchTree } from '../branches/branches.ts';
 import { seekWithinBudget } from '../playback/seek.ts';
-import type { Moment } from '../state.ts';
+import type { RunMoment } from '../state.ts';
 import { createSession, type Session } from '../store.ts';
-import type { Entry } from './enter-item.ts';
+import type { LectureItemMoment } from './enter-item.ts';
 
 const SLICE_MILLIS = 32;
 
@@ -22,9 +22,9 @@ const SHARED_RECORDS = 50_000;
  * The moment of a still picture. `tree` is set for an indistinguishable run (“For all n3 knows…”), which needs its
  * branches to be drawn as on the page.
  */
-type StillEntry = Entry & { readonly tree?: BranchTree };
+type StillEntry = LectureItemMoment & { readonly tree?: BranchTree };
 
-const seekInSlices = async (run: Run, moment: Moment, signal: AbortSignal): Promise<void> => {
+const seekInSlices = async (run: Run, moment: RunMoment, signal: AbortSignal): Promise<void> => {
   do {
     await new Promise((resolve) => setTimeout(resolve));
     signal.throwIfAborted();
@@ -65,7 +65,7 @@ export const openStill = async (
  * Returns each step with a session that is paused at it. Steps of the same scenario share one simulation, so these
  * sessions must not be played further.
  */
-export const openStills = async <Step extends Entry>(
+export const openStills = async <Step extends LectureItemMoment>(
   protocol: Protocol,
   steps: readonly Step[],
   view: View,

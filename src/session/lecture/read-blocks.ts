@@ -1,5 +1,5 @@
 import { isSwitchedOff } from '../../kit/algorithm/format.ts';
-import { type Block, findLine, type Listing } from '../../kit/algorithm/listing.ts';
+import { findLine, type Listing, type PseudocodeBlock } from '../../kit/algorithm/listing.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { hasBlank } from '../algorithm/changed-listing.ts';
 import { listingFor } from '../algorithm/find-line.ts';
@@ -20,7 +20,7 @@ export const listReadBlocks = (
   const variant = listingFor(listing, run.protocol, run.scenario);
   const top = topLine === null ? undefined : findLine(variant, topLine);
   const step = shownStep(run, variant, null);
-  const isFollowed = (block: Block): boolean =>
+  const isFollowed = (block: PseudocodeBlock): boolean =>
     top === undefined &&
     (step ? step.blocks.includes(block) : startsOpen(variant, block, null, []));
   return variant.filter(

@@ -8,15 +8,15 @@ import {
   withQuestion,
 } from '../../narration/index.ts';
 import { headlineOf } from '../../narration/results.ts';
-import type { Subject } from '../../scenario/stories/subject.ts';
-import type { Moment } from '../state.ts';
+import type { StopSubject } from '../../scenario/stories/subject.ts';
+import type { RunMoment } from '../state.ts';
 import type { Session } from '../store.ts';
 import { addressViewer } from '../text/address-viewer.ts';
 
 /** A stop of a run that has no written captions. */
-export interface RunStep extends Moment {
+export interface RunStep extends RunMoment {
   readonly text: string;
-  readonly subject: Subject | undefined;
+  readonly subject: StopSubject | undefined;
   readonly isAction: boolean;
 }
 

@@ -1,13 +1,13 @@
 import { isSameValue } from '../../sim/data/same-value.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { type Span, useCourseContext } from '../course/context.ts';
-import type { Moment } from '../state.ts';
+import { type LectureItemSpan, useCourseContext } from '../course/context.ts';
+import type { RunMoment } from '../state.ts';
 import { isStory } from '../story/story-state.ts';
 import { shownSlide } from './slides.ts';
 
 /** Returns whether one moment precedes another. A moment without an event count follows all events of its instant. */
-export const isBefore = (one: Moment, other: Moment): boolean =>
+export const isBefore = (one: RunMoment, other: RunMoment): boolean =>
   one.atMicros === other.atMicros
     ? (one.eventCount ?? Number.POSITIVE_INFINITY) < (other.eventCount ?? Number.POSITIVE_INFINITY)
     : one.atMicros < other.atMicros;
@@ -27,17 +27,20 @@ export const runKeyOf = (scenario: Scenario): string => {
  * Returns true if a run still has a lecture item's setup, and no further actions except those that the remote control
  * takes.
  */
-export const isAsSaved = (scenario: Scenario, { actionCount, runKey, turns }: Span): boolean =>
+export const isAsSaved = (
+  scenario: Scenario,
+  { actionCount, runKey, turns }: LectureItemSpan,
+): boolean =>
   runKeyOf({ ...scenario, script: scenario.script.slice(0, actionCount) }) === runKey &&
   (isStory(scenario) ||
     scenario.script.slice(actionCount).every((each, index) => isSameValue(each, turns?.[index])));
 
 /** Returns the part of the page's run that the lecture plays, if one is being given. */
-export const shownSpan = (scenario: Scenario): Span | undefined => {
+export const shownSpan = (scenario: Scenario): LectureItemSpan | undefined => {
   const span = shownSlide() && useCourseContext.getState().span;
   return span?.end && span.runKey !== runKeyOf(scenario) ? { ...span, end: undefined } : span;
 };
 
 /** Returns true if a lecture item is a still picture, without steps. */
-export const isStill = (span: Span | undefined): boolean =>
+export const isStill = (span: LectureItemSpan | undefined): boolean =>
   span?.end !== undefined && !isBefore(span.start, span.end);

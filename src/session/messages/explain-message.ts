@@ -1,6 +1,6 @@
 import { type NamedField, nameFields } from '../../kit/algorithm/fields.ts';
 import { executionOf, handlerOf } from '../../kit/algorithm/follow.ts';
-import type { Block, Line, Listing } from '../../kit/algorithm/listing.ts';
+import type { Listing, PseudocodeBlock, PseudocodeLine } from '../../kit/algorithm/listing.ts';
 import { wordsOf } from '../../kit/presentation/words.ts';
 import { type Foresight, foreseeMessage } from '../../narration/text.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
@@ -25,14 +25,14 @@ export interface MessageExplanation {
   readonly fields: readonly CardField[];
   readonly reaction: string;
   /** The heading of the pseudocode block that handles the message. */
-  readonly handler: Line | undefined;
+  readonly handler: PseudocodeLine | undefined;
 }
 
 const handlerNow = (
   { protocol, scenario, world }: Run,
   listing: Listing,
   { message, to }: MessageInFlight,
-): Block | undefined =>
+): PseudocodeBlock | undefined =>
   isServerId(to)
     ? handlerOf(
         listingFor(listing, protocol, scenario),
@@ -58,7 +58,7 @@ const namesIn = (code: string): readonly string[] => code.match(/[\p{L}\d_′]+/
  */
 const arrangeFields = (
   { message }: MessageInFlight,
-  handler: Block | undefined,
+  handler: PseudocodeBlock | undefined,
 ): readonly CardField[] => {
   const fields = nameFields(message, handler);
   const heading = handler?.heading.text ?? '';

@@ -1,9 +1,9 @@
 import {
   advanceInSteps,
   episodeAt,
+  type InterruptibleTask,
+  type NarrationStop,
   prepareEpisodeAt,
-  type Stop,
-  type Task,
 } from '../../narration/index.ts';
 import type { EditedRun } from '../../narration/moments.ts';
 import { setupOf } from '../../narration/setup.ts';
@@ -14,14 +14,14 @@ import { Run } from '../../sim/run/run.ts';
 /** A run that has been simulated to its last stop, or to a violation after that. */
 export interface EndedRun {
   readonly run: Run;
-  readonly lastStop: Stop | undefined;
+  readonly lastStop: NarrationStop | undefined;
 }
 
 /** Simulates an edited run up to its result, a little at a time. */
 export function* runToEnding(
   protocol: Protocol,
   { scenario, violation }: EditedRun,
-): Task<EndedRun> {
+): InterruptibleTask<EndedRun> {
   const run = Run.start(protocol, scenario, { ...runOptions, authored: setupOf(scenario).script });
   yield* advanceInSteps(run, scenario.script.at(-1)?.atMicros ?? 0);
   yield* prepareEpisodeAt(run);

@@ -11,7 +11,7 @@ const TRAVEL_MILLIS = 900;
 const FRAME_MILLIS = 16;
 
 /** A handle that is sliding to a snap point (a candidate time for the action). */
-export interface Glide {
+export interface RulerHandleAnimation {
   readonly toIndex: number;
   readonly cancel: () => void;
 }
@@ -33,7 +33,7 @@ export const startGlide = (
   ruler: Ruler,
   onPass: (index: number) => void,
   onArrive: (index: number) => void,
-): Glide | null => {
+): RulerHandleAnimation | null => {
   const cell = suggestCell(ruler);
   if (cell === null) return null;
   const toIndex = cell.firstIndex + Math.floor((cell.snapPoints.length - 1) / 2);

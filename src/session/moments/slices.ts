@@ -1,4 +1,4 @@
-import { complete, type Task } from '../../narration/index.ts';
+import { complete, type InterruptibleTask } from '../../narration/index.ts';
 import { runWithin } from '../playback/run-within.ts';
 
 /**
@@ -15,7 +15,7 @@ export interface SlicedTask {
 }
 
 /** Runs a task in slices, between which the page takes input and draws. */
-export const runInSlices = (steps: Task<void>): SlicedTask => {
+export const runInSlices = (steps: InterruptibleTask<void>): SlicedTask => {
   const runSlice = (): void => {
     if (!runWithin(steps, SLICE_MILLIS).done) timer = setTimeout(runSlice);
   };

@@ -3,7 +3,7 @@ import { connectedComponents, cutsOf, membersOf } from '../../narration/cluster.
 import { currentOutcome } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { changeSide, type Destination, sideChanges } from './change-side.ts';
+import { changeSide, type PartitionSideTarget, sideChanges } from './change-side.ts';
 
 const openSplit = async () => {
   const { run, session } = await openFreePlay(await loadProtocol('raft'));
@@ -14,7 +14,7 @@ const openSplit = async () => {
       ['n4', 'n5', 'c1'],
     ],
   });
-  const move = (node: string, to: Destination): string => {
+  const move = (node: string, to: PartitionSideTarget): string => {
     session.interveneAll(changeSide(run(), node, to));
     const members = membersOf(run().world);
     return connectedComponents(members, cutsOf(run().world, members))

@@ -1,4 +1,5 @@
 import {
+  type ClusterMembers,
   type Cuts,
   cachedLinks,
   connectedComponents,
@@ -6,7 +7,6 @@ import {
   linkKey,
   linksAcross,
   linksOf,
-  type Members,
   membersOf,
   type NetworkComponent,
   planLinkChanges,
@@ -18,11 +18,11 @@ import type { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 
 /** A side of a two-way partition. A client can also reach both. */
-export type Destination = 0 | 1 | 'both';
+export type PartitionSideTarget = 0 | 1 | 'both';
 
 /** Lists the clients that reach every side of a partition. */
 export const bridgingClients = (
-  { clients }: Members,
+  { clients }: ClusterMembers,
   cuts: Cuts,
   parts: readonly NetworkComponent[],
 ): readonly NodeId[] =>
@@ -45,12 +45,16 @@ const networkOf = (run: Run) => {
  * Returns the interventions that put a node on a side of a two-way partition, or none if it is there. Other cut
  * links stay cut. When a side loses its last server, the partition heals.
  */
-export const changeSide = (run: Run, node: NodeId, to: Destination): readonly Intervention[] => {
+export const changeSide = (
+  run: Run,
+  node: NodeId,
+  to: PartitionSideTarget,
+): readonly Intervention[] => {
   const { members, cuts, parts } = networkOf(run);
   const [first, second] = parts;
   if (!first || !second || parts.length > 2) return [];
   if (to !== 'both' && nodesOf(to === 0 ? first : second).includes(node)) return [];
-  const moved = (part: NetworkComponent, side: Destination): NetworkComponent => {
+  const moved = (part: NetworkComponent, side: PartitionSideTarget): NetworkComponent => {
     const has = (id: NodeId): boolean => (id === node ? side === to : nodesOf(part).includes(id));
     return { servers: members.servers.filter(has), clients: members.clients.filter(has) };
   };
@@ -96,11 +100,13 @@ interface SideChange {
 export const sideChanges = (run: Run, node: NodeId): readonly SideChange[] => {
   const { members, parts } = networkOf(run);
   const hasSide = parts.some((part) => nodesOf(part).includes(node));
-  const labelOf = (to: Destination): string => {
+  const labelOf = (to: PartitionSideTarget): string => {
     if (to === 'both') return 'Connect to both sides';
     return hasSide ? 'Move to the other side' : `Move to ${parts[to]?.servers[0]}’s side`;
   };
-  const destinations: Destination[] = members.clients.includes(node) ? [0, 1, 'both'] : [0, 1];
+  const destinations: PartitionSideTarget[] = members.clients.includes(node)
+    ? [0, 1, 'both']
+    : [0, 1];
   return destinations.flatMap((to): SideChange[] => {
     const changes = changeSide(run, node, to);
     return changes.length === 0 ? [] : [{ label: labelOf(to), changes }];

@@ -28,7 +28,7 @@ export interface ViewHandlers {
  * A part of the page, such as a comparison or a challenge, that receives the keyboard commands in place of the page's
  * run.
  */
-export interface View {
+export interface KeyHandlingView {
   readonly handlers: ViewHandlers;
   /** The session that commands such as Crash act on. Without one, they are disabled. */
   readonly cluster?: Session | undefined;
@@ -43,7 +43,7 @@ export interface Deck {
 }
 
 interface Controls {
-  readonly view: View | null;
+  readonly view: KeyHandlingView | null;
   readonly deck: Deck | null;
   /** The What if table on screen. Its number of cells is infinite until its rows are known. */
   readonly table: {

@@ -1,7 +1,7 @@
 /* Decides when the column beside the stage shows the code of a user's protocol. */
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { SessionState } from '../state.ts';
-import type { Selection } from '../view/selection.ts';
+import type { StageSelection } from '../view/selection.ts';
 import { type PageLayout, usePageLayout } from './layout.ts';
 
 /**
@@ -13,14 +13,14 @@ export const isCodeOpen = (
   { occupant }: Pick<PageLayout, 'occupant'> = usePageLayout.getState(),
 ): boolean => occupant === 'code' && run?.protocol.code !== undefined && companion === null;
 
-const isServer = (selection: Selection | null): boolean =>
+const isServer = (selection: StageSelection | null): boolean =>
   selection?.kind === 'node' && isServerId(selection.id);
 
 /**
  * Returns true if a click should show its selection in the code, which highlights a selected server's latest step,
  * instead of opening a panel. If a server's panel already covers the code, that panel shows the clicked server instead.
  */
-export const selectsInCode = (state: SessionState, clicked: Selection): boolean =>
+export const selectsInCode = (state: SessionState, clicked: StageSelection): boolean =>
   isCodeOpen(state) && isServer(clicked) && !(state.isInspecting && isServer(state.selection));
 
 /** The minimum window width at which a link opens with its code editor, unless it names another view. */

@@ -21,7 +21,7 @@ const MAX_FOLLOWED = { events: 32, servers: 9 } as const;
  * When the panels show a change: `intervalMillis` after their last update. If `canWait` is true, they render at low
  * priority during Play.
  */
-export interface Update {
+export interface PanelUpdateTiming {
   readonly intervalMillis: number;
   readonly canWait: boolean;
 }
@@ -39,7 +39,7 @@ export const chooseUpdate = (
   fromEvent: number,
   mode: SessionState['mode'],
   renderMillis: number,
-): Update | null => {
+): PanelUpdateTiming | null => {
   if (mode === 'paused' || run === null || run !== before.run || tree !== before.tree) return null;
   if (pendingSeek !== null)
     return mode === 'scrubbing' ? { intervalMillis: INTERVAL_MILLIS.max, canWait: false } : null;

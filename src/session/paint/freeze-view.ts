@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand';
 import { usePageLayout } from '../page/layout.ts';
 import type { SessionState } from '../state.ts';
-import type { Relay } from './relay.ts';
+import type { RenderScheduler } from './relay.ts';
 
 /**
  * The fields whose change unfreezes the view. A user who changes one must see the effect, even before the seek has
@@ -24,7 +24,7 @@ const CHOICES = [
  */
 export const createViewFreezer = (
   store: StoreApi<SessionState>,
-  relay: Relay,
+  relay: RenderScheduler,
   redraw: () => void,
 ) => {
   let thaw: (() => void) | null = null;

@@ -1,15 +1,18 @@
 import type { StoreApi } from 'zustand';
 
 /** A store as one part of the page sees it. Its state is always current, but it may report a change late. */
-export type Feed<State> = Pick<StoreApi<State>, 'getInitialState' | 'getState' | 'subscribe'>;
+export type DeferredStoreView<State> = Pick<
+  StoreApi<State>,
+  'getInitialState' | 'getState' | 'subscribe'
+>;
 
 /** A part of the page: a group of components whose store notifications can be delayed together. */
-export interface Part {
+export interface RenderGroup {
   /**
    * Returns this part's view of a store, which is the same object for each call with that store. A part can use several
    * stores, as a pair's table does.
    */
-  readonly feedOf: <State>(store: Feed<State>) => Feed<State>;
+  readonly feedOf: <State>(store: DeferredStoreView<State>) => DeferredStoreView<State>;
   readonly isHeld: () => boolean;
   readonly hold: () => void;
   /** Ends the delay, and notifies each listener once of all the changes that it has missed. */
@@ -19,12 +22,12 @@ export interface Part {
 }
 
 /** Creates a part, which passes changes on at once until it is held. */
-export const createPart = (): Part => {
+export const createPart = (): RenderGroup => {
   const feeds = new WeakMap<object, unknown>();
   const releaseListeners = new Set<() => void>();
   let isHeld = false;
 
-  const onRelease: Part['onRelease'] = (listener) => {
+  const onRelease: RenderGroup['onRelease'] = (listener) => {
     releaseListeners.add(listener);
     return () => void releaseListeners.delete(listener);
   };
@@ -33,7 +36,7 @@ export const createPart = (): Part => {
     getInitialState,
     getState,
     subscribe,
-  }: Feed<State>): Feed<State> => ({
+  }: DeferredStoreView<State>): DeferredStoreView<State> => ({
     getInitialState,
     getState,
     subscribe(listener) {
@@ -57,9 +60,9 @@ export const createPart = (): Part => {
   });
 
   return {
-    feedOf<State>(store: Feed<State>) {
+    feedOf<State>(store: DeferredStoreView<State>) {
       if (!feeds.has(store)) feeds.set(store, createFeed(store));
-      return feeds.get(store) as Feed<State>; // The feed was stored under this store just above.
+      return feeds.get(store) as DeferredStoreView<State>; // The feed was stored under this store just above.
     },
     isHeld: () => isHeld,
     hold() {

@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand';
 import { readClock } from '../../runtime/clock.ts';
 import type { SessionState } from '../state.ts';
-import { chooseUpdate, type Update } from './choose-update.ts';
+import { chooseUpdate, type PanelUpdateTiming } from './choose-update.ts';
 
 /** Panels catch up with a drag once the pointer has rested for this many frames. */
 const FRAMES_AT_REST = 4;
@@ -14,7 +14,7 @@ export const createThrottle = (
   flush: (change: () => void) => void,
 ) => {
   const updates = createStore(() => ({ canWait: false }));
-  let pending: Update | null = null;
+  let pending: PanelUpdateTiming | null = null;
   let [panels, timer, frame, updatedAtMillis, renderMillis] = [0, 0, 0, 0, 0];
 
   const cancel = (): void => {
@@ -36,7 +36,7 @@ export const createThrottle = (
   /**
    * Schedules an update. Even one that is already due runs in a task of its own, so that the stage is painted first.
    */
-  const schedule = (update: Update): void => {
+  const schedule = (update: PanelUpdateTiming): void => {
     const intervalMillis = Math.min(update.intervalMillis, pending?.intervalMillis ?? Infinity);
     const canWait = update.canWait && pending?.canWait !== false;
     const waitMillis = Math.max(0, updatedAtMillis + intervalMillis - readClock());

@@ -16,7 +16,7 @@ const DELAYS_AT_EACH_END = 1.2;
 const MIDDLE_SHARE = 0.25;
 
 /** The motion from one stop to the next. */
-export interface Glide {
+export interface StepAnimation {
   readonly fromMicros: number;
   readonly toMicros: Micros;
   /** The longest usual message delay. */
@@ -25,7 +25,7 @@ export interface Glide {
 
 /** Returns the virtual time to show after some real time of a glide. */
 export const glidePosition = (
-  { delayMicros, fromMicros, toMicros }: Glide,
+  { delayMicros, fromMicros, toMicros }: StepAnimation,
   elapsedMillis: number,
 ): number => {
   const spanMicros = toMicros - fromMicros;

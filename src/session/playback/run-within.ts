@@ -1,4 +1,4 @@
-import type { Task } from '../../narration/index.ts';
+import type { InterruptibleTask } from '../../narration/index.ts';
 import { readClock } from '../../runtime/clock.ts';
 
 /**
@@ -6,7 +6,7 @@ import { readClock } from '../../runtime/clock.ts';
  * result.
  */
 export const runWithin = <Result>(
-  steps: Task<Result>,
+  steps: InterruptibleTask<Result>,
   budgetMillis: number,
 ): IteratorResult<void, Result> => {
   const deadline = readClock() + budgetMillis;

@@ -4,8 +4,8 @@ import { type Clock, readClock } from '../../runtime/clock.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { readerOf } from '../history/run-reader.ts';
-import type { Relay } from '../paint/relay.ts';
-import type { Moment, PendingSetup, SessionState } from '../state.ts';
+import type { RenderScheduler } from '../paint/relay.ts';
+import type { PendingSetup, RunMoment, SessionState } from '../state.ts';
 import { outcomeSentence } from '../text/announcements.ts';
 import { formatTime } from '../text/format.ts';
 import { FRAME_BUDGET_MILLIS } from './advance.ts';
@@ -20,7 +20,7 @@ const QUIET_MICROS = 60_000_000;
 /** A search through the run, and its starting point. */
 interface Search {
   /** The search's steps. Its return value is the moment to show, or null to stay at the starting point. */
-  readonly steps: Generator<void, Moment | null>;
+  readonly steps: Generator<void, RunMoment | null>;
   readonly begunAt: { readonly eventCount: number; readonly atMicros: Micros };
   readonly onEnd: (isFound: boolean) => void;
   readonly setup: PendingSetup | undefined;
@@ -28,7 +28,7 @@ interface Search {
 
 /** Unfinished work that the next frame continues. */
 type PendingTravel =
-  | { readonly kind: 'towards'; readonly goal: Moment }
+  | { readonly kind: 'towards'; readonly goal: RunMoment }
   | { readonly kind: 'searching'; readonly search: Search };
 
 /**
@@ -43,7 +43,7 @@ const SEEK_FRAMES_PER_DRAW = 15;
 /** Moves the run to another moment. A long seek or search goes on over several frames. */
 export const createSeeking = (
   { getState: get, setState: set }: StoreApi<SessionState>,
-  relay: Relay,
+  relay: RenderScheduler,
   player: Player,
   { announce, publishChange, showError, tell }: Reporting,
   isDriven: () => boolean,
@@ -122,7 +122,7 @@ export const createSeeking = (
   };
 
   /** Continues a seek within the budget. */
-  const goOn = (goal: Moment, clock: Clock, budgetMillis = FRAME_BUDGET_MILLIS): void =>
+  const goOn = (goal: RunMoment, clock: Clock, budgetMillis = FRAME_BUDGET_MILLIS): void =>
     go(requireRun(get()), (run) => {
       const hasArrived = seekWithinBudget(run, goal, clock, budgetMillis);
       setPending(hasArrived ? null : { kind: 'towards', goal });
@@ -151,7 +151,7 @@ export const createSeeking = (
   /** Runs a search over several frames. `conclude` turns its result into the moment to show, or null to stay. */
   const search = <Result>(
     find: Generator<void, Result>,
-    conclude: (result: Result) => Moment | null,
+    conclude: (result: Result) => RunMoment | null,
     onEnd: Search['onEnd'] = () => {},
     setup?: PendingSetup,
   ): void => {
@@ -189,7 +189,7 @@ export const createSeeking = (
   };
 
   /** Starts a seek, which may take several frames. */
-  const startSeek = (goal: Moment): void => {
+  const startSeek = (goal: RunMoment): void => {
     if (isDriven()) cancelSeek();
     set({ actionError: null, announcement: '' });
     goOn(goal, readClock);

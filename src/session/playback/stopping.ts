@@ -3,7 +3,7 @@ import { harmLabelOf } from '../../narration/index.ts';
 import { formatViolation } from '../../narration/text.ts';
 import { readingMillis, type StoryStop } from '../../scenario/stories/story-stops.ts';
 import type { Run } from '../../sim/run/run.ts';
-import type { Moment, SessionState } from '../state.ts';
+import type { RunMoment, SessionState } from '../state.ts';
 import { accountStopAfter } from '../story/account-stops.ts';
 import { awaitsUser, stopAfter } from '../story/story-state.ts';
 import { type PropertyViolation, pausesPlay, ViolationStops } from '../verdicts/violation-stops.ts';
@@ -11,7 +11,7 @@ import { requireRun } from './open-run.ts';
 import { LONGEST_FRAME_MILLIS, type Player, positionOf } from './player.ts';
 import type { Reporting } from './reporting.ts';
 
-interface PlannedStop extends Moment {
+interface PlannedStop extends RunMoment {
   readonly run: Run;
   readonly script: Run['scenario']['script'];
   /** Whether the clock slows down so that the last caption is read first. */
@@ -45,12 +45,12 @@ export const createStopping = (
   };
 
   /** Makes Play continue to a moment, past any violation, and pause there as if a link had opened that moment. */
-  const stopAt = (moment: Moment, awaitsCaption = false): void => {
+  const stopAt = (moment: RunMoment, awaitsCaption = false): void => {
     const run = requireRun(get());
     plannedStop = { ...moment, awaitsCaption, run, script: run.scenario.script };
   };
 
-  const arriveAtPlannedStop = (run: Run, moment: Moment): void => {
+  const arriveAtPlannedStop = (run: Run, moment: RunMoment): void => {
     plannedStop = null;
     run.seekToMoment(moment);
     player.send({

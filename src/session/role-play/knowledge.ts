@@ -1,4 +1,4 @@
-import { type Question, restartBefore } from '../../hunt/role-play/question.ts';
+import { type RolePlayQuestion, restartBefore } from '../../hunt/role-play/question.ts';
 import type { Listing } from '../../kit/algorithm/listing.ts';
 import { roleText } from '../../kit/presentation/words.ts';
 import { copiesInFlight, descriptionOf } from '../../narration/cluster.ts';
@@ -42,7 +42,7 @@ const unfold = (rows: readonly VariableRow[]): readonly VariableRow[] =>
 
 /** Returns what a question's server knows just before its step. */
 export const readKnowledge = (
-  { decision, rolePlay, run, step }: Question,
+  { decision, rolePlay, run, step }: RolePlayQuestion,
   reader: VariableReader,
   listing: Listing,
 ): Knowledge => {

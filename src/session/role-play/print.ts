@@ -2,13 +2,13 @@ import { CourseError } from '../../course/course.ts';
 import { isCorrect } from '../../hunt/role-play/judge.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readRolePlayLink } from '../../scenario/links/role-play-link.ts';
-import { optionLetter, type PrintedQuestion } from '../story/printed-story.ts';
+import { optionLetter, type PrintedStoryQuestion } from '../story/printed-story.ts';
 import type { Knowledge } from './knowledge.ts';
 import { loadPlayer } from './open.ts';
 import { decisionSpanOf } from './slide.ts';
 
 /** A decision on paper. */
-export interface PrintedDecision extends PrintedQuestion {
+export interface PrintedDecision extends PrintedStoryQuestion {
   readonly recap: string;
   readonly knowledge: Knowledge;
 }

@@ -7,7 +7,7 @@ import type { AddressBar } from './address-bar.ts';
 import { refreshFinalAddress } from './final-address.ts';
 import { isAsShared } from './link-note.ts';
 import { libraryAddress } from './page-links.ts';
-import type { Route } from './route.ts';
+import type { AppRoute } from './route.ts';
 
 /**
  * The maximum number of immediate address changes in `PROMPT_WINDOW_MILLIS`. A browser allows 100 or 200 changes in ten
@@ -50,7 +50,7 @@ const placeForAddress = (): RunLocation | null => {
 /**
  * Returns the address of a page that keeps its state in its route, or else null. A lab's address is that of its draft.
  */
-export const addressOfPage = (route: Route): string | null => {
+export const addressOfPage = (route: AppRoute): string | null => {
   if (route.kind === 'library') return libraryAddress(route.page, route.query, route.section);
   return route.kind === 'lab' || route.kind === 'design' || route.kind === 'role-play'
     ? route.hash

@@ -13,15 +13,15 @@ import { submissionOf } from '../labs/protocol.ts';
 import type { RunLocation } from '../state.ts';
 import { pageSession } from '../store.ts';
 import { shareUrl } from './public-site.ts';
-import type { Link, LinkContent } from './route.ts';
+import type { LinkContent, LinkOrError } from './route.ts';
 
-const linkOf = (hash: string): Link => ({ kind: 'link', hash, url: shareUrl(hash) });
+const linkOf = (hash: string): LinkOrError => ({ kind: 'link', hash, url: shareUrl(hash) });
 
 /** Encodes a location as a link. For a lab's run, that link still lacks the lab and its code. */
 export const encodePlace = (
   { protocol, tree, view = {}, ...place }: RunLocation,
   content: LinkContent,
-): Link => {
+): LinkOrError => {
   // A short story link implies that all awaited actions up to its time were performed.
   const isAsTold = pendingStopsBefore(place.scenario, place.atMicros).length === 0;
   const isLab = submissionOf(protocol) !== null;
@@ -36,7 +36,7 @@ export const encodePlace = (
       : encodeLink({ ...place, revision: protocol.revision }, isAsTold && !isLab ? bases : []);
   if (encoded.kind === 'problem') return encoded;
   if (isLab) return linkOf(encoded.hash);
-  const complete = (hash: string): Link => linkOf(withView(hash, view));
+  const complete = (hash: string): LinkOrError => linkOf(withView(hash, view));
   const secondCluster = secondClusterOf(tree);
   if (secondCluster) {
     const pair = withSecondCluster(encoded.hash, secondCluster);

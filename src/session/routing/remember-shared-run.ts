@@ -1,6 +1,6 @@
 import { secondClusterOf } from '../branches/branches.ts';
 import { beginningOf } from '../lecture/beginning.ts';
-import type { Moment } from '../state.ts';
+import type { RunMoment } from '../state.ts';
 import type { Session } from '../store.ts';
 import { isStory } from '../story/story-state.ts';
 
@@ -8,7 +8,7 @@ import { isStory } from '../story/story-state.ts';
  * Stores the run that a link has just opened as `sharedRun`, if its sender acted in it, so that the reader can watch it
  * from the start. A story is not stored, since it has its own steps.
  */
-export const rememberSharedRun = (session: Session, moment: Moment): void => {
+export const rememberSharedRun = (session: Session, moment: RunMoment): void => {
   const place = session.currentPlace();
   if (place === null || isStory(place.scenario)) return;
   const beginnings = [place, secondClusterOf(place.tree)].flatMap((each) =>

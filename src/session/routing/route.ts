@@ -7,7 +7,7 @@ import type { LabLink } from '../../labs/link.ts';
 import type { LinkProblem } from '../../scenario/links/link-problem.ts';
 
 /** A shareable link, or the reason it cannot be made. */
-export type Link =
+export type LinkOrError =
   | { readonly kind: 'link'; readonly hash: string; readonly url: string }
   | { readonly kind: 'problem'; readonly problem: LinkProblem };
 
@@ -50,4 +50,4 @@ export type PageRoute =
   | { readonly kind: 'sweep'; readonly sweep: SweepView };
 
 /** The page on screen. The session holds a run when the kind is `run`, and may hold one in a lab. */
-export type Route = { readonly kind: 'loading' } | { readonly kind: 'run' } | PageRoute;
+export type AppRoute = { readonly kind: 'loading' } | { readonly kind: 'run' } | PageRoute;

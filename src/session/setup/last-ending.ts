@@ -1,9 +1,9 @@
 import {
   advanceInSteps,
   episodeAt,
+  type InterruptibleTask,
   loadedNarrator,
   prepareEpisodeAt,
-  type Task,
 } from '../../narration/index.ts';
 import { withAllActions } from '../../narration/setup.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -15,7 +15,7 @@ import type { ShownEnding } from '../state.ts';
 export const MAX_REPLAYED_EVENTS = 100_000;
 
 /** Returns the ending after a run's last action, with the violations up to then. */
-export function* lastEndingOf(run: Run): Task<ShownEnding | undefined> {
+export function* lastEndingOf(run: Run): InterruptibleTask<ShownEnding | undefined> {
   const whole = yield* withAllActions(run);
   yield* prepareEpisodeAt(whole);
   const shown = episodeAt(whole);

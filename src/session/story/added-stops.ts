@@ -4,7 +4,7 @@ import { type StoryStop, stopsOf } from '../../scenario/stories/story-stops.ts';
 import { parseSubject } from '../../scenario/stories/subject.ts';
 import { LoadCache } from '../../sim/data/load-cache.ts';
 import type { Micros } from '../../sim/data/time.ts';
-import type { Finding, Run } from '../../sim/run/run.ts';
+import type { MonitorFinding, Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { isInClass, shownSlide } from '../lecture/slides.ts';
 import { useAuthoring } from './authoring.ts';
@@ -110,9 +110,9 @@ export const placeStops = (
   return [...placed.values()];
 };
 
-const violationStops = new WeakMap<Finding, StoryStop>();
+const violationStops = new WeakMap<MonitorFinding, StoryStop>();
 
-const stopOfViolation = (run: Run, finding: Finding): StoryStop => {
+const stopOfViolation = (run: Run, finding: MonitorFinding): StoryStop => {
   const { atMicros, monitor, violation } = finding;
   const label = harmLabelOf(run, finding);
   const stop =

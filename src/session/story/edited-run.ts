@@ -1,9 +1,9 @@
-import { hasWorkload, loadNarrator, type Task } from '../../narration/index.ts';
+import { hasWorkload, type InterruptibleTask, loadNarrator } from '../../narration/index.ts';
 import {
+  type ComputedNarration,
   findToldSteps,
   isEditedRun,
   isSameRun,
-  type Narration,
 } from '../../narration/retelling.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -30,9 +30,12 @@ export const mayRetell = (story: Story): boolean =>
  * The computed narration of each story. The key is the script, which stays the same object when a caption is reworded
  * or a server is dragged.
  */
-const narrations = new WeakMap<Scenario['script'], Narration>();
+const narrations = new WeakMap<Scenario['script'], ComputedNarration>();
 
-const listStops = ({ captions = [] }: Scenario, narration: Narration): readonly ShownStop[] => {
+const listStops = (
+  { captions = [] }: Scenario,
+  narration: ComputedNarration,
+): readonly ShownStop[] => {
   const told = findToldSteps(narration, captions);
   return stopsOf(captions).map((written) => {
     const { ask, atMicros, points } = written;
@@ -54,7 +57,7 @@ const listStops = ({ captions = [] }: Scenario, narration: Narration): readonly 
  * If a story is an edited run (free play turned into a story), attaches to each of its stops the matching step of free
  * play, so that the stage is drawn the same way.
  */
-export const borrowSteps = (story: Scenario, narration: Narration): void => {
+export const borrowSteps = (story: Scenario, narration: ComputedNarration): void => {
   narrations.set(story.script, narration);
   if (isEditedRun(narration, story)) setStopsIn(story, listStops(story, narration));
 };
@@ -78,7 +81,7 @@ export const loadSteps = async (story: Story, isWanted = (): boolean => true): P
   const { protocol, scenario } = story;
   if (scenario.story !== undefined || !mayRetell(story) || keepSteps(scenario, scenario)) return;
   await loadNarrator(protocol);
-  function* borrow(onEnd: () => void): Task<void> {
+  function* borrow(onEnd: () => void): InterruptibleTask<void> {
     try {
       const steps = findNarration(protocol, scenario);
       for (let next = steps.next(); isWanted(); next = steps.next()) {

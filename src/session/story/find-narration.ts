@@ -1,5 +1,10 @@
-import { loadedExperiments, type Task } from '../../narration/index.ts';
-import { asFreePlay, isEditedRun, type Narration, narrate } from '../../narration/retelling.ts';
+import { type InterruptibleTask, loadedExperiments } from '../../narration/index.ts';
+import {
+  asFreePlay,
+  type ComputedNarration,
+  isEditedRun,
+  narrate,
+} from '../../narration/retelling.ts';
 import { findExperiment } from '../../narration/setup.ts';
 import { experimentId } from '../../scenario/experiment-id.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -9,7 +14,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
  * Scores how well a narration matches a story: one point for each caption at a step's time, and one for each with a
  * step's text.
  */
-const countMatches = ({ steps }: Narration, { captions = [] }: Scenario): number =>
+const countMatches = ({ steps }: ComputedNarration, { captions = [] }: Scenario): number =>
   captions.filter(({ atMicros }) => steps.some((step) => step.atMicros === atMicros)).length +
   captions.filter(({ text }) => steps.some((step) => step.text === text)).length;
 
@@ -18,7 +23,10 @@ const countMatches = ({ steps }: Narration, { captions = [] }: Scenario): number
  * experiment, which has its own scene and answer. If the script begins like an experiment, the narration that matches
  * the captions better is used.
  */
-export function* findNarration(protocol: Protocol, story: Scenario): Task<Narration> {
+export function* findNarration(
+  protocol: Protocol,
+  story: Scenario,
+): InterruptibleTask<ComputedNarration> {
   const plain = yield* narrate(protocol, story);
   const hasOnlyCopies = countMatches(plain, story) === 2 * (story.captions?.length ?? 0);
   if (hasOnlyCopies || !isEditedRun(plain, story)) return plain;

@@ -1,5 +1,5 @@
 import type { Prediction } from '../../sim/scenario/scenario.ts';
-import { type Answers, NO_PREDICTION } from './answers.ts';
+import { NO_PREDICTION, type StoryAnswers } from './answers.ts';
 import type { StoryPosition } from './story-state.ts';
 
 /** A question and the index of the chosen option, or null. */
@@ -26,8 +26,8 @@ export interface VisibleQuestions {
 /** Returns the questions to display at a story position. */
 export const predictionsAt = (
   { stops, index, isAtStop, isOver }: StoryPosition,
-  answers: Answers,
-  predictions: Answers = {},
+  answers: StoryAnswers,
+  predictions: StoryAnswers = {},
 ): VisibleQuestions => {
   const predicted = (place: number): AnsweredQuestion | null => {
     const ask = stops[place]?.ask ?? null;

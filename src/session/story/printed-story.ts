@@ -8,7 +8,7 @@ import type { Prediction, Scenario } from '../../sim/scenario/scenario.ts';
 import { questionContextOf, shownStopsOf } from './question-context.ts';
 
 /** A question with its options in the order in which the page shows them. */
-export interface PrintedQuestion {
+export interface PrintedStoryQuestion {
   readonly number: number;
   readonly question: string;
   readonly options: readonly string[];
@@ -23,7 +23,7 @@ export interface PrintedStop {
   readonly stop: StoryStop;
   /** The story, with the actions that it asks of the reader before this stop. */
   readonly scenario: Scenario;
-  readonly question: PrintedQuestion | null;
+  readonly question: PrintedStoryQuestion | null;
 }
 
 /** Returns the letter of the option at a position. */
@@ -35,7 +35,7 @@ export const printedQuestion = (
   scenario: Scenario,
   ask: Prediction,
   number: number,
-): PrintedQuestion => {
+): PrintedStoryQuestion => {
   const order = optionOrder(protocol.scenarios, scenario, ask);
   const { qualify, scenario: asked } = questionContextOf({ protocol, scenario }, ask);
   const { option, answer } = solutionOf(protocol, asked, ask, runOptions);

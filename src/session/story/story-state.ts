@@ -1,4 +1,4 @@
-import type { Stop } from '../../narration/index.ts';
+import type { NarrationStop } from '../../narration/index.ts';
 import { listedStories } from '../../protocols/superseded-stories.ts';
 import { isAwaitedDone } from '../../scenario/stories/awaited-action.ts';
 import { isInScript } from '../../scenario/stories/pending-stops.ts';
@@ -10,7 +10,7 @@ import { findStory } from '../../sim/scenario/origin.ts';
 import type { AwaitedAction, Scenario } from '../../sim/scenario/scenario.ts';
 import { type Branch, type BranchTree, currentBranch } from '../branches/branches.ts';
 import { storyEndOf, withAddedStops } from './added-stops.ts';
-import type { Answers } from './answers.ts';
+import type { StoryAnswers } from './answers.ts';
 
 /** Whether a scenario is a story. */
 export const isStory = ({ captions }: Scenario): boolean => (captions ?? []).length > 0;
@@ -24,7 +24,7 @@ export const firstStopMicros = ({ captions }: Scenario): Micros | null =>
  * and the stage is drawn as it was for that step.
  */
 export interface ShownStop extends StoryStop {
-  readonly step?: Stop;
+  readonly step?: NarrationStop;
 }
 
 const stopsByScenario = new WeakMap<Scenario, readonly ShownStop[]>();
@@ -45,7 +45,7 @@ export const stopAt = (scenario: Scenario, micros: Micros): ShownStop | undefine
   stopsIn(scenario).find(({ atMicros }) => atMicros === micros);
 
 /** Returns the step of free play that the current caption of an edited run describes. */
-export const borrowedStepOf = ({ nowMicros, scenario }: Run): Stop | undefined => {
+export const borrowedStepOf = ({ nowMicros, scenario }: Run): NarrationStop | undefined => {
   const { step } = stopsIn(scenario).findLast(({ atMicros }) => atMicros <= nowMicros) ?? {};
   // A story ends one microsecond after its last stop, and should still show that stop's step there.
   const isEnd = nowMicros === scenario.untilMicros && step?.atMicros === nowMicros - 1;
@@ -130,7 +130,7 @@ export const awaitedAt = (
 };
 
 /** Whether the current stop is waiting for an answer or an action. */
-export const awaitsUser = (run: Run, answers: Answers): boolean => {
+export const awaitsUser = (run: Run, answers: StoryAnswers): boolean => {
   const place = storyPositionOf(run);
   if (place === null || !place.isAtStop) return false;
   if (place.awaiting !== null) return true;

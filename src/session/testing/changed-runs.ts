@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { type Stop, stepOf } from '../../narration/index.ts';
+import { type NarrationStop, stepOf } from '../../narration/index.ts';
 import { notesOf } from '../../narration/lookahead/notes.ts';
 import { fatesAt } from '../../narration/results.ts';
 import { waitsOf } from '../../narration/text.ts';
@@ -38,7 +38,7 @@ const expectNoReason = (text: string): void => {
 };
 
 /** Checks that a stop of a changed run, its rows and its servers give no reason, and that its claims hold. */
-export const checkChangedStop = (stop: Stop, run: Run): void => {
+export const checkChangedStop = (stop: NarrationStop, run: Run): void => {
   const { protocol, records, world } = run;
   const { claim, decidingEvent } = stepOf(stop);
   expect(stop.text).toMatch(/[.?]$/);

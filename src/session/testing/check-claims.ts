@@ -4,9 +4,9 @@
  */
 import { expect } from 'vitest';
 import type { ReplicaClaim } from '../../check/replicas/comparison.ts';
-import type { Position } from '../../check/replicas/difference.ts';
+import type { ReplicaDifferencePosition } from '../../check/replicas/difference.ts';
 import { holdingsAt } from '../../narration/cluster/copies.ts';
-import type { Claim } from '../../narration/model/claim.ts';
+import type { CaptionClaim } from '../../narration/model/claim.ts';
 import type { Discard } from '../../narration/model/evidence.ts';
 import type { Proof } from '../../narration/model/proof.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
@@ -108,7 +108,7 @@ const checkLogs = (run: Run, claim: ReplicaClaim): void => {
     }
     return;
   }
-  const { index, name } = claim.position as Position & { index: number };
+  const { index, name } = claim.position as ReplicaDifferencePosition & { index: number };
   const logs = logsOf(run, name);
   if (claim.kind === 'conflict') {
     const cells = claim.sides.map(({ nodes }) => [
@@ -306,7 +306,7 @@ const checkDiscard = (run: Run, { nodes, winner, writes }: Discard): void => {
 };
 
 /** Checks a claim at the moment shown. */
-export const checkClaim = (run: Run, { evidence }: Claim): void => {
+export const checkClaim = (run: Run, { evidence }: CaptionClaim): void => {
   switch (evidence?.kind) {
     case 'replicas': {
       const { replicas, value } = evidence;

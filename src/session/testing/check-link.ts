@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { listRunStops } from '../../narration/index.ts';
-import { type Stop, stepOf } from '../../narration/model/stop.ts';
+import { type NarrationStop, stepOf } from '../../narration/model/stop.ts';
 import { toStory } from '../../narration/stops/to-story.ts';
 import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
@@ -9,10 +9,10 @@ import type { Run } from '../../sim/run/run.ts';
 import { listLinkFaults, networkFaultOf } from '../network/link-faults.ts';
 import { openFreePlay } from './open-free-play.ts';
 
-const lineOf = ({ atMicros, text }: Stop): string => `${atMicros} ${text}`;
+const lineOf = ({ atMicros, text }: NarrationStop): string => `${atMicros} ${text}`;
 
 /** Checks that Next in a link to a run, and the run's list of stops, give the stops and bad links that its author saw, and that they make a valid story. */
-export const checkLink = async (run: Run, seen: readonly Stop[]): Promise<void> => {
+export const checkLink = async (run: Run, seen: readonly NarrationStop[]): Promise<void> => {
   const link = encodeLink({ scenario: run.scenario, atMicros: 0, eventCount: null }, []);
   const decoded = link.kind === 'link' ? decodeLink(link.hash) : link;
   if (decoded.kind !== 'scenario') throw new Error(`The link fails: ${JSON.stringify(decoded)}`);
@@ -24,7 +24,7 @@ export const checkLink = async (run: Run, seen: readonly Stop[]): Promise<void> 
     );
   });
   expect(parseScenario(toStory(run))).toMatchObject({ kind: 'scenario' });
-  const read: Stop[] = [];
+  const read: NarrationStop[] = [];
   const reader = await openFreePlay(
     run.protocol,
     // The author did not see the phases of an experiment's setup.

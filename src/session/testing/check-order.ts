@@ -1,11 +1,11 @@
 import { expect } from 'vitest';
 import type { RecordedNote } from '../../narration/lookahead/notes.ts';
-import { type Stop, stepOf } from '../../narration/model/stop.ts';
+import { type NarrationStop, stepOf } from '../../narration/model/stop.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
 
 /** Returns the steps that a stop tells, each as its event plus `shift`, and its index among that event's effects. */
-const stepsOf = ({ event, phase, recovery, retry }: Stop, shift: number) =>
+const stepsOf = ({ event, phase, recovery, retry }: NarrationStop, shift: number) =>
   recovery || retry
     ? [{ event: event + shift, effect: 0 }]
     : ((phase?.step.notes ?? []) as readonly RecordedNote[]).map(({ effect, record }) => ({
@@ -19,7 +19,7 @@ const stepsOf = ({ event, phase, recovery, retry }: Stop, shift: number) =>
  */
 export const checkOrder = (
   { events, records }: Run,
-  shown: readonly Stop[],
+  shown: readonly NarrationStop[],
   phases: Phases<never>,
   startCounts: readonly number[],
 ): void => {

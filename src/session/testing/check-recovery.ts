@@ -1,12 +1,12 @@
 import { expect } from 'vitest';
 import { compareReplicas } from '../../check/replicas/comparison.ts';
-import type { Claim } from '../../narration/model/claim.ts';
-import type { Stop } from '../../narration/model/stop.ts';
+import type { CaptionClaim } from '../../narration/model/claim.ts';
+import type { NarrationStop } from '../../narration/model/stop.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 
 /** Checks that the servers of a recovery stop are running, and have reached its epoch. */
-export const checkRecoveryStop = ({ protocol, world }: Run, { recovery }: Stop): void => {
+export const checkRecoveryStop = ({ protocol, world }: Run, { recovery }: NarrationStop): void => {
   for (const id of recovery?.nodes ?? []) {
     const { state, status } = world.node(id);
     expect(status).toBe('up');
@@ -16,7 +16,7 @@ export const checkRecoveryStop = ({ protocol, world }: Run, { recovery }: Stop):
 };
 
 /** Checks that a client has sent an earlier request again, to the server that its stop names. */
-export const checkRetry = ({ operations, records }: Run, { event, retry }: Stop): void => {
+export const checkRetry = ({ operations, records }: Run, { event, retry }: NarrationStop): void => {
   if (retry === undefined) return;
   expect(operations.find(({ id }) => id === retry.request)?.invokedByEvent).toBeLessThan(event);
   expect(records.at(event)?.effects).toContainEqual(
@@ -25,7 +25,7 @@ export const checkRetry = ({ operations, records }: Run, { event, retry }: Stop)
 };
 
 /** Checks what an ending says about recovering servers against the replicas of the run itself. */
-export const checkReturn = ({ protocol, world }: Run, { kind, nodes = [] }: Claim): void => {
+export const checkReturn = ({ protocol, world }: Run, { kind, nodes = [] }: CaptionClaim): void => {
   const servers = world.nodeIds.filter(isServerId).map((id) => world.node(id));
   const { statuses } = compareReplicas(protocol, servers) ?? {};
   const status =

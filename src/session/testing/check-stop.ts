@@ -2,8 +2,8 @@ import { expect } from 'vitest';
 import { lostWritesOf } from '../../check/durability/run-lost-writes.ts';
 import { NOT_DURABLE } from '../../narration/endings/lost-writes.ts';
 import type { RecordedNote } from '../../narration/lookahead/notes.ts';
-import type { Claim } from '../../narration/model/claim.ts';
-import { type Stop, stepOf } from '../../narration/model/stop.ts';
+import type { CaptionClaim } from '../../narration/model/claim.ts';
+import { type NarrationStop, stepOf } from '../../narration/model/stop.ts';
 import { timeoutScaleOf } from '../../narration/setup.ts';
 import type { ClaimChecks, ShownClaim } from '../../protocols/testing/claim-checks.ts';
 import { operationsAfter } from '../../sim/clients/operations-log.ts';
@@ -32,7 +32,7 @@ export const shownClaim = (
     source,
     text,
     value = null,
-  }: Conclusion & Partial<Pick<Claim, 'isFromDisks' | 'request' | 'source'>>,
+  }: Conclusion & Partial<Pick<CaptionClaim, 'isFromDisks' | 'request' | 'source'>>,
   expiresAtMicros = Number.POSITIVE_INFINITY,
 ): ShownClaim<unknown> => {
   const { eventCount, interventions, records, world } = run;
@@ -81,7 +81,7 @@ export const shownClaim = (
 };
 
 /** Checks that a step's servers are its subject, and that each of its messages starts or ends at one of them. */
-const checkSubject = (run: Run, stop: Stop): void => {
+const checkSubject = (run: Run, stop: NarrationStop): void => {
   const { phase, recovery, subject } = stepOf(stop);
   const actors = phase?.step.nodes ?? recovery?.nodes;
   if (actors === undefined) return;
@@ -93,7 +93,7 @@ const checkSubject = (run: Run, stop: Stop): void => {
 };
 
 /** Shared code words a predicted loss. The servers on which it depends must lack the write. */
-const checkLossCondition = ({ result, text }: Claim): void => {
+const checkLossCondition = ({ result, text }: CaptionClaim): void => {
   const { crashed = [], running = [] } = result?.holders ?? {};
   const named = result?.lostIf?.match(/n\d+/g) ?? [];
   expect(text).toContain(` if ${result?.lostIf}: `);
@@ -102,14 +102,14 @@ const checkLossCondition = ({ result, text }: Claim): void => {
 };
 
 /** A protocol's checks know its own sentence, without the “For now” that a bad network puts before it. */
-const inOwnWords = (claim: Claim): Claim => ({
+const inOwnWords = (claim: CaptionClaim): CaptionClaim => ({
   ...claim,
   text: claim.unqualifiedText ?? claim.text,
 });
 
 /** Checks a stop's wording, and each of its claims against the run. */
 export const checkStop = (
-  stop: Stop,
+  stop: NarrationStop,
   run: Run,
   checks: ClaimChecks<unknown> | FactChecks | undefined,
 ): void => {
@@ -122,7 +122,7 @@ export const checkStop = (
   checkRecoveryStop(run, stepOf(stop));
   checkRetry(run, stepOf(stop));
   if (proof) checkProof(run, proof);
-  const verify = (table: ClaimChecks<unknown>['stops'] | undefined, each: Claim): void => {
+  const verify = (table: ClaimChecks<unknown>['stops'] | undefined, each: CaptionClaim): void => {
     const check = table?.[each.kind];
     // Only a condition that is claimed “for now” need not outlast its ending.
     const isForNow = each.unqualifiedText !== undefined;

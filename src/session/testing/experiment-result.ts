@@ -1,6 +1,6 @@
 import { valuesStoredWith } from '../../check/durability/stored-values.ts';
 import { resultText } from '../../kit/presentation/words.ts';
-import { type Stop, stepOf } from '../../narration/model/stop.ts';
+import { type NarrationStop, stepOf } from '../../narration/model/stop.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { ExperimentResult } from '../../sim/protocol/free-play.ts';
@@ -26,7 +26,7 @@ const replyOf = ({ outcome, result }: OperationRecord): string => {
 /** Measures, up to the moment shown, the parts of a result that `expected` states. */
 export const resultOf = (
   run: Run,
-  shown: readonly Stop[],
+  shown: readonly NarrationStop[],
   expected: ExperimentResult,
 ): ExperimentResult => {
   const from = run.interventions.find(({ atMicros }) => atMicros > 0);

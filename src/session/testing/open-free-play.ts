@@ -1,5 +1,5 @@
 import { currentOutcome, loadNarrator } from '../../narration/index.ts';
-import type { Stop } from '../../narration/model/stop.ts';
+import type { NarrationStop } from '../../narration/model/stop.ts';
 import { freePlayStartMicrosOf } from '../../narration/setup.ts';
 import { nextStopMicros } from '../../narration/stops/stops.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
@@ -12,7 +12,7 @@ import { createSession } from '../store.ts';
 const MAX_STOPS = 25;
 
 /** Sees each stop while the run is there. */
-export type StopListener = (stop: Stop, run: Run) => void;
+export type StopListener = (stop: NarrationStop, run: Run) => void;
 
 /** Opens a protocol's free play in a new session. */
 export const openFreePlay = async (
@@ -28,7 +28,7 @@ export const openFreePlay = async (
     while (session.store.getState().pendingSeek !== null || session.playback.isDriven())
       session.frame(100);
   };
-  const stop = (): Stop | null => currentOutcome(run());
+  const stop = (): NarrationStop | null => currentOutcome(run());
   /** Reports the stop at the moment shown, and returns its caption. */
   const look = (): string => {
     const shown = stop();

@@ -8,7 +8,7 @@ import type { Run } from '../../sim/run/run.ts';
    nodes, stored values and client results. Each claim is checked against the state at its stop. */
 
 /** A claim in a caption, with the actual state if it is false and null if it is true. */
-export interface Claim {
+export interface CheckedStoryClaim {
   readonly claim: string;
   readonly untrue: string | null;
 }
@@ -223,8 +223,8 @@ const isOfTheFuture = (sentence: string): boolean =>
   /\b(?:will|about to|is going to|soon)\b|\?$/i.test(sentence);
 
 /** Extracts the machine-checkable claims of a text and checks each against the run's current state. */
-export const claimsOf = (run: Run, text: string): readonly Claim[] => {
-  const claims: Claim[] = [];
+export const claimsOf = (run: Run, text: string): readonly CheckedStoryClaim[] => {
+  const claims: CheckedStoryClaim[] = [];
   for (const sentence of text.split(/(?<=[.:?!])\s+/)) {
     for (const name of namesIn(sentence, NODE)) {
       const isThere = run.world.nodeIds.includes(name);

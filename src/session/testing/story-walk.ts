@@ -7,13 +7,13 @@ import { pageSession } from '../store.ts';
 import { pointersAt } from '../story/pointers.ts';
 import { story } from '../story/story.ts';
 import { firstStopMicros, storyPositionOf } from '../story/story-state.ts';
-import { type Claim, claimsOf } from './story-claims.ts';
+import { type CheckedStoryClaim, claimsOf } from './story-claims.ts';
 
 /** What a reader saw at one stop of a story. */
 interface Visit {
   readonly index: number;
   readonly text: string;
-  readonly claims: readonly Claim[];
+  readonly claims: readonly CheckedStoryClaim[];
   readonly picture: string;
 }
 

@@ -1,4 +1,4 @@
-import { hasLaterAction, type Stop } from '../../narration/index.ts';
+import { hasLaterAction, type NarrationStop } from '../../narration/index.ts';
 import { quote } from '../../narration/text.ts';
 import { formatTurn } from '../../scenario/wording.ts';
 import { writtenBy } from '../../sim/clients/operation.ts';
@@ -20,7 +20,7 @@ const hasGivenRequest = ({ openedAtMicros, run, sharedRun }: SessionState): bool
  */
 export const addressViewer = (
   text: string,
-  stop: Stop | null,
+  stop: NarrationStop | null,
   state: SessionState,
   isInLecture = shownSlide() !== undefined,
 ): string => {

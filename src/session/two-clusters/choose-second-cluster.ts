@@ -1,11 +1,11 @@
 import { complete, loadNarrator } from '../../narration/index.ts';
 import {
-  type Cell,
+  type ComparableDesign,
   createSecondCluster,
-  type Design,
   describeCommonSetup,
   findCommonSetup,
   matchServers,
+  type PairResultCell,
   setupOfDesign,
 } from '../../narration/pairs.ts';
 import { askAgainInSteps, setupOf } from '../../narration/setup.ts';
@@ -24,7 +24,7 @@ import { waitTab } from '../view/wait-tab.ts';
 
 const withProtocol = (
   session: Session,
-  { protocol: id, title }: Design,
+  { protocol: id, title }: ComparableDesign,
   apply: (protocol: Protocol) => void,
 ): Promise<void> =>
   loadForRun(
@@ -54,7 +54,7 @@ const withProtocol = (
  * Creates a second cluster for the run `kept`, with the chosen protocol and settings. If the two need a different
  * common setup, `replay` in the result is `kept` replayed in that setup.
  */
-const pairWith = (kept: Run, protocol: Protocol, design: Design) => {
+const pairWith = (kept: Run, protocol: Protocol, design: ComparableDesign) => {
   const other = setupOfDesign(kept, protocol, design);
   const setup = findCommonSetup(kept, other);
   const replay = isSameValue(setup, setupOf(kept.scenario))
@@ -69,7 +69,7 @@ const pairWith = (kept: Run, protocol: Protocol, design: Design) => {
 };
 
 /** Adds or replaces the second cluster, which repeats the actions so far. */
-export const compareWith = (session: Session, design: Design): Promise<void> =>
+export const compareWith = (session: Session, design: ComparableDesign): Promise<void> =>
   withProtocol(session, design, (protocol) => {
     const shown = session.playback.theRun();
     const { notice, secondCluster, replay } = pairWith(shown, protocol, design);
@@ -85,7 +85,7 @@ export const compareWith = (session: Session, design: Design): Promise<void> =>
   });
 
 /** Replaces the first cluster's protocol, and keeps the second cluster. */
-export const replaceFirst = (session: Session, design: Design): Promise<void> =>
+export const replaceFirst = (session: Session, design: ComparableDesign): Promise<void> =>
   withProtocol(session, design, (protocol) => {
     const kept = session.playback.clockLink().secondRun();
     if (kept === undefined) return;
@@ -115,7 +115,7 @@ export const closeSecondCluster = (session: Session): void =>
  * Opens one cluster of a pair alone in the simulator, as an undoable edit. If a cell of the pair's table is given, it
  * opens at that request's result.
  */
-export const openAlone = (session: Session, side: number, cell?: Cell): void => {
+export const openAlone = (session: Session, side: number, cell?: PairResultCell): void => {
   const secondCluster = secondClusterOf(session.treeNow());
   if (secondCluster === undefined) return;
   if (cell) session.pause();

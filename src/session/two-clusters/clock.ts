@@ -1,6 +1,6 @@
 import { isForecasting, nextStopMicros } from '../../narration/index.ts';
 import type { Run } from '../../sim/run/run.ts';
-import type { Moment } from '../state.ts';
+import type { RunMoment } from '../state.ts';
 import type { Session } from '../store.ts';
 
 /**
@@ -10,7 +10,7 @@ import type { Session } from '../store.ts';
 const MAX_PLAYED_MICROS = 1_000_000;
 
 /** Returns the second run's moment for the first's: the same time, and before the same actions of that instant. */
-const correspondingMoment = (first: Run, second: Run): Moment => {
+const correspondingMoment = (first: Run, second: Run): RunMoment => {
   const { eventCount, nowMicros } = first;
   const actionsOf = ({ interventions }: Run) =>
     interventions.filter(({ atMicros }) => atMicros === nowMicros);

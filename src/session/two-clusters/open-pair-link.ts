@@ -16,7 +16,7 @@ import type { RouterOptions } from '../routing/open-home.ts';
 import { rememberSharedRun } from '../routing/remember-shared-run.ts';
 import { showSharedView } from '../routing/show-shared-view.ts';
 import { viewOfLink } from '../routing/shown-view.ts';
-import type { Moment } from '../state.ts';
+import type { RunMoment } from '../state.ts';
 import { pageSession } from '../store.ts';
 import { showConclusion } from './conclusion.ts';
 import { hasConclusion, nextPairMicros } from './steps.ts';
@@ -25,8 +25,8 @@ import { hasConclusion, nextPairMicros } from './steps.ts';
 export const playStops = (
   secondCluster: SecondCluster,
   runs: readonly [Run, Run],
-  from: Moment,
-): readonly Moment[] => {
+  from: RunMoment,
+): readonly RunMoment[] => {
   for (const run of runs) run.seekTo(from.atMicros);
   const next = { atMicros: nextPairMicros(secondCluster, runs) ?? 0, eventCount: null };
   return next.atMicros > from.atMicros ? [next, ...playStops(secondCluster, runs, next)] : [];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { holdingsAt } from '../../narration/cluster.ts';
-import { type Cell, compareTotals } from '../../narration/pairs.ts';
+import { compareTotals, type PairResultCell } from '../../narration/pairs.ts';
 import { STORES } from '../../scenario/pairable.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
@@ -15,10 +15,11 @@ import { openForPair, type TestPair } from './testing/open-pair.ts';
 const valuesRead = ({ operation, result }: OperationRecord): readonly (string | null)[] =>
   operation.kind === 'get' && result?.kind === 'value' ? (result.elements ?? [result.value]) : [];
 
-const isCalledLost = ({ detail }: Cell): boolean => /^then (lost|discarded)$/.test(detail);
+const isCalledLost = ({ detail }: PairResultCell): boolean =>
+  /^then (lost|discarded)$/.test(detail);
 
 /** Checks a cell's words against its client's history and the servers' copies. Each write has its own value. */
-const checkCell = (run: Run, cell: Cell): void => {
+const checkCell = (run: Run, cell: PairResultCell): void => {
   const request = run.operations.find(({ id }) => id === cell.request?.id);
   if (request === undefined) return;
   const { completedAtMicros, invokedAtMicros, operation, outcome } = request;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Design, listDesigns } from '../../narration/pairs.ts';
+import { type ComparableDesign, listDesigns } from '../../narration/pairs.ts';
 import { STORES } from '../../scenario/pairable.ts';
 import { secondClusterOf } from '../branches/branches.ts';
 import { openForPair, type TestPair } from './testing/open-pair.ts';
@@ -9,7 +9,7 @@ const SUGGESTIONS_PER_ROUND = 7;
 const open = async (
   id: string,
   other: string,
-  parameters?: Design['parameters'],
+  parameters?: ComparableDesign['parameters'],
 ): Promise<TestPair> => {
   const pair = await openForPair(id);
   const { stores, suggested } = listDesigns(pair.first.playback.theRun());

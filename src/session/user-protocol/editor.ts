@@ -6,7 +6,7 @@ import type { CodeProblem } from './code-problem.ts';
 import { hasCodeDraft, saveCodeDraft, saveCodeEdit } from './drafts.ts';
 
 /** The content of the code pane. */
-export interface EditorState {
+export interface CodePaneState {
   /** The code that is running on the stage, or that ran there last. */
   readonly ran: string;
   readonly text: string;
@@ -21,7 +21,7 @@ export type ShowCode = () => CodeProblem | null;
 
 /** Creates the state of one tab's code pane. */
 export const createEditor = () => {
-  const store = createStore<EditorState>(() => ({ ran: '', text: '', refusal: null }));
+  const store = createStore<CodePaneState>(() => ({ ran: '', text: '', refusal: null }));
   /** The edited texts that have not been run, keyed by the code that they were made from. */
   const edits = new Map<string, string>();
   /** The code that this pane has run, as opposed to a link's. */
@@ -76,7 +76,7 @@ export const createEditor = () => {
      * Completes a press of Run for the text in `asked`, unless other code has come to the stage meanwhile. Returns
      * whether the code now runs.
      */
-    run(asked: EditorState, showCode: ShowCode): boolean {
+    run(asked: CodePaneState, showCode: ShowCode): boolean {
       const { ran, text } = store.getState();
       if (ran !== asked.ran) return false;
       isRunning = true;

@@ -2,7 +2,7 @@ import { partition, uniqBy } from 'es-toolkit/array';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { SessionState } from '../state.ts';
 import { type CodeProblem, problemOf } from './code-problem.ts';
-import type { EditorState } from './editor.ts';
+import type { CodePaneState } from './editor.ts';
 
 /**
  * A problem listed under the code editor. `isAboutName` is set only on type errors, and is true if the error is about a
@@ -20,7 +20,7 @@ const withFullStop = (sentence: string): string => sentence.replace(/[^.?]$/, '$
  * their line numbers, which may have moved.
  */
 export const paneProblemsOf = (
-  { ran, refusal, text }: EditorState,
+  { ran, refusal, text }: CodePaneState,
   protocol: Protocol | undefined,
   actionError: SessionState['actionError'],
 ): readonly CodeProblem[] => {

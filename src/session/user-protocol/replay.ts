@@ -1,11 +1,11 @@
 /* Carries a run's setup and actions over to another version of its code. */
-import { advanceInSteps, type Task } from '../../narration/index.ts';
+import { advanceInSteps, type InterruptibleTask } from '../../narration/index.ts';
 import {
   askAgainInSteps,
   differencesOf,
   findSetupProblem,
   isSetupEntry,
-  type Replay,
+  type ReplayInOtherSetup,
   setupOf,
 } from '../../narration/setup.ts';
 import { freePlayOf, isFreePlay, libraryIdOf } from '../../protocols/free-play.ts';
@@ -18,7 +18,7 @@ import { findStaleInSteps, switchedOffText } from '../branches/stale-interventio
 import { MAX_REPLAYED_EVENTS } from '../setup/last-ending.ts';
 
 /** A run of new code, and the moment at which to show it. */
-export type CodeReplay = Omit<Replay, 'authored'>;
+export type CodeReplay = Omit<ReplayInOtherSetup, 'authored'>;
 
 /** Starts a run without actions, by default of free play. */
 export const startAfresh = (
@@ -44,7 +44,11 @@ const carrySetup = (protocol: Protocol, shown: Run) => {
 };
 
 /** Repeats the actions at their original times. Unlike a replay by phase, this does not run the old code. */
-function* replayByTime(protocol: Protocol, shown: Run, setup: Scenario): Task<CodeReplay> {
+function* replayByTime(
+  protocol: Protocol,
+  shown: Run,
+  setup: Scenario,
+): InterruptibleTask<CodeReplay> {
   const actions = shown.scenario.script.filter((entry) => !isSetupEntry(entry));
   const wanted = { ...setup, script: [...setup.script, ...actions] };
   const stale = yield* findStaleInSteps(protocol, wanted);
@@ -54,7 +58,11 @@ function* replayByTime(protocol: Protocol, shown: Run, setup: Scenario): Task<Co
   return { run, atMicros: run.nowMicros, gaps: stale.length > 0 ? [switchedOffText(stale)] : [] };
 }
 
-function* replayActions(protocol: Protocol, shown: Run, setup: Scenario): Task<CodeReplay> {
+function* replayActions(
+  protocol: Protocol,
+  shown: Run,
+  setup: Scenario,
+): InterruptibleTask<CodeReplay> {
   if (shown.scenario.script.every(isSetupEntry)) return startAfresh(protocol, setup);
   try {
     if (isFreePlay(shown.scenario) && shown.records.length <= MAX_REPLAYED_EVENTS)
@@ -71,7 +79,7 @@ function* replayActions(protocol: Protocol, shown: Run, setup: Scenario): Task<C
  * Replays the user's actions on new code, which may have another ID. A story opens again from its new text.
  * @throws ScenarioError if the new code fails before the last action
  */
-export function* replayOn(protocol: Protocol, shown: Run): Task<CodeReplay> {
+export function* replayOn(protocol: Protocol, shown: Run): InterruptibleTask<CodeReplay> {
   const storyId = !isFreePlay(shown.scenario) && libraryIdOf(shown.protocol, shown.scenario);
   if (storyId)
     return startAfresh(protocol, protocol.scenarios.find(({ id }) => id === storyId)?.scenario);

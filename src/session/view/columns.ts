@@ -15,7 +15,7 @@ export interface Holder {
 }
 
 /** What one server stores in one place: a log index, a key or a named slot. */
-export interface Cell {
+export interface StorageCell {
   readonly copies: readonly Copy[];
   readonly discarded: readonly Copy[];
   /**
@@ -29,7 +29,7 @@ export interface Cell {
  * One place (a log index, a key or a named slot) across the cluster. `cells` has an entry only for the servers that
  * have that place.
  */
-export interface Column {
+export interface StorageColumn {
   readonly place: Place;
   /** The column's position from left to right. */
   readonly order: number;
@@ -42,7 +42,7 @@ export interface Column {
   readonly framedAt?: readonly NodeId[];
   /** Whether the logs fork at this index. */
   readonly isFork: boolean;
-  readonly cells: ReadonlyMap<NodeId, Cell>;
+  readonly cells: ReadonlyMap<NodeId, StorageCell>;
 }
 
 /** The facts about the current moment that decide which columns are shown. */
@@ -103,13 +103,13 @@ const contentOf = (copies: readonly Copy[]): string =>
 const isConflict = (contents: readonly string[]): boolean =>
   new Set(contents.filter((content) => content !== '' && content !== SNAPSHOT)).size > 1;
 
-const cellsAt = (holders: readonly Holder[], place: Place): Column['cells'] => {
+const cellsAt = (holders: readonly Holder[], place: Place): StorageColumn['cells'] => {
   const name = placeName(place);
   // A server with nothing in a slot that other servers have filled gets an empty cell, so that the rows stay aligned.
   const isShared =
     place.kind === 'slot' &&
     !holders.some(({ holdings }) => copiesAt(holdings, place)?.some((it) => it.isVariable));
-  const cells = new Map<NodeId, Cell>();
+  const cells = new Map<NodeId, StorageCell>();
   for (const { id, holdings, discarded: all } of holders) {
     const discarded = all.filter((copy) => placeName(copy.place) === name);
     const hasGap =
@@ -224,7 +224,7 @@ const candidatesOf = (holders: readonly Holder[], priorities: Priorities): reado
  * Returns true if a column has different content at two servers that otherwise appear the same, that is, for which
  * `look` returns the same string.
  */
-export const separates = ({ cells }: Column, look: (id: NodeId) => string): boolean => {
+export const separates = ({ cells }: StorageColumn, look: (id: NodeId) => string): boolean => {
   const seen = new Map<string, string>();
   for (const [id, { content }] of cells) {
     if (content === SNAPSHOT) continue;
@@ -243,7 +243,7 @@ export const separates = ({ cells }: Column, look: (id: NodeId) => string): bool
 export const rankColumns = (
   holders: readonly Holder[],
   priorities: Priorities,
-): readonly Column[] => {
+): readonly StorageColumn[] => {
   const { evidence = [], headline = [], named, pointed, keys, vectors = [] } = priorities;
   const waiting = candidatesOf(holders, priorities)
     .flatMap(({ place, age, startsConflict, isLastWrite = false }, order) => {

@@ -1,10 +1,10 @@
 import type { StoreApi } from 'zustand';
-import { OPEN_SUBJECT, type Subject } from '../../scenario/stories/subject.ts';
+import { OPEN_SUBJECT, type StopSubject } from '../../scenario/stories/subject.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { SessionState } from '../state.ts';
 
 /** Returns the subject of the caption that a page shows for a state. */
-export type SubjectSource = (state: SessionState) => Subject | undefined;
+export type SubjectSource = (state: SessionState) => StopSubject | undefined;
 
 /**
  * Creates the action that keeps the session's `subject` (what the caption is about) derived from a source, until the
@@ -15,7 +15,7 @@ export const createSubjectFollower = (
   store: StoreApi<SessionState>,
 ): ((source: SubjectSource) => () => void) => {
   let sources: readonly SubjectSource[] = [];
-  const derive = (state: SessionState): Subject => {
+  const derive = (state: SessionState): StopSubject => {
     try {
       return sources.at(-1)?.(state) ?? OPEN_SUBJECT;
     } catch {

@@ -1,7 +1,7 @@
 import { isServerId, type MessageId, type NodeId } from '../../sim/data/identifiers.ts';
 
 /** The selected node, message, link or event. */
-export type Selection =
+export type StageSelection =
   /** A server or client. */
   | { readonly kind: 'node'; readonly id: NodeId }
   | { readonly kind: 'message'; readonly id: MessageId }
@@ -13,13 +13,13 @@ export type InspectorPlace = 'column' | 'sheet';
 
 /** Returns the selection if its panel has been opened. */
 export const inspectedOf = (state: {
-  readonly selection: Selection | null;
+  readonly selection: StageSelection | null;
   readonly isInspecting: boolean;
-}): Selection | null => (state.isInspecting ? state.selection : null);
+}): StageSelection | null => (state.isInspecting ? state.selection : null);
 
 /** Returns the selected server, or null if something else or nothing is selected. */
 export const selectedServerOf = ({
   selection,
 }: {
-  readonly selection: Selection | null;
+  readonly selection: StageSelection | null;
 }): NodeId | null => (selection?.kind === 'node' && isServerId(selection.id) ? selection.id : null);

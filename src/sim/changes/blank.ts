@@ -16,13 +16,13 @@ export type FormulaType =
   | { readonly words: readonly string[] };
 
 /** A range of characters, without the one at `end`. */
-export interface Span {
+export interface CharacterSpan {
   readonly start: number;
   readonly end: number;
 }
 
 /** A mistake in a formula, at its place in the text as it was typed. */
-export interface FormulaProblem extends Span {
+export interface FormulaProblem extends CharacterSpan {
   readonly message: string;
 }
 

@@ -17,7 +17,7 @@ export interface Deviation {
 }
 
 /** What the user of a role play has chosen for a server. */
-export interface Choice extends Deviation {
+export interface RolePlayChoice extends Deviation {
   readonly server: NodeId;
   /** The index of the event at which it first applies. */
   readonly index: number;
@@ -27,14 +27,14 @@ export interface Choice extends Deviation {
 const CHOICE = Symbol('choice');
 
 /** Returns a scenario in which one step goes as chosen. The events before that step must not change afterwards. */
-export const withChoice = (scenario: Scenario, choice: Choice): Scenario => {
+export const withChoice = (scenario: Scenario, choice: RolePlayChoice): Scenario => {
   const chosen = { ...scenario, [CHOICE]: choice };
   return chosen;
 };
 
 /** Returns a scenario's choice, if it has one. */
-export const choiceOf = (scenario: object): Choice | undefined =>
-  (scenario as { readonly [CHOICE]?: Choice })[CHOICE];
+export const choiceOf = (scenario: object): RolePlayChoice | undefined =>
+  (scenario as { readonly [CHOICE]?: RolePlayChoice })[CHOICE];
 
 /** A message or a timer, as a machine receives it. */
 interface Input {
@@ -51,7 +51,7 @@ export const inputIn = (record: EventRecord): Input | null => {
 
 /** Returns whether a choice steers the step in which a node handles an input, at the event with this index. */
 export const steersStep = (
-  choice: Choice,
+  choice: RolePlayChoice,
   index: number,
   node: NodeId | null,
   { from, type }: Input,

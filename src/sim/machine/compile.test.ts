@@ -1,18 +1,22 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { and, assign, createActor, createMachine, not, or, raise, sendTo, stateIn } from 'xstate';
-import { CompileError, compile, type Dialect, takeStep, targetsOf } from './compile.ts';
+import { CompileError, compile, type MachineDialect, takeStep, targetsOf } from './compile.ts';
 import { compiledDriver } from './compiled.ts';
 import { generalDriver } from './general.ts';
 
 type Log = string[];
 type Arguments = { context: { log: Log }; event: { type: string } };
 
-const plain: Dialect<Log>['actionOf'] = ({ implementation }) =>
+const plain: MachineDialect<Log>['actionOf'] = ({ implementation }) =>
   typeof implementation === 'function' && !('resolve' in implementation)
     ? (log, event) => implementation({ context: { log }, event })
     : undefined;
-const dialect: Dialect<Log> = { contextOf: (log) => ({ log }), guardOf: plain, actionOf: plain };
+const dialect: MachineDialect<Log> = {
+  contextOf: (log) => ({ log }),
+  guardOf: plain,
+  actionOf: plain,
+};
 
 /** Guards fail once the log is this long, which ends every cycle of `always` and `raise`. */
 const MAX_LOG = 150;

@@ -13,17 +13,17 @@ import { ancestry, statesIn } from './statechart.ts';
 export type HostFunction<Host> = (host: Host, event: AnyEventObject) => unknown;
 
 /** A guard or action of a chart, after its name, if any, has been looked up. */
-export interface Resolved {
+export interface ResolvedGuardOrAction {
   readonly name: string | null;
   readonly implementation: object;
   readonly params: unknown;
 }
 
 /** Translates a machine's own guards and actions. It returns undefined for one that it cannot run. */
-export interface Dialect<Host> {
+export interface MachineDialect<Host> {
   readonly contextOf: (host: Host) => unknown;
-  readonly guardOf: (guard: Resolved) => HostFunction<Host> | undefined;
-  readonly actionOf: (action: Resolved) => HostFunction<Host> | undefined;
+  readonly guardOf: (guard: ResolvedGuardOrAction) => HostFunction<Host> | undefined;
+  readonly actionOf: (action: ResolvedGuardOrAction) => HostFunction<Host> | undefined;
 }
 
 interface Action<Host> {
@@ -50,7 +50,7 @@ interface Leaf<Host> {
 }
 
 /** A compiled machine: its innermost states by key, and the transition that starts it. */
-export interface Table<Host> {
+export interface CompiledMachineTable<Host> {
   readonly leaves: ReadonlyMap<string, Leaf<Host>>;
   readonly start: Candidate<Host>;
 }
@@ -64,7 +64,10 @@ const refuse = (feature: string): never => {
   throw new CompileError(`A compiled machine cannot use ${feature}.`);
 };
 
-const resolve = (reference: unknown, named: Readonly<Record<string, unknown>>): Resolved => {
+const resolve = (
+  reference: unknown,
+  named: Readonly<Record<string, unknown>>,
+): ResolvedGuardOrAction => {
   if (typeof reference === 'function')
     return { name: null, implementation: reference, params: undefined };
   const { type, params } = Object(typeof reference === 'string' ? { type: reference } : reference);
@@ -76,7 +79,7 @@ const resolve = (reference: unknown, named: Readonly<Record<string, unknown>>): 
 
 const compileGuard = <Host>(
   machine: AnyStateMachine,
-  dialect: Dialect<Host>,
+  dialect: MachineDialect<Host>,
   reference: unknown,
 ): HostFunction<Host> => {
   const guard = resolve(reference, machine.implementations.guards);
@@ -93,7 +96,7 @@ const compileGuard = <Host>(
 
 const compileAction = <Host>(
   machine: AnyStateMachine,
-  dialect: Dialect<Host>,
+  dialect: MachineDialect<Host>,
   reference: unknown,
 ): Action<Host> => {
   const action = resolve(reference, machine.implementations.actions);
@@ -135,7 +138,10 @@ const entryActions = (innermostFirst: readonly AnyStateNode[]) =>
  * nested states, entry, exit, reenter, always, raise, and, or, not, and the dialect's guards and actions.
  * @throws CompileError for any other feature
  */
-export const compile = <Host>(machine: AnyStateMachine, dialect: Dialect<Host>): Table<Host> => {
+export const compile = <Host>(
+  machine: AnyStateMachine,
+  dialect: MachineDialect<Host>,
+): CompiledMachineTable<Host> => {
   const leaves = new Map<string, Leaf<Host>>();
   for (const state of statesIn(machine.root)) {
     checkState(state);

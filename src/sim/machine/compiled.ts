@@ -1,6 +1,12 @@
 import type { AnyEventObject, AnyStateMachine } from 'xstate';
 import type { NodeState } from '../run/record.ts';
-import { CompileError, compile, type Dialect, type Table, takeStep } from './compile.ts';
+import {
+  type CompiledMachineTable,
+  CompileError,
+  compile,
+  type MachineDialect,
+  takeStep,
+} from './compile.ts';
 import { type MachineDriver, type MachineEvent, noEffects } from './driver.ts';
 import type { AnyEffect } from './effect.ts';
 
@@ -10,7 +16,7 @@ interface Step {
 }
 
 /** For machines, such as the client's, whose actions are `assign` with a function, and `effects`. */
-const pureDialect: Dialect<Step> = {
+const pureDialect: MachineDialect<Step> = {
   contextOf: ({ context }) => context,
   guardOf: ({ implementation, params }) =>
     typeof implementation === 'function' && typeof params !== 'function'
@@ -37,7 +43,7 @@ export const compiledDriver = (
   machine: AnyStateMachine,
   general: MachineDriver,
 ): MachineDriver | null => {
-  let leaves: Table<Step>['leaves'];
+  let leaves: CompiledMachineTable<Step>['leaves'];
   try {
     ({ leaves } = compile(machine, pureDialect));
   } catch (error) {

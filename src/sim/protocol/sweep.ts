@@ -12,7 +12,7 @@ export interface StoryBase {
 }
 
 /** One value of a factor. */
-export interface Level {
+export interface FactorLevel {
   readonly label: string;
   /** Its position on a numeric axis. */
   readonly value?: number;
@@ -27,7 +27,7 @@ export interface Level {
 export interface Factor {
   readonly name: string;
   readonly unit?: string;
-  readonly levels: readonly Level[];
+  readonly levels: readonly FactorLevel[];
 }
 
 /** A time in the scenario that each trial draws uniformly from a range. */

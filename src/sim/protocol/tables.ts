@@ -16,7 +16,7 @@ export type TableFault =
   | 'rival';
 
 /** What happens in every case of a table. */
-export type Plot =
+export type TablePlot =
   /** A fault at each phase of a request. With `race`, two clients send that write, and a read checks that both count. */
   | { readonly kind: 'fault'; readonly fault: TableFault; readonly race?: WorkloadKind }
   /** A write spreads slowly, and a read begins straight after its reply. */
@@ -82,7 +82,7 @@ export type CaseOutcome =
   | 'neither';
 
 /** What the paper says about a case. */
-export interface Reason {
+export interface PaperCaseReason {
   /** The outcome of every run, or null if the paper allows several. A random search tries to refute it. */
   readonly must: CaseOutcome | null;
   /** Set if late messages could change that outcome. The table sets it for a protocol whose safety assumes a bound on delays. */
@@ -93,7 +93,7 @@ export interface Reason {
 }
 
 /** Derives a case's result from the paper, without running it. */
-export type Theory = (facts: TableCase) => Reason | null;
+export type Theory = (facts: TableCase) => PaperCaseReason | null;
 
 /** A question that a protocol's table of cases can ask. */
 export interface TableQuestion {
@@ -102,7 +102,7 @@ export interface TableQuestion {
   readonly words: readonly [opening: string, subject: string];
   /** Says what happens in each case. */
   readonly scene: string;
-  readonly plot: Plot;
+  readonly plot: TablePlot;
   /** A fault has the phases as its rows, and by default the reach of the last messages as its columns. */
   readonly rows?: Axis;
   readonly columns?: Axis;

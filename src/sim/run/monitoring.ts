@@ -22,7 +22,7 @@ import { parametersOf, serverIds } from '../world/nodes.ts';
 import type { EventRecord } from './record.ts';
 
 /** The first violation of an `always` monitor, or the first match of a `sometimes` monitor. */
-export interface Finding {
+export interface MonitorFinding {
   readonly monitor: Monitor;
   readonly atEvent: number;
   readonly atMicros: Micros;
@@ -99,7 +99,7 @@ const allEvents: EventReader = (record) => [record];
 /** Feeds one run to a protocol's monitors. Each monitor stops at its first finding. */
 export class Monitoring {
   readonly #all: Group = { read: allEvents, watching: none, within: none };
-  readonly #found: Finding[] = [];
+  readonly #found: MonitorFinding[] = [];
   readonly #protocol: Protocol;
   readonly #interventions: ScriptEntry[] = [];
   readonly #sofar;
@@ -149,7 +149,7 @@ export class Monitoring {
   }
 
   /** The findings so far, in order. */
-  get found(): readonly Finding[] {
+  get found(): readonly MonitorFinding[] {
     return this.#found;
   }
 
@@ -212,7 +212,11 @@ export class Monitoring {
     group.watching = group.watching.filter((each) => each.monitor !== monitor);
   }
 
-  #findingOf(monitor: Monitor, violation: Violation, { atMicros, index }: EventRecord): Finding {
+  #findingOf(
+    monitor: Monitor,
+    violation: Violation,
+    { atMicros, index }: EventRecord,
+  ): MonitorFinding {
     const assumption =
       monitor.kind === 'always'
         ? joinAssumptions([

@@ -21,7 +21,7 @@ export const moveKinds = [
 export type MoveKind = (typeof moveKinds)[number];
 
 /** A player's move: an intervention, or one of three free ways to let time pass. */
-export type Move =
+export type ChallengeMove =
   | Intervention
   /** Runs to the next event that is not routine. */
   | { readonly kind: 'step' }
@@ -66,5 +66,5 @@ export interface Challenge {
   /** Shown after a win. */
   readonly explanation?: string;
   readonly protection?: Protection;
-  readonly solution?: readonly Move[];
+  readonly solution?: readonly ChallengeMove[];
 }

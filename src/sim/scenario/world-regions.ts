@@ -30,7 +30,7 @@ export const WORLD_REGIONS: readonly WorldRegion[] =
   Object.keys(ROUND_TRIP_MILLIS).filter(isWorldRegion);
 
 /** The region of each server and client. */
-export type Placement = Readonly<Record<string, WorldRegion>>;
+export type RegionPlacement = Readonly<Record<string, WorldRegion>>;
 
 /** Returns the round trip between two regions. */
 export const roundTripMicros = (from: WorldRegion, to: WorldRegion): Micros => {
@@ -42,7 +42,7 @@ export const roundTripMicros = (from: WorldRegion, to: WorldRegion): Micros => {
 };
 
 /** Returns the regions of a placement, in the order of their first nodes. One way takes half of the round trip. */
-export const regionsFor = (placement: Placement): Regions => {
+export const regionsFor = (placement: RegionPlacement): Regions => {
   const used = [...new Set(Object.values(placement))];
   return {
     names: used.map((name) => ({
@@ -57,7 +57,7 @@ export const regionsFor = (placement: Placement): Regions => {
 };
 
 /** Returns the nodes that are listed in any of the seven regions. */
-export const listedPlacement = (regions: Regions | undefined): Placement =>
+export const listedPlacement = (regions: Regions | undefined): RegionPlacement =>
   Object.fromEntries(
     (regions?.names ?? []).flatMap(({ name, nodes }) =>
       isWorldRegion(name) ? nodes.map((id) => [id, name]) : [],

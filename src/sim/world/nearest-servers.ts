@@ -1,5 +1,5 @@
 import { isRead, keyOf, type Operation } from '../clients/operation.ts';
-import type { Candidate } from '../clients/placed.ts';
+import type { CandidateServer } from '../clients/placed.ts';
 import { isSwitchedOn } from '../scenario/engine-switches.ts';
 import { linkBetween } from './network.ts';
 import type { NodeRuntime, WorldState } from './state.ts';
@@ -12,7 +12,7 @@ export const nearestServers = (
   world: WorldState,
   client: NodeRuntime,
   operation: Operation,
-): readonly Candidate[] => {
+): readonly CandidateServer[] => {
   const { protocol, scenario } = world;
   const key = keyOf(operation);
   const canServe = protocol.namedOperations?.find(({ kind }) => kind === operation.kind)?.canServe;
@@ -25,7 +25,7 @@ export const nearestServers = (
         linkBetween(world, client, server),
         linkBetween(world, server, client),
       ];
-      let reason: Candidate['reason'];
+      let reason: CandidateServer['reason'];
       if (status === 'down') reason = status;
       else if (there.cut || back.cut) reason = 'cut-off';
       else if (status === 'paused' && !isSwitchedOn(scenario, 'skipsUnreachableServers'))

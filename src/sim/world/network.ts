@@ -15,7 +15,7 @@ import { chargeSend } from './costs.ts';
 import { hasImpossibleState } from './impossible-state.ts';
 import {
   getNode,
-  type Link,
+  type LinkState,
   type NodeRuntime,
   type QueuedMessage,
   type WorldState,
@@ -32,10 +32,10 @@ const DUPLICATION_DRAW = 5;
 const DUPLICATE_LATENCY_DRAW = 6;
 
 /** Returns the directed link between two nodes, creating it on first use. */
-export const linkBetween = (world: WorldState, from: NodeRuntime, to: NodeRuntime): Link => {
+export const linkBetween = (world: WorldState, from: NodeRuntime, to: NodeRuntime): LinkState => {
   const known = from.links[to.place];
   if (known !== undefined) return known;
-  const link: Link = {
+  const link: LinkState = {
     key: streamKey(world.scenario.seed, `link ${from.id}>${to.id}`),
     sequence: 0,
     lastArrivalMicros: 0,
@@ -73,7 +73,7 @@ export const markGap = (world: WorldState, { from, toPlace }: QueuedMessage): vo
   if (link && isSwitchedOn(world.scenario, 'closesGaps')) link.hasGap = true;
 };
 
-const closeGap = (world: WorldState, link: Link, from: NodeId, to: NodeId): void => {
+const closeGap = (world: WorldState, link: LinkState, from: NodeId, to: NodeId): void => {
   let lastMicros = 0;
   for (const item of [...world.queue.items(), ...(getNode(world, to)?.inbox ?? [])]) {
     if (item.kind !== 'message' || item.from !== from || item.to !== to) continue;

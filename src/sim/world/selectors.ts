@@ -9,7 +9,7 @@ import { getNode, type NodeRuntime, type WorldState } from './state.ts';
 export type SelectorMatches = Readonly<Record<string, readonly NodeId[]>>;
 
 /** An intervention with its selectors resolved; null if a required selector matched nothing. */
-export interface Resolved {
+export interface ResolvedIntervention {
   readonly intervention: Intervention | null;
   readonly met: SelectorMatches;
 }
@@ -130,7 +130,7 @@ const meet = (world: WorldState, selector: string): readonly NodeId[] => {
 export const resolveSelectors = (
   world: WorldState,
   intervention: Intervention,
-): Resolved | null => {
+): ResolvedIntervention | null => {
   const selectors = namedIn(intervention).filter(isSelector);
   if (selectors.length === 0) return null;
   const met: SelectorMatches = Object.fromEntries(

@@ -1,7 +1,7 @@
 import { ScenarioError, type ScenarioProblem } from '../scenario/errors.ts';
 import { type Intervention, isDestruction } from '../scenario/intervention.ts';
 import { applyIntervention, type InterventionResult } from './interventions.ts';
-import type { Resolved } from './selectors.ts';
+import type { ResolvedIntervention } from './selectors.ts';
 import { getNode, type PlacedEntry, type WorldState } from './state.ts';
 
 type StepResult = InterventionResult & { readonly skipped?: string };
@@ -15,7 +15,7 @@ const RUN_DEPENDENT: readonly ScenarioProblem[] = [
 
 const skip = (reason: string): StepResult => ({ node: null, destroyed: [], skipped: reason });
 
-const unmatchedReason = ({ met }: Resolved): string => {
+const unmatchedReason = ({ met }: ResolvedIntervention): string => {
   const name = Object.keys(met).find((selector) => met[selector]?.length === 0);
   if (name === 'leader') return 'There is no leader at that time.';
   return name === undefined
@@ -48,7 +48,7 @@ const redundancyOf = (world: WorldState, intervention: Intervention): string | n
 export const applyOrSkip = (
   world: WorldState,
   placed: PlacedEntry,
-  resolved: Resolved | null,
+  resolved: ResolvedIntervention | null,
 ): StepResult => {
   if (resolved?.intervention === null) return skip(unmatchedReason(resolved));
   const skipped = redundancyOf(world, placed.entry.intervention);

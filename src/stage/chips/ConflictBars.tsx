@@ -6,7 +6,7 @@ import { stageViewOf } from '../use-stage.ts';
 import styles from './Chips.module.css';
 import { TRAY_HEIGHT } from './chip-geometry.ts';
 import { type ConflictMark, conflictMarks } from './conflict-marks.ts';
-import type { Row } from './rows.ts';
+import type { ChipRowLayout } from './rows.ts';
 
 /** The bar above a chip that another replica contradicts. */
 export const ConflictBar = ({ x, width, tip }: ConflictMark) => (
@@ -26,7 +26,7 @@ export const ConflictBar = ({ x, width, tip }: ConflictMark) => (
  * Draws a bar over each of a server's chips that conflicts with another replica's. It draws nothing near a question,
  * whose answer it could give away.
  */
-export const ConflictBars = ({ id, row }: { readonly id: NodeId; readonly row: Row }) => {
+export const ConflictBars = ({ id, row }: { readonly id: NodeId; readonly row: ChipRowLayout }) => {
   const conflicts = useSession((state) => {
     const view = stageViewOf(state);
     return state.run && view && conflictsOf(state.run, view);

@@ -1,10 +1,13 @@
-import type { Conflict, Position } from '../../check/replicas/difference.ts';
+import type {
+  ReplicaConflict,
+  ReplicaDifferencePosition,
+} from '../../check/replicas/difference.ts';
 import { DECISION, indexPlace } from '../../kit/copies/copy.ts';
 import { formatList } from '../../kit/presentation/words.ts';
 import { placeName } from '../../session/view/columns.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { RowChip } from './cells.ts';
-import type { Row } from './rows.ts';
+import type { ChipRowLayout } from './rows.ts';
 
 /**
  * A bar above the part of a server's row that conflicts with another replica. `x` is its centre, relative to the centre
@@ -16,7 +19,11 @@ export interface ConflictMark {
   readonly tip: string;
 }
 
-const isAt = ({ copy, place }: RowChip, position: Position, labels: readonly string[]): boolean => {
+const isAt = (
+  { copy, place }: RowChip,
+  position: ReplicaDifferencePosition,
+  labels: readonly string[],
+): boolean => {
   if ('index' in position && place.kind === 'index')
     return placeName(place) === placeName(indexPlace(position.index, position.name));
   if (position.kind === 'versions' && place.kind === 'key') return place.key === position.name;
@@ -27,7 +34,7 @@ const isAt = ({ copy, place }: RowChip, position: Position, labels: readonly str
   return labels.some((label) => label === copy?.label || label === copy?.value);
 };
 
-const describeConflict = ({ position, sides }: Conflict): string =>
+const describeConflict = ({ position, sides }: ReplicaConflict): string =>
   `Conflict ${'index' in position ? `at ${position.axis} ${position.index}` : `over ${position.name}`}: ${sides
     .map(({ labels, nodes }) => `${formatList(labels) || 'nothing'} at ${formatList(nodes)}`)
     .join('; ')}`;
@@ -38,8 +45,8 @@ const describeConflict = ({ position, sides }: Conflict): string =>
  */
 export const conflictMarks = (
   id: NodeId,
-  row: Row,
-  conflicts: readonly Conflict[],
+  row: ChipRowLayout,
+  conflicts: readonly ReplicaConflict[],
 ): readonly ConflictMark[] =>
   conflicts
     .flatMap((conflict) => {

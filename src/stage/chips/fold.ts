@@ -1,5 +1,5 @@
 import { LISTED_COPIES } from '../../kit/copies/holdings.ts';
-import { type Column, type Holder, logOf, placeName } from '../../session/view/columns.ts';
+import { type Holder, logOf, placeName, type StorageColumn } from '../../session/view/columns.ts';
 import { sum } from '../../sim/data/arithmetic.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
 
@@ -13,7 +13,7 @@ export interface Folded {
 }
 
 /** Counts a server's values and log entries outside the columns shown. Its variables are not counted. */
-export const foldCopies = ({ id, holdings }: Holder, shown: readonly Column[]): Folded => {
+export const foldCopies = ({ id, holdings }: Holder, shown: readonly StorageColumn[]): Folded => {
   const isInLog = ({ place }: Copy): boolean =>
     place.kind === 'index' && place.index <= (logOf(holdings, place.log)?.length ?? 0);
   const names = shown.map(({ place }) => placeName(place));

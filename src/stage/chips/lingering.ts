@@ -1,13 +1,13 @@
-import { type Column, placeName } from '../../session/view/columns.ts';
+import { placeName, type StorageColumn } from '../../session/view/columns.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { labelSpans } from '../layout/label-spans.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import type { StageView } from '../stage-view.ts';
 import { type RowChip, siblingsIn } from './cells.ts';
-import { layoutRows, type Row } from './rows.ts';
+import { type ChipRowLayout, layoutRows } from './rows.ts';
 
 /** Returns the chips of a row that show how a conflict ended: discarded writes, and siblings (concurrent versions). */
-export const outcomeChips = (row: Row | null | undefined): readonly RowChip[] => [
+export const outcomeChips = (row: ChipRowLayout | null | undefined): readonly RowChip[] => [
   ...(row?.chips.filter(({ copy, isDiscarded }) => isDiscarded && !copy?.isNoOp) ?? []),
   ...siblingsIn(row?.chips ?? []),
 ];
@@ -21,8 +21,8 @@ export const rowKeeping = (
   layout: StageLayout,
   id: NodeId,
   kept: readonly RowChip[],
-): Row | undefined => {
-  const keptIn = ({ place }: Column): readonly RowChip[] =>
+): ChipRowLayout | undefined => {
+  const keptIn = ({ place }: StorageColumn): readonly RowChip[] =>
     kept.filter((chip) => placeName(chip.place) === placeName(place));
   const columns = view.summary.columns
     .map((column) => {

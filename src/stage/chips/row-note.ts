@@ -1,4 +1,4 @@
-import type { Column } from '../../session/view/columns.ts';
+import type { StorageColumn } from '../../session/view/columns.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
 import { centreWithin, type LabelSpan, textWidth, wrapText } from '../labels/text-fit.ts';
@@ -34,7 +34,7 @@ const FORGOTTEN_NOTES = ['on disk; commit index forgotten', 'forgot commit index
  * Returns a stored value's version if it is worth showing: another server has a different version of the same key, or
  * of a log entry with the same label.
  */
-const tellingVersion = (copy: Copy, column: Column | undefined): string | undefined =>
+const tellingVersion = (copy: Copy, column: StorageColumn | undefined): string | undefined =>
   copy.place.kind !== 'slot' &&
   [...(column?.cells.values() ?? [])].some(({ copies }) =>
     copies.some(
@@ -49,7 +49,7 @@ const tellingVersion = (copy: Copy, column: Column | undefined): string | undefi
 export const noteOf = (
   row: { readonly x: number; readonly chips: readonly RowChip[]; readonly hasFolded: boolean },
   { hasForgottenCommits, isDown, suspicion }: NotedServer,
-  columns: readonly Column[],
+  columns: readonly StorageColumn[],
   { left, right }: LabelSpan,
 ): RowNote | null => {
   const note = (words: string, kind: RowNote['kind'], offset = 0): RowNote => {

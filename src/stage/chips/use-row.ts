@@ -5,7 +5,7 @@ import type { StageLayout } from '../layout/layout.ts';
 import { stageViewOf, useStageView } from '../use-stage.ts';
 import type { RowChip } from './cells.ts';
 import { outcomeChips, rowKeeping } from './lingering.ts';
-import { type Row, rowsOf } from './rows.ts';
+import { type ChipRowLayout, rowsOf } from './rows.ts';
 
 const LINGER_MILLIS = 2_500;
 
@@ -16,7 +16,7 @@ const LINGER_MILLIS = 2_500;
 export const useRow = (
   id: NodeId,
   layout: StageLayout,
-): { readonly row: Row | null | undefined; readonly emphasised: readonly RowChip[] } => {
+): { readonly row: ChipRowLayout | null | undefined; readonly emphasised: readonly RowChip[] } => {
   const { store } = useContextSession();
   const present = useStageView((view) => rowsOf(view, layout).get(id));
   const outcome = outcomeChips(present);

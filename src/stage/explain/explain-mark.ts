@@ -2,7 +2,7 @@ import { formatServers } from '../../kit/presentation/words.ts';
 import { lossText } from '../../narration/text.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
-import type { Loss, StageView } from '../stage-view.ts';
+import type { RecentlyLostMessage, StageView } from '../stage-view.ts';
 import { type Definitions, define, defineMessage } from './definitions.ts';
 import { describeMessagePurpose } from './describe-message.ts';
 import { describeServer } from './describe-server.ts';
@@ -11,7 +11,7 @@ import { describeServer } from './describe-server.ts';
  * Something drawn on the stage that a tooltip can explain, with the facts that identify it. `text` is what is written
  * on it.
  */
-export type Mark =
+export type StageElementRef =
   | {
       readonly kind:
         | 'node'
@@ -37,7 +37,7 @@ export type Mark =
       readonly message: MessageInFlight;
       readonly refusal?: string | null;
     }
-  | { readonly kind: 'loss'; readonly loss: Loss };
+  | { readonly kind: 'loss'; readonly loss: RecentlyLostMessage };
 
 const QUORUM_STATES = {
   gathering: 'counted so far towards a quorum',
@@ -84,7 +84,7 @@ const explainHeading = ({ sideStatuses }: StageView, node: NodeId): string | nul
 export const explainMark = (
   view: StageView,
   definitions: Definitions,
-  mark: Mark,
+  mark: StageElementRef,
 ): string | null => {
   const { labels, nodes, protocol } = view;
   const nameOf = ({ from, message, to }: MessageInFlight): string =>

@@ -1,7 +1,7 @@
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Point } from '../layout/geometry.ts';
 import type { StageView } from '../stage-view.ts';
-import type { Mark } from './explain-mark.ts';
+import type { StageElementRef } from './explain-mark.ts';
 
 /**
  * Selects the elements that let clicks through to the links and discs below. They are never an event's target, so they
@@ -41,7 +41,7 @@ export const findMarkElement = (scene: Element, target: Element, point: Point): 
   );
 };
 
-const quorumStateOf = (shape: Element): Extract<Mark, { kind: 'quorum' }>['state'] => {
+const quorumStateOf = (shape: Element): Extract<StageElementRef, { kind: 'quorum' }>['state'] => {
   if (shape.matches('[data-structure]')) return 'example';
   if (shape.matches('[data-earlier="true"]')) return 'earlier';
   return shape.matches('[data-complete="true"]') ? 'complete' : 'gathering';
@@ -72,7 +72,7 @@ export const readMark = (
   element: Element,
   { losses, messages }: StageView,
   delivered: readonly MessageInFlight[],
-): Mark | null => {
+): StageElementRef | null => {
   const members = element.getAttribute('data-members')?.split(' ');
   if (members) return { kind: 'quorum', members, state: quorumStateOf(element) };
   const [kind, , attribute] = NODE_MARKS.find(([, selector]) => element.matches(selector)) ?? [];

@@ -1,4 +1,4 @@
-import type { Subject } from '../../scenario/stories/subject.ts';
+import type { StopSubject } from '../../scenario/stories/subject.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Pointer } from '../../sim/scenario/scenario.ts';
@@ -23,7 +23,7 @@ const isPointedAt = (message: MessageInFlight, pointer: Pointer): boolean => {
 export const chooseMessages = (
   messages: readonly MessageInFlight[],
   { describeMessage }: Pick<Protocol, 'describeMessage'>,
-  { nodes, words }: Subject,
+  { nodes, words }: StopSubject,
   pointers: readonly Pointer[],
   allowsRoutine: boolean,
 ): readonly MessageInFlight[] => {
@@ -73,7 +73,7 @@ export const chooseMessages = (
  * other than at a cut link, is left out.
  */
 export const messagesOfSubject = (
-  { messages }: Subject,
+  { messages }: StopSubject,
   inFlight: readonly MessageInFlight[],
   nowMicros: number,
 ): readonly MessageInFlight[] => {

@@ -1,4 +1,4 @@
-import type { Members } from '../../narration/cluster.ts';
+import type { ClusterMembers } from '../../narration/cluster.ts';
 import type { HomeServers } from '../../session/network/home-servers.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -13,7 +13,7 @@ import type { CardRoom, StagePlan } from './stage-plan.ts';
 
 /** The nodes that a scenario opens with, and their stored positions. */
 interface StoredNodes {
-  readonly planned: Members;
+  readonly planned: ClusterMembers;
   readonly homes: HomeServers;
   readonly positions: NonNullable<Scenario['positions']>;
 }

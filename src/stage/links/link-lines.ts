@@ -1,14 +1,14 @@
 import type { MouseEvent } from 'react';
 import {
+  type ClusterMembers,
   type Cuts,
   linkCount,
   linksOf,
-  type Members,
   planLinkChanges,
   type ServerLink,
   withoutLinks,
 } from '../../narration/cluster.ts';
-import { type Selection, useContextSession } from '../../session/store.ts';
+import { type StageSelection, useContextSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { distance, distanceToSegment, type Point, type Segment } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
@@ -70,7 +70,7 @@ export const linkSegments = (
 
 /** Returns the straight links inside each side of a partition, including those of its clients. */
 export const linksWithin = (
-  parts: readonly Members[],
+  parts: readonly ClusterMembers[],
   layout: Pick<StageLayout, 'points'>,
 ): readonly Segment[] =>
   parts.flatMap((part) =>
@@ -84,7 +84,7 @@ export const linksWithin = (
 export const linkedServer = (
   client: NodeId,
   target: NodeId,
-  sides: readonly { readonly part: Members }[],
+  sides: readonly { readonly part: ClusterMembers }[],
   { points }: Pick<StageLayout, 'points'>,
 ): NodeId => {
   const own = sides.find(({ part }) => part.clients.includes(client))?.part.servers;
@@ -115,7 +115,7 @@ export const clickedLink = (
   event: MouseEvent<SVGElement>,
   links: Links,
   layout: StageLayout,
-): Selection | null => {
+): StageSelection | null => {
   const at = stagePoint(event.currentTarget.ownerSVGElement, event);
   const pressed = linkAt(at, links, layout, REACH_PIXELS);
   return pressed === null ? null : { kind: 'link', from: pressed[0], to: pressed[1] };
@@ -124,7 +124,7 @@ export const clickedLink = (
 /** Returns a function that heals links in both directions as one undoable action. */
 export const useHealLinks = () => {
   const session = useContextSession();
-  return (members: Members, cuts: Cuts, links: Links): void => {
+  return (members: ClusterMembers, cuts: Cuts, links: Links): void => {
     session.interveneAll(planLinkChanges(members, cuts, withoutLinks(cuts, [...links])));
   };
 };

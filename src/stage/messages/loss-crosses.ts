@@ -1,13 +1,13 @@
 import { fractionTravelled, type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import { translate } from '../../ui/svg-translate.ts';
 import { laneBetween, pointOn } from '../links/lanes.ts';
-import type { Loss } from '../stage-view.ts';
+import type { RecentlyLostMessage } from '../stage-view.ts';
 import type { MessageRoutes } from './message-track.ts';
 import { lossOpacity } from './progress.ts';
 
 interface Cross {
   readonly element: SVGElement;
-  loss: Loss | null;
+  loss: RecentlyLostMessage | null;
   ways: MessageRoutes | null;
 }
 
@@ -23,7 +23,7 @@ export class LossCrosses {
 
   /** Places a cross for each loss, and hides the unused elements. */
   show(
-    losses: readonly Loss[],
+    losses: readonly RecentlyLostMessage[],
     ways: MessageRoutes,
     isFaded: (message: MessageInFlight) => boolean,
   ): void {
@@ -51,7 +51,7 @@ export class LossCrosses {
 
 const place = (
   element: SVGElement,
-  loss: Loss,
+  loss: RecentlyLostMessage,
   { cutShare, glide, layout }: MessageRoutes,
 ): void => {
   const { message, atMicros, atCut } = loss;

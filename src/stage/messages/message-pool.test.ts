@@ -5,7 +5,7 @@ import { relay } from '../../sim/testing/relay.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { nodeMetrics } from '../layout/node-metrics.ts';
 import { laneBetween, laneX, laneY } from '../links/lanes.ts';
-import type { Loss } from '../stage-view.ts';
+import type { RecentlyLostMessage } from '../stage-view.ts';
 import { MessagePool } from './message-pool.ts';
 import type { MessageRoutes } from './message-track.ts';
 
@@ -84,8 +84,10 @@ beforeEach(() => {
   );
 });
 
-const show = (messages: readonly MessageInFlight[], losses: readonly Loss[] = []): void =>
-  pool.show(messages, losses, relay, ways, null);
+const show = (
+  messages: readonly MessageInFlight[],
+  losses: readonly RecentlyLostMessage[] = [],
+): void => pool.show(messages, losses, relay, ways, null);
 
 const shown = (): readonly Mark[] =>
   layer.children.filter(({ style }) => style['display'] !== 'none');
@@ -127,7 +129,7 @@ describe('the marks of messages', () => {
 });
 
 describe('the crosses of lost messages', () => {
-  const loss = (atMicros: number, atCut: boolean): Loss => ({
+  const loss = (atMicros: number, atCut: boolean): RecentlyLostMessage => ({
     message: message(1, { diesAtMicros: atMicros, lossReason: atCut ? 'cut' : 'loss' }),
     atMicros,
     atCut,

@@ -9,13 +9,13 @@ import {
   type Point,
   polygonArea,
 } from '../layout/geometry.ts';
-import { boundaryFraction, type Outline } from './boundaries.ts';
+import { boundaryFraction, type ZoneOutline } from './boundaries.ts';
 import { CELL } from './grid.ts';
-import { growZones, type Site } from './grow-zones.ts';
+import { growZones, type NodeWithSide } from './grow-zones.ts';
 
 const size = { width: 1000, height: 500 };
 
-const site = (x: number, y: number, group: number): Site => {
+const site = (x: number, y: number, group: number): NodeWithSide => {
   const body = boxAround({ x, y }, 15, 15);
   return { point: { x, y }, group, body, box: body };
 };
@@ -27,7 +27,7 @@ const straight = (start: Point, end: Point): Lane => ({
   degrees: 0,
 });
 
-const holds = (outlines: readonly Outline[], point: Point): boolean =>
+const holds = (outlines: readonly ZoneOutline[], point: Point): boolean =>
   outlines.filter((outline) => insidePolygon(point, outline)).length % 2 === 1;
 
 /** Up to 25 nodes in three groups, at least 50 pixels apart. */

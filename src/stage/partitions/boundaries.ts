@@ -12,7 +12,7 @@ import { laneX, laneY } from '../links/lanes.ts';
  * A closed outline of a zone (the area of the stage that belongs to one side of a partition). A zone can have several,
  * including holes.
  */
-export type Outline = readonly Point[];
+export type ZoneOutline = readonly Point[];
 
 /** The line between two zones. */
 export interface Boundary {
@@ -24,7 +24,7 @@ export interface Boundary {
 export interface Zones {
   /** Set if the zones are rectangles with a gap between them. */
   readonly areas?: readonly Box[];
-  readonly outlines: ReadonlyMap<number, readonly Outline[]>;
+  readonly outlines: ReadonlyMap<number, readonly ZoneOutline[]>;
   readonly boundaries: readonly Boundary[];
 }
 
@@ -49,7 +49,7 @@ export const boundaryFraction = (lane: Lane, boundaries: readonly Boundary[]): n
   return null;
 };
 
-const wholeStage = ({ width, height }: Size): readonly Outline[] => [
+const wholeStage = ({ width, height }: Size): readonly ZoneOutline[] => [
   [
     { x: 0, y: 0 },
     { x: width, y: 0 },
@@ -59,5 +59,9 @@ const wholeStage = ({ width, height }: Size): readonly Outline[] => [
 ];
 
 /** Returns the outlines of the zone with the given index, or of the whole stage if there is no partition. */
-export const outlinesOf = (grounds: Zones | null, place: number, size: Size): readonly Outline[] =>
+export const outlinesOf = (
+  grounds: Zones | null,
+  place: number,
+  size: Size,
+): readonly ZoneOutline[] =>
   grounds === null ? wholeStage(size) : (grounds.outlines.get(place) ?? []);

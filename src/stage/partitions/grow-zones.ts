@@ -4,7 +4,7 @@ import { CELL, Grid } from './grid.ts';
 import { traceZones } from './trace-zones.ts';
 
 /** A node and its side of a partition. */
-export interface Site {
+export interface NodeWithSide {
   readonly group: number;
   readonly point: Point;
   /** The node's disc or card, which always lies in its side's zone (that side's area of the stage). */
@@ -54,9 +54,9 @@ class Claims {
   /** For each cell, the side whose text usually covers it. */
   readonly #words: Int32Array;
   readonly #grid: Grid;
-  readonly #sites: readonly Site[];
+  readonly #sites: readonly NodeWithSide[];
 
-  constructor(grid: Grid, sites: readonly Site[]) {
+  constructor(grid: Grid, sites: readonly NodeWithSide[]) {
     this.#grid = grid;
     this.#sites = sites;
     this.owners = new Int32Array(grid.count).fill(UNCLAIMED);
@@ -138,7 +138,7 @@ const lengthOf = (line: readonly Point[]): number =>
  * Divides the stage so that each side's zone is one piece that holds its nodes and as many of its
  * straight links as possible. Whichever side claims first has the simpler zone, so several orders are tried.
  */
-export const growZones = (sites: readonly Site[], size: Size, cellSide = CELL): Zones => {
+export const growZones = (sites: readonly NodeWithSide[], size: Size, cellSide = CELL): Zones => {
   const grid = new Grid(size, cellSide);
   const groups = [...new Set(sites.map(({ group }) => group))];
   // A side with only one node needs no path to join its nodes.

@@ -7,7 +7,7 @@ import {
   type Size,
 } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
-import type { Boundary, Outline, Zones } from './boundaries.ts';
+import type { Boundary, ZoneOutline, Zones } from './boundaries.ts';
 import { isInRegion, type Slice, straighten } from './slicing.ts';
 
 /**
@@ -56,7 +56,7 @@ const dividersFor = (
 };
 
 /** Clips a polygon to where `outside` is at most 0. `outside` must be linear in the position. */
-const clipped = (polygon: Outline, outside: (point: Point) => number): Outline =>
+const clipped = (polygon: ZoneOutline, outside: (point: Point) => number): ZoneOutline =>
   polygon.flatMap((point, place) => {
     const before = polygon.at(place - 1) ?? point;
     const far = outside(point);
@@ -66,7 +66,7 @@ const clipped = (polygon: Outline, outside: (point: Point) => number): Outline =
     return far > 0 ? border : [...border, point];
   });
 
-const withinStage = (polygon: Outline, { width, height }: Size): Outline =>
+const withinStage = (polygon: ZoneOutline, { width, height }: Size): ZoneOutline =>
   [
     ({ x }: Point) => -x,
     ({ x }: Point) => x - width,
@@ -74,7 +74,7 @@ const withinStage = (polygon: Outline, { width, height }: Size): Outline =>
     ({ y }: Point) => y - height,
   ].reduce(clipped, polygon);
 
-const wholeStage = ({ width, height }: Size): Outline => [
+const wholeStage = ({ width, height }: Size): ZoneOutline => [
   { x: 0, y: 0 },
   { x: width, y: 0 },
   { x: width, y: height },
@@ -92,7 +92,7 @@ const withinStraight = ({ line, region }: Slice): ((point: Point) => number) => 
 };
 
 /** Returns the complement of a region: the stage with the region as a hole (even-odd rule). */
-const otherSide = (region: Outline, size: Size): readonly Outline[] => [
+const otherSide = (region: ZoneOutline, size: Size): readonly ZoneOutline[] => [
   wholeStage(size),
   withinStage(region, size),
 ];
@@ -101,14 +101,18 @@ const otherSide = (region: Outline, size: Size): readonly Outline[] => [
  * Returns the zone of the component with the given index: its side of the latest slice as drawn, clipped by the
  * straightened earlier slices.
  */
-const groundOf = (dividers: readonly Divider[], place: number, size: Size): readonly Outline[] => {
+const groundOf = (
+  dividers: readonly Divider[],
+  place: number,
+  size: Size,
+): readonly ZoneOutline[] => {
   const [latest, ...earlier] = dividers;
   if (latest === undefined) return [wholeStage(size)];
   const own =
     latest.sides[place] === true
       ? [withinStage(latest.slice.region, size)]
       : otherSide(latest.slice.region, size);
-  return earlier.reduce<readonly Outline[]>((outlines, { slice, sides }) => {
+  return earlier.reduce<readonly ZoneOutline[]>((outlines, { slice, sides }) => {
     const within = withinStraight(slice);
     const sign = sides[place] === true ? -1 : 1;
     return outlines.map((outline) => clipped(outline, (point) => sign * within(point)));

@@ -7,7 +7,7 @@ import {
   polygonArea,
   type Size,
 } from '../layout/geometry.ts';
-import type { Outline } from './boundaries.ts';
+import type { ZoneOutline } from './boundaries.ts';
 
 const MIN_STEP_PIXELS = 6;
 
@@ -22,7 +22,7 @@ export interface Slice {
   /** The drawn line, extended past the stage's edges. */
   readonly line: readonly Point[];
   /** The outline of one of the two sides (even-odd); it reaches beyond the stage. */
-  readonly region: Outline;
+  readonly region: ZoneOutline;
 }
 
 /** A shorter drag is treated as accidental. */

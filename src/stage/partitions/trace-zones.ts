@@ -1,6 +1,6 @@
 import { clamp } from '../../sim/data/arithmetic.ts';
 import { distance, distanceToSegment, interpolate, type Point } from '../layout/geometry.ts';
-import type { Boundary, Outline, Zones } from './boundaries.ts';
+import type { Boundary, ZoneOutline, Zones } from './boundaries.ts';
 import type { Grid } from './grid.ts';
 
 interface Run {
@@ -198,10 +198,10 @@ export const traceZones = (
       ? smooth(simplify(fromTopLeft(points), slackAt).slice(0, -1), true)
       : smooth(simplify(points, slackAt), false);
   const junctions = junctionsOf(edges);
-  const outlines = new Map<number, Outline[]>();
+  const outlines = new Map<number, ZoneOutline[]>();
   const boundaries: Boundary[] = [];
   for (const [group, own] of edges) {
-    const groupOutlines: Outline[] = [];
+    const groupOutlines: ZoneOutline[] = [];
     for (const loop of loopsOf(own)) {
       const outline: Point[] = [];
       const runs = runsOf(loop, junctions);

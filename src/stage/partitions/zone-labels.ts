@@ -2,7 +2,7 @@ import { SMALL_TYPE } from '../labels/text-fit.ts';
 import { boxAt, placeInZone, squeezeIntoZone } from '../layout/free-space.ts';
 import type { Box, Segment, Size } from '../layout/geometry.ts';
 import type { SideStatus } from '../stage-view.ts';
-import { type Outline, outlinesOf, type Zones } from './boundaries.ts';
+import { outlinesOf, type ZoneOutline, type Zones } from './boundaries.ts';
 
 /** The label that gives the status of one side of a partition, such as `2 of 5: unavailable`. */
 export interface ZoneLabel {
@@ -114,7 +114,7 @@ const labelsIn = (
 /** Fits a small label into a crowded zone. If nothing else fits, it gives only the number of servers. */
 const squeezeLabel = (
   { brief, sentence }: SideStatus,
-  outlines: readonly Outline[],
+  outlines: readonly ZoneOutline[],
   obstacles: readonly Box[],
   size: Size,
 ): ZoneLabel | null => {

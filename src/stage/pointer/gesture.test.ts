@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { type Gesture, updateGesture } from './gesture.ts';
+import { type StageDragState, updateGesture } from './gesture.ts';
 
-const onGround: Gesture = { kind: 'press', at: { x: 100, y: 100 }, grip: null };
-const onNode: Gesture = {
+const onGround: StageDragState = { kind: 'press', at: { x: 100, y: 100 }, grip: null };
+const onNode: StageDragState = {
   kind: 'press',
   at: { x: 100, y: 100 },
   grip: { node: 'n1', offset: { x: -4, y: 3 } },

@@ -3,7 +3,7 @@ import { distance, type Point } from '../layout/geometry.ts';
 import { extendLine } from '../partitions/slicing.ts';
 
 /** The state of a drag on the stage. */
-export type Gesture =
+export type StageDragState =
   /** A press that has not moved far enough to be a drag. */
   | {
       readonly kind: 'press';
@@ -18,7 +18,7 @@ export type Gesture =
 const DRAG_PIXELS = 5;
 
 /** Updates a gesture after a pointer move. A drag from a node moves it, and any other drag draws a partition. */
-export const updateGesture = (gesture: Gesture, point: Point): Gesture => {
+export const updateGesture = (gesture: StageDragState, point: Point): StageDragState => {
   switch (gesture.kind) {
     case 'press': {
       if (distance(gesture.at, point) <= DRAG_PIXELS) return gesture;

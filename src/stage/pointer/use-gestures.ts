@@ -2,7 +2,7 @@ import { type PointerEvent, type RefObject, useEffect, useRef, useState } from '
 import { useContextSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Point } from '../layout/geometry.ts';
-import { type Gesture, stagePoint, updateGesture } from './gesture.ts';
+import { type StageDragState, stagePoint, updateGesture } from './gesture.ts';
 import { isInteractiveTarget } from './zooming.ts';
 
 interface GestureOutcomes {
@@ -18,8 +18,8 @@ export const useGestures = (
   { faceAt, onMoved, onSliced }: GestureOutcomes,
 ) => {
   const session = useContextSession();
-  const [gesture, setGesture] = useState<Gesture | null>(null);
-  const latest = useRef<{ gesture: Gesture; pointer: number } | null>(null);
+  const [gesture, setGesture] = useState<StageDragState | null>(null);
+  const latest = useRef<{ gesture: StageDragState; pointer: number } | null>(null);
   /** The browser fires a click at the end of a drag, which must be ignored. */
   const wasDrag = useRef(false);
 

@@ -9,7 +9,7 @@ import {
 } from '../layout/geometry.ts';
 
 /** A closed polygon, clockwise on the stage. */
-export type Outline = readonly Point[];
+export type QuorumOutline = readonly Point[];
 
 /** A circle that an outline runs round like a belt. With a negative radius, the circle stays outside the outline. */
 interface Pulley extends Point {
@@ -37,7 +37,7 @@ export const edgesOf = <Item>(items: readonly Item[]): readonly (readonly [Item,
  * Returns a rounded convex hull, `reach` away from the members. It always has the same number of points, one for each
  * direction, so that CSS can animate its growth.
  */
-const roundedHull = (members: readonly Point[], reach: number): Outline =>
+const roundedHull = (members: readonly Point[], reach: number): QuorumOutline =>
   Array.from({ length: POINTS_PER_TURN }, (_, index) => {
     const angle = ((index + 0.5) / POINTS_PER_TURN) * FULL_TURN;
     const extent = ({ x, y }: Point): number => x * Math.cos(angle) + y * Math.sin(angle);
@@ -49,7 +49,7 @@ const roundedHull = (members: readonly Point[], reach: number): Outline =>
   });
 
 /** Returns the distance from a point to an outline, which is negative inside it. */
-const signedDistance = (point: Point, outline: Outline): number =>
+const signedDistance = (point: Point, outline: QuorumOutline): number =>
   Math.min(...edgesOf(outline).map((edge) => distanceToSegment(point, ...edge))) *
   (insidePolygon(point, outline) ? -1 : 1);
 
@@ -58,7 +58,7 @@ const normalBetween = (from: Pulley, to: Pulley): number =>
   Math.atan2(to.y - from.y, to.x - from.x) -
   Math.acos((from.radius - to.radius) / distance(from, to));
 
-const beltAround = (pulleys: readonly Pulley[]): Outline =>
+const beltAround = (pulleys: readonly Pulley[]): QuorumOutline =>
   edgesOf(edgesOf(pulleys)).flatMap(([[previous, pulley], [, next]]) => {
     const sign = Math.sign(pulley.radius);
     const start = normalBetween(previous, pulley);
@@ -77,7 +77,7 @@ const bentHull = (
   intruders: readonly Point[],
   reach: number,
   clearance: number,
-): Outline => {
+): QuorumOutline => {
   const edges = edgesOf(convexHull(members));
   const remoteness = (point: Point, [a, b]: Segment): number => {
     // The hull of two members has two coinciding edges. Prefer the one that faces the point.
@@ -98,7 +98,7 @@ const bentHull = (
     : beltAround(pulleys);
 };
 
-const crossesItself = (outline: Outline): boolean =>
+const crossesItself = (outline: QuorumOutline): boolean =>
   edgesOf(outline).some((edge, index, edges) =>
     edges
       .slice(index + 2, index === 0 ? -1 : undefined)
@@ -111,12 +111,12 @@ const singleOutline = (
   others: readonly Point[],
   radius: number,
   padding: number,
-): Outline | null => {
+): QuorumOutline | null => {
   const hull = roundedHull(members, radius + padding);
   const intruders = others.filter(
     (point) => signedDistance(point, hull) < radius + BEND_GAP - MIN_GAP,
   );
-  const enclosesAll = (outline: Outline): boolean =>
+  const enclosesAll = (outline: QuorumOutline): boolean =>
     members.every((point) => signedDistance(point, outline) <= -radius - MIN_GAP);
   // Check that the hull encloses every member, because its fixed directions can miss one that is nearly in line with
   // two others.
@@ -137,7 +137,7 @@ export const encloseMembers = (
   others: readonly Point[],
   radius: number,
   padding: number,
-): readonly Outline[] | null => {
+): readonly QuorumOutline[] | null => {
   if (members.length === 0) return [];
   const single = singleOutline(members, others, radius, padding);
   if (single !== null) return [single];

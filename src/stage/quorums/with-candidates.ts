@@ -1,7 +1,7 @@
 import { decisionOf } from '../../narration/index.ts';
 import type { StageView } from '../stage-view.ts';
-import type { Candidate, Votes } from '../votes/votes.ts';
-import type { ChosenQuorum, Focus } from './choose-quorums.ts';
+import type { ElectionCandidate, Votes } from '../votes/votes.ts';
+import type { ChosenQuorum, FocusedServers } from './choose-quorums.ts';
 
 /** Returns whether two servers are on the same side of any partition. */
 const areTogether = ({ sideStatuses }: StageView, one: string, other: string): boolean =>
@@ -12,16 +12,16 @@ export const withCandidates = (
   chosen: readonly ChosenQuorum[],
   { candidates, supports }: Votes,
   view: StageView,
-  { named = [], selected }: Focus,
+  { named = [], selected }: FocusedServers,
 ): readonly ChosenQuorum[] => {
   if (candidates.length === 0) return chosen;
-  const ownOf = ({ quorum }: ChosenQuorum): Candidate | undefined =>
+  const ownOf = ({ quorum }: ChosenQuorum): ElectionCandidate | undefined =>
     candidates.find((each) => each.quorum.node === quorum.node);
   /**
    * Returns whether a quorum only repeats a candidate's count, as when backups and learners count the same messages as
    * the candidate.
    */
-  const isRecount = (each: ChosenQuorum, { quorum }: Candidate): boolean =>
+  const isRecount = (each: ChosenQuorum, { quorum }: ElectionCandidate): boolean =>
     ownOf(each) === undefined &&
     decisionOf(each.quorum) === decisionOf(quorum) &&
     areTogether(view, each.quorum.node, quorum.node);

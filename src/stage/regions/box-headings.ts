@@ -3,7 +3,7 @@ import { formatRegion } from '../../sim/scenario/regions.ts';
 import { COUNT_LINE } from '../layout/count-lines.ts';
 import { type Box, boundsOf, moveBox } from '../layout/geometry.ts';
 import type { ZoneLabel } from '../partitions/zone-labels.ts';
-import { type Heading, labelHeadings, STATUS_HEIGHT } from '../sides/headings.ts';
+import { labelHeadings, type SideHeadingBox, STATUS_HEIGHT } from '../sides/headings.ts';
 import type { SideStatus } from '../stage-view.ts';
 import type { ShownRegion } from './shown-region.ts';
 
@@ -21,7 +21,7 @@ const boundsOfRegions = (regions: readonly ShownRegion[]): Box =>
 export const reserveHeadings = (
   regions: readonly ShownRegion[],
   sideCount: number,
-): readonly Heading[] => {
+): readonly SideHeadingBox[] => {
   const all = boundsOfRegions(regions);
   const lineAt = (isAbove: boolean, { left, right }: Box, height: number): Box => {
     const bottom = isAbove ? all.top - 3 : all.bottom + STATUS_HEIGHT + 1;
@@ -30,7 +30,7 @@ export const reserveHeadings = (
   const cutOff = regions.filter(({ isCutOff, side }) => isCutOff && side >= 0);
   const { bottom, top } = boundsOfRegions(cutOff);
   const isCutOffAbove = top < all.top + 1 && bottom < all.bottom - 1;
-  return Array.from({ length: sideCount }, (_, side): Heading => {
+  return Array.from({ length: sideCount }, (_, side): SideHeadingBox => {
     const own = sideCount > 1 ? regions.filter((region) => region.side === side) : regions;
     const area = boundsOfRegions(own);
     if (cutOff.length === 0)
@@ -65,7 +65,7 @@ export const reserveHeadings = (
  */
 export const labelBoxes = (
   regions: readonly ShownRegion[],
-  headings: readonly Heading[],
+  headings: readonly SideHeadingBox[],
   sideStatuses: readonly SideStatus[],
 ): readonly ZoneLabel[] => {
   if (sideStatuses.length === 1 && sideStatuses[0]?.able === true) return [];

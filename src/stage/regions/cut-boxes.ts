@@ -1,4 +1,4 @@
-import type { Cuts, Members } from '../../narration/cluster.ts';
+import type { ClusterMembers, Cuts } from '../../narration/cluster.ts';
 import { bridgingClients } from '../../session/network/change-side.ts';
 import type { Camera } from '../../session/view/camera.ts';
 import {
@@ -16,11 +16,11 @@ import {
 } from '../layout/geometry.ts';
 import { pointOnScreen, type StageLayout } from '../layout/layout.ts';
 import { serverParts } from '../layout/row-slots.ts';
-import type { Outline, Zones } from '../partitions/boundaries.ts';
+import type { ZoneOutline, Zones } from '../partitions/boundaries.ts';
 import { roundedCorners } from '../partitions/region-outline.ts';
 import { edgesOf } from '../quorums/outline.ts';
 import { cutBetween, zoomBox } from '../sides/areas.ts';
-import type { Heading } from '../sides/headings.ts';
+import type { SideHeadingBox } from '../sides/headings.ts';
 import { outlineReach } from '../sides/slots.ts';
 import { reserveHeadings } from './box-headings.ts';
 import { type BoxPlan, hullOf, nameBoxOf, type RegionBox } from './plan-boxes.ts';
@@ -33,7 +33,7 @@ export interface ShownBoxes extends BoxPlan {
   /** The zones of the partition's sides. Null unless the servers are partitioned. */
   readonly zones: Zones | null;
   /** The heading of each side, or a single one for the whole cluster. */
-  readonly headings: readonly Heading[];
+  readonly headings: readonly SideHeadingBox[];
 }
 
 /** Returns the distance between two convex hulls, neither of which contains the other. */
@@ -56,7 +56,11 @@ const distanceOutside = ({ x, y }: Point, [a, b]: Segment): number =>
  * Returns a region's rounded outline. If a quorum's shape around the `passing` hull of other servers would cross a
  * corner, that corner is cut off.
  */
-const outlineOf = (region: RegionBox, layout: StageLayout, passing: readonly Point[]): Outline => {
+const outlineOf = (
+  region: RegionBox,
+  layout: StageLayout,
+  passing: readonly Point[],
+): ZoneOutline => {
   const rounded = convexHull(roundedCorners(region.box));
   const reach = outlineReach(layout.metrics) + 2;
   if (isClearOf(region.box, passing, reach)) return rounded;
@@ -117,7 +121,7 @@ const zonesOf = (regions: readonly ShownRegion[]): Zones => {
  */
 export const cutBoxes = (
   plan: BoxPlan,
-  parts: readonly Members[],
+  parts: readonly ClusterMembers[],
   cuts: Cuts,
   camera: Camera,
 ): ShownBoxes | null => {

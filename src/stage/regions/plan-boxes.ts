@@ -1,4 +1,4 @@
-import type { Members } from '../../narration/cluster.ts';
+import type { ClusterMembers } from '../../narration/cluster.ts';
 import { clamp } from '../../sim/data/arithmetic.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { formatRegion, type Regions } from '../../sim/scenario/regions.ts';
@@ -244,7 +244,7 @@ const addClients = (plan: BoxPlan, groups: readonly RegionGroup[]): BoxPlan | nu
  * no other node if there is room for them. Returns null for a single region, or if the boxes do not fit.
  */
 export const planBoxes = (
-  members: Members,
+  members: ClusterMembers,
   planned: readonly NodeId[],
   regions: Regions | undefined,
   ring: StageFrame,

@@ -5,12 +5,12 @@ import type { Box } from '../layout/geometry.ts';
 import { stageViewOf } from '../use-stage.ts';
 import { nameBoxOf, type RegionBox } from './plan-boxes.ts';
 import { listRoundTrips, type RoundTrip } from './round-trips.ts';
-import { type Loss, lossOf } from './shown-region.ts';
+import { lossOf, type RegionLossStatus } from './shown-region.ts';
 
 /** The text on and between the regions' boxes, as plain data. */
 export interface RegionMarks {
   /** For each region in order, whether all its servers are destroyed or down, or null. */
-  readonly losses: readonly (Loss | null)[];
+  readonly losses: readonly (RegionLossStatus | null)[];
   /** The servers of lost regions. They show no role, since their region's box reports the loss. */
   readonly lostServers: readonly NodeId[];
   readonly trips: readonly RoundTrip[];

@@ -1,19 +1,19 @@
 import { findDestroyedRegion } from '../../narration/text.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { Outline } from '../partitions/boundaries.ts';
+import type { ZoneOutline } from '../partitions/boundaries.ts';
 import type { StageView } from '../stage-view.ts';
 import type { RegionBox } from './plan-boxes.ts';
 
 /** A region's box as it is drawn now. */
 export interface ShownRegion extends RegionBox {
-  readonly outline: Outline;
+  readonly outline: ZoneOutline;
   /** The index of the region's side of the partition, or -1 if it has only clients, and they reach no server. */
   readonly side: number;
   readonly isCutOff: boolean;
 }
 
 /** Why a region has no running server. */
-export type Loss = 'destroyed' | 'down';
+export type RegionLossStatus = 'destroyed' | 'down';
 
 /**
  * Returns how a region was lost, or null if it was not. The crash of a region's only server does not count as losing
@@ -23,7 +23,7 @@ export const lossOf = (
   { servers }: RegionBox,
   { nodes }: StageView,
   scenario: Scenario,
-): Loss | null => {
+): RegionLossStatus | null => {
   const own = servers.map((id) => nodes.get(id));
   if (own.length > 0 && own.every((node) => node?.isDestroyed))
     return own.length > 1 || findDestroyedRegion(scenario, servers) ? 'destroyed' : null;

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { Cuts, Members } from '../../narration/cluster.ts';
+import type { ClusterMembers, Cuts } from '../../narration/cluster.ts';
 import { isIdleOnSlide } from '../../session/lecture/slides.ts';
 import { authoredScript } from '../../session/network/create-partition.ts';
 import { homeServers } from '../../session/network/home-servers.ts';
@@ -20,7 +20,7 @@ import type { SideStatus } from '../stage-view.ts';
 import { stageViewOf, useStageView } from '../use-stage.ts';
 import { useStable } from './use-stable.ts';
 
-const NOBODY: Members = { servers: [], clients: [] };
+const NOBODY: ClusterMembers = { servers: [], clients: [] };
 const NO_CUTS: Cuts = new Set();
 const NO_SIDE_STATUSES: readonly SideStatus[] = [];
 const NO_CLIENTS: Scenario['clients'] = [];
@@ -55,7 +55,7 @@ export const useGridColumns = (): number | null =>
  * Returns the parts of the scenario that decide the nodes' positions. They exclude the user's own actions, so that
  * those move no node.
  */
-const usePlacing = (members: Members) => {
+const usePlacing = (members: ClusterMembers) => {
   const given = useSession(({ run }) => run?.scenario.positions) ?? NO_POSITIONS;
   const columns = useGridColumns();
   const positions = useMemo(

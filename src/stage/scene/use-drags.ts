@@ -19,7 +19,7 @@ import {
   withNodeAt,
 } from '../layout/layout.ts';
 import { sideOfSlice, sliceAlong } from '../partitions/slicing.ts';
-import type { Gesture } from '../pointer/gesture.ts';
+import type { StageDragState } from '../pointer/gesture.ts';
 import { useCamera } from '../pointer/use-camera.ts';
 import { useGestures } from '../pointer/use-gestures.ts';
 import type { RegionCode } from '../regions/region-code.ts';
@@ -120,7 +120,7 @@ export const useSeenLayout = (
     split,
     whole,
   }: Pick<Places, 'boxes' | 'frame' | 'plan' | 'split' | 'whole'>,
-  gesture: Gesture | null,
+  gesture: StageDragState | null,
 ): { readonly layout: StageLayout; readonly isCarried: boolean } => {
   const camera = useSession((state) => state.camera);
   const { size } = frame;

@@ -1,5 +1,10 @@
 import { useMemo } from 'react';
-import { type Cuts, connectedComponents, linksOf, type Members } from '../../narration/cluster.ts';
+import {
+  type ClusterMembers,
+  type Cuts,
+  connectedComponents,
+  linksOf,
+} from '../../narration/cluster.ts';
 import {
   cutsAfterPartition,
   parseServerNumbers,
@@ -11,7 +16,7 @@ import { underRules } from '../../sim/protocol/under-rules.ts';
 import type { NodeState } from '../../sim/run/record.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { sideOfSlice, sliceAlong } from '../partitions/slicing.ts';
-import type { Gesture } from '../pointer/gesture.ts';
+import type { StageDragState } from '../pointer/gesture.ts';
 import { type SideStatus, sideStatus } from '../stage-view.ts';
 import { stageViewOf } from '../use-stage.ts';
 import type { Cast } from './use-cast.ts';
@@ -21,7 +26,7 @@ import { useZoneFunctions } from './use-zone-functions.ts';
 /** Returns each side's availability if exactly these links were cut. */
 const sideStatusesWith = (
   state: SessionState,
-  members: Members,
+  members: ClusterMembers,
   cuts: Cuts,
 ): readonly SideStatus[] => {
   const view = stageViewOf(state);
@@ -46,7 +51,11 @@ const sideStatusesWith = (
  * Returns the line that the user is drawing, the links that it would cut, and the nodes that the line or the typed node
  * numbers would cut off.
  */
-const useDrawnSide = (members: Members, layout: StageLayout, gesture: Gesture | null) => {
+const useDrawnSide = (
+  members: ClusterMembers,
+  layout: StageLayout,
+  gesture: StageDragState | null,
+) => {
   const session = useContextSession();
   const { size } = layout;
   const line = gesture?.kind === 'slice' ? gesture.line : null;
@@ -73,7 +82,7 @@ const useDrawnSide = (members: Members, layout: StageLayout, gesture: Gesture | 
 export const usePreview = (
   { cuts, members, sideStatuses }: Pick<Cast, 'cuts' | 'members' | 'sideStatuses'>,
   layout: StageLayout,
-  gesture: Gesture | null,
+  gesture: StageDragState | null,
 ) => {
   const session = useContextSession();
   const { side, slice, stroke } = useDrawnSide(members, layout, gesture);

@@ -1,12 +1,12 @@
 /** Items that cost at least `cost`, and that are expensive to list. */
-export interface Family<Item> {
+export interface LazyCostGroup<Item> {
   readonly cost: number;
   readonly list: () => readonly Item[];
 }
 
 /** Yields items as a stable sort by cost would, but lists a family only when the search reaches its cost. */
 export function* cheapestFirst<Item extends { readonly cost: number }>(
-  families: readonly Family<Item>[],
+  families: readonly LazyCostGroup<Item>[],
 ): Generator<Item> {
   const waiting: { readonly item: Item; readonly order: number }[] = [];
   const sorted = [...families.entries()].sort(([, a], [, b]) => a.cost - b.cost);

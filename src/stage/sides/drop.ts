@@ -1,4 +1,4 @@
-import type { Destination } from '../../session/network/change-side.ts';
+import type { PartitionSideTarget } from '../../session/network/change-side.ts';
 import { type Box, distanceToBox, type Point } from '../layout/geometry.ts';
 import { type Both, gapBetween } from './areas.ts';
 
@@ -6,7 +6,11 @@ import { type Both, gapBetween } from './areas.ts';
 const GAP_REACH = 14;
 
 /** Returns the side of a partition on which a node is dropped, or `both` for a client on the gap. */
-export const destinationAt = (areas: Both<Box>, point: Point, isClient: boolean): Destination => {
+export const destinationAt = (
+  areas: Both<Box>,
+  point: Point,
+  isClient: boolean,
+): PartitionSideTarget => {
   if (isClient && distanceToBox(point, gapBetween(areas)) <= GAP_REACH) return 'both';
   return distanceToBox(point, areas[0]) <= distanceToBox(point, areas[1]) ? 0 : 1;
 };

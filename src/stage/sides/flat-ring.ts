@@ -3,7 +3,12 @@ import type { Box } from '../layout/geometry.ts';
 import { type NodeMetrics, nodeMetrics } from '../layout/node-metrics.ts';
 import { type Both, GAP, mapBoth, widthOf } from './areas.ts';
 import { headingHeight, reserveHeading } from './headings.ts';
-import { type Draft, outlineReach, type ServerSlot, type SidePlan } from './slots.ts';
+import {
+  outlineReach,
+  type PartitionLayoutCandidate,
+  type ServerSlot,
+  type SidePlan,
+} from './slots.ts';
 
 /**
  * The room that a side leaves for clients' cards: at its outer edge, next to the gap between the sides, and at its
@@ -94,7 +99,7 @@ const planSide = (
 };
 
 /** Lists the ways to draw the sides next to each other on a low stage, with roles above the discs and rows below them. */
-export const flatRings = (counts: Both<number>, stage: Box): readonly Draft[] =>
+export const flatRings = (counts: Both<number>, stage: Box): readonly PartitionLayoutCandidate[] =>
   DISCS.flatMap(([metrics, discCost]) =>
     WIDTHS.flatMap(({ bias, cost, least }) => {
       const share = (widthOf(stage) * (counts[0] + bias)) / (sum(counts) + 2 * bias);

@@ -6,7 +6,7 @@ import type { SideStatus } from '../stage-view.ts';
 import { WIDE_STAGE, widthOf } from './areas.ts';
 
 /** The room for the heading of one side of a partition: a line for its status, and lines for its quorums' counts. */
-export interface Heading {
+export interface SideHeadingBox {
   readonly status: Box;
   readonly counts: readonly [reserved: Box, ...spare: Box[]];
 }
@@ -27,7 +27,11 @@ export const headingHeight = (isOneLine: boolean): number =>
   INSET.y + STATUS_HEIGHT + (isOneLine ? 0 : COUNT_LINE.height);
 
 /** Reserves a heading at the top or the foot of a side. */
-export const reserveHeading = (area: Box, isAtFoot: boolean, isOneLine: boolean): Heading => {
+export const reserveHeading = (
+  area: Box,
+  isAtFoot: boolean,
+  isOneLine: boolean,
+): SideHeadingBox => {
   const top = isAtFoot ? area.bottom - headingHeight(isOneLine) : area.top + INSET.y;
   const bottom = top + STATUS_HEIGHT;
   const [left, end] = [area.left + INSET.x, area.right - INSET.x];
@@ -40,7 +44,11 @@ export const reserveHeading = (area: Box, isAtFoot: boolean, isOneLine: boolean)
 };
 
 /** Widens a heading and adds a line for a second quorum on its inner side, as far as the nodes leave room. */
-export const extendHeading = (heading: Heading, area: Box, taken: readonly Box[]): Heading => {
+export const extendHeading = (
+  heading: SideHeadingBox,
+  area: Box,
+  taken: readonly Box[],
+): SideHeadingBox => {
   const widen = (box: Box, others: readonly Box[]): Box => {
     const rest = { ...box, left: box.right, right: area.right - INSET.x };
     const ends = others
@@ -64,12 +72,12 @@ export const extendHeading = (heading: Heading, area: Box, taken: readonly Box[]
 
 /** Writes each side's status in its heading, in the largest type that suits both. */
 export const labelHeadings = (
-  headings: readonly Heading[],
+  headings: readonly SideHeadingBox[],
   sideStatuses: readonly SideStatus[],
 ): readonly ZoneLabel[] => {
   const fitsAt =
     (size: number) =>
-    ({ status }: Heading, side: number): boolean =>
+    ({ status }: SideHeadingBox, side: number): boolean =>
       textWidth(sideStatuses[side]?.sentence ?? '', size) <= widthOf(status);
   const [large, small] = STATUS_TYPES;
   const type = headings.every(fitsAt(large)) ? large : small;

@@ -1,8 +1,8 @@
 import {
+  type ClusterMembers,
   cachedLinks,
   connectedComponents,
   linkKey,
-  type Members,
 } from '../../narration/cluster.ts';
 import type { IndistinguishableRunOrigin } from '../../scenario/links/branch-tree.ts';
 import { indistinguishableRunBranchOf } from '../../session/branches/indistinguishable-run-branch.ts';
@@ -34,7 +34,7 @@ export const firstRunCutsOf = ({ run, tree }: SessionState): IndistinguishableRu
 export const placesWithCuts = (
   split: Splitter,
   run: Run,
-  members: Members,
+  members: ClusterMembers,
   links: readonly string[],
 ): StageLayout | null => {
   const cuts = new Set(

@@ -2,7 +2,7 @@ import { type Box, convexHull, isClearOf, type Point } from '../layout/geometry.
 import { type NodeMetrics, nodeMetrics } from '../layout/node-metrics.ts';
 import { partsAt, type RowSlot, rowSlotBox } from '../layout/row-slots.ts';
 import type { Both } from './areas.ts';
-import type { Heading } from './headings.ts';
+import type { SideHeadingBox } from './headings.ts';
 
 /** A slot for a server: the centre of its disc, and the room for its row of chips. */
 export interface ServerSlot {
@@ -14,7 +14,7 @@ export interface ServerSlot {
 /** The layout of one side of a partition: its rectangle, its heading and its servers' slots in clockwise order. */
 export interface SidePlan {
   readonly area: Box;
-  readonly heading: Heading;
+  readonly heading: SideHeadingBox;
   readonly slots: readonly ServerSlot[];
 }
 
@@ -22,7 +22,7 @@ export interface SidePlan {
  * A candidate layout for both sides of a partition. A clearer layout has a lower `cost`, and `build` is called only if
  * the cost lets it win.
  */
-export interface Draft {
+export interface PartitionLayoutCandidate {
   readonly metrics: NodeMetrics;
   readonly cost: number;
   readonly build: () => Both<SidePlan>;

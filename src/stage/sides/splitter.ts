@@ -1,9 +1,9 @@
 import {
+  type ClusterMembers,
   type Cuts,
   cachedLinks,
   connectedComponents,
   cutsOf,
-  type Members,
   membersOf,
   type NetworkComponent,
 } from '../../narration/cluster.ts';
@@ -18,7 +18,7 @@ const PAUSE_MILLIS = 50;
 
 /** Lays out a partition as two rectangles, or returns null if the servers keep their usual positions. */
 export type Splitter = (
-  members: Members,
+  members: ClusterMembers,
   cuts: Cuts,
   parts: readonly NetworkComponent[],
 ) => Split | null;

@@ -3,7 +3,7 @@ import { isLargeCluster } from '../../session/view/cluster-summary.ts';
 import { copiesAt, placeName, separates } from '../../session/view/columns.ts';
 import type { Copy, Holdings } from '../../sim/protocol/copies.ts';
 import { CHIP, MAX_ROW_WIDTH, MORE_WIDTH, TRAY_HEIGHT } from '../chips/chip-geometry.ts';
-import { type Row, rowsOf } from '../chips/rows.ts';
+import { type ChipRowLayout, rowsOf } from '../chips/rows.ts';
 import { boxAround, boxesOverlap, distanceToBox, insideBox } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { rowTopOf } from '../layout/row-slots.ts';
@@ -26,7 +26,10 @@ const tintFaults = ({ labels, summary: { columns, servers } }: StageView): reado
 };
 
 /** Returns how many of a server's copies its row neither draws nor counts, reading its logs entry by entry. */
-const uncountedCopies = ({ copies, logs = [] }: Holdings, { chips, stub }: Row): number => {
+const uncountedCopies = (
+  { copies, logs = [] }: Holdings,
+  { chips, stub }: ChipRowLayout,
+): number => {
   const entries = logs.flatMap(({ copyAt, length }) =>
     Array.from({ length }, (_, index) => copyAt(index + 1) ?? []).flat(),
   );
@@ -42,7 +45,7 @@ const uncountedCopies = ({ copies, logs = [] }: Holdings, { chips, stub }: Row):
 };
 
 /** Returns whether a row has a hole between its marks. */
-const isBroken = ({ chips, gapXs, stub }: Row): boolean =>
+const isBroken = ({ chips, gapXs, stub }: ChipRowLayout): boolean =>
   [
     ...chips.filter(({ isDisplaced }) => !isDisplaced),
     ...(stub ? [stub] : []),

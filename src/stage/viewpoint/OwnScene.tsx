@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import type { Viewpoint } from '../../session/state.ts';
+import type { RolePlayViewpoint } from '../../session/state.ts';
 import { useSession } from '../../session/store.ts';
 import { clamp } from '../../sim/data/arithmetic.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
@@ -103,7 +103,12 @@ const OwnServer = ({
  * Draws the server's input. A message is an arrow from its sender. A timer is an arrow from its label, which is placed
  * towards the middle of the stage.
  */
-const Input = ({ from, label, layout, server }: PartProps & NonNullable<Viewpoint['input']>) => {
+const Input = ({
+  from,
+  label,
+  layout,
+  server,
+}: PartProps & NonNullable<RolePlayViewpoint['input']>) => {
   const { metrics, points, size } = layout;
   const reach = metrics.radius + ARROW_GAP;
   const own = points.get(server) ?? ORIGIN;

@@ -3,7 +3,7 @@ import { summariseCluster } from '../../session/view/cluster-summary.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { type NodeAppearance, nodeAppearance } from '../appearance.ts';
-import { layoutRows, type Row } from '../chips/rows.ts';
+import { type ChipRowLayout, layoutRows } from '../chips/rows.ts';
 import { labelSpans } from '../layout/label-spans.ts';
 import type { StageLayout } from '../layout/layout.ts';
 
@@ -15,7 +15,7 @@ export const singleServerViewOf = (
   run: Run,
   server: NodeId,
   layout: StageLayout,
-): { readonly appearance: NodeAppearance; readonly row: Row | undefined } => {
+): { readonly appearance: NodeAppearance; readonly row: ChipRowLayout | undefined } => {
   const node = run.world.node(server);
   const appearance = nodeAppearance(
     node,

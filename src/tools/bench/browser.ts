@@ -1,8 +1,13 @@
 import { type Browser, chromium, type Page } from 'playwright';
-import { type Distribution, distributionOf } from '../../check/metrics/distribution.ts';
+import { distributionOf, type SampleStatistics } from '../../check/metrics/distribution.ts';
 import { serveFolder } from '../../cli/site/static-server.mjs';
 import { browserFlags, findBrowser } from '../tooling/browser.mjs';
-import { countPresented, type Placement, type Presented, START_MARK } from './presented-frames.ts';
+import {
+  countPresented,
+  type MessageMarkPlacement,
+  type Presented,
+  START_MARK,
+} from './presented-frames.ts';
 import { scriptPerFrame, type TraceEvent } from './trace.ts';
 
 /** Serves builds and opens a browser for the duration of `use`, which gets the URL of each build. */
@@ -76,7 +81,7 @@ export const traceScript = async <Found>(
   browser: Browser,
   page: Page,
   meanwhile: () => Promise<Found>,
-): Promise<{ readonly script: Distribution; readonly found: Found }> => {
+): Promise<{ readonly script: SampleStatistics; readonly found: Found }> => {
   const { found, traceEvents } = await traceWhile(browser, page, meanwhile);
   const script = distributionOf(scriptPerFrame(traceEvents));
   if (script === null) throw new Error('The page drew no frames while it was traced.');
@@ -89,9 +94,9 @@ export const tracePresented = async (
   page: Page,
   millis: number,
   script = 'null',
-  finish = async (): Promise<readonly Placement[]> => [],
+  finish = async (): Promise<readonly MessageMarkPlacement[]> => [],
 ): Promise<Presented> => {
-  const run = async (): Promise<readonly Placement[]> => {
+  const run = async (): Promise<readonly MessageMarkPlacement[]> => {
     await page.evaluate(`performance.mark('${START_MARK}'),
       Promise.all([new Promise((resolve) => setTimeout(resolve, ${millis})), ${script}])`);
     return finish();

@@ -1,25 +1,25 @@
 /** The unit of a figure. A rate is better when it is higher, and every other unit when it is lower. */
-export type Unit = 'per second' | 'ms' | 'bytes' | 'ratio' | 'count';
+export type BenchmarkUnit = 'per second' | 'ms' | 'bytes' | 'ratio' | 'count';
 
 /** One measured value, and its cell in the section's table. */
-export interface Figure {
+export interface BenchmarkFigure {
   readonly row: string;
   readonly column: string;
   readonly value: number;
-  readonly unit: Unit;
+  readonly unit: BenchmarkUnit;
 }
 
 /** A workload that is measured in one turn. */
 export interface BenchCase {
   readonly name: string;
-  readonly measure: () => readonly Figure[] | Promise<readonly Figure[]>;
+  readonly measure: () => readonly BenchmarkFigure[] | Promise<readonly BenchmarkFigure[]>;
 }
 
 /** The value and unit of each column in one row. */
-type Row = Readonly<Record<string, readonly [value: number, unit: Unit]>>;
+type Row = Readonly<Record<string, readonly [value: number, unit: BenchmarkUnit]>>;
 
 /** Returns the figures of one row. */
-export const figuresOf = (row: string, columns: Row): readonly Figure[] =>
+export const figuresOf = (row: string, columns: Row): readonly BenchmarkFigure[] =>
   Object.entries(columns).map(([column, [value, unit]]) => ({ row, column, value, unit }));
 
 /** Returns a case whose figures form one row with the case's name. */

@@ -2,7 +2,7 @@
 import type { Browser, Page } from 'playwright';
 import { slowCpu, traceWhile } from './browser.ts';
 import { countPresented, START_MARK } from './presented-frames.ts';
-import { type Figures, withPage } from './rounds.ts';
+import { type VisitMeasurements, withPage } from './rounds.ts';
 
 interface Click {
   readonly name: string;
@@ -60,23 +60,27 @@ const scriptOf = ({ millis, opens }: Click): string => `globalThis.figures = (as
   };
 })(), null`;
 
-const press = async (page: Page, click: Click): Promise<Figures> => {
+const press = async (page: Page, click: Click): Promise<VisitMeasurements> => {
   await page.locator(click.target).first().hover({ force: true });
   await page.evaluate(scriptOf(click));
   await page.waitForTimeout(HOVER_MILLIS);
   await page.mouse.down();
   await page.waitForTimeout(PRESS_MILLIS);
   await page.mouse.up();
-  return page.evaluate<Figures>('figures');
+  return page.evaluate<VisitMeasurements>('figures');
 };
 
 /** Returns the figures of each click, in one visit to a page. */
-export const measureClicks = (browser: Browser, url: string, slowdown: number): Promise<Figures> =>
+export const measureClicks = (
+  browser: Browser,
+  url: string,
+  slowdown: number,
+): Promise<VisitMeasurements> =>
   withPage(browser, url, async (page) => {
     await page.evaluate(OBSERVE);
     await slowCpu(page, slowdown);
-    const pressAll = async (): Promise<readonly Figures[]> => {
-      const timings: Figures[] = [];
+    const pressAll = async (): Promise<readonly VisitMeasurements[]> => {
+      const timings: VisitMeasurements[] = [];
       for (const click of CLICKS) timings.push(await press(page, click));
       return timings;
     };

@@ -2,9 +2,9 @@
 import type { Browser } from 'playwright';
 import { markdownTable } from '../../scenario/table.ts';
 import { slowCpu } from './browser.ts';
-import type { Site } from './first-load.ts';
+import type { BuiltSite } from './first-load.ts';
 import { measureScene, type PresentedOptions, scriptOf, withSlowdown } from './presented.ts';
-import { type Figures, measureInRounds, withPage } from './rounds.ts';
+import { measureInRounds, type VisitMeasurements, withPage } from './rounds.ts';
 
 /** Short machines with five servers and with three. */
 const MACHINES = ['raft-election', 'raft'] as const;
@@ -36,7 +36,7 @@ const measureNext = (
   url: string,
   before: readonly string[],
   slowdown: number,
-): Promise<Figures> =>
+): Promise<VisitMeasurements> =>
   withPage(browser, url, async (page) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.evaluate(scriptOf([...before, 1_000, '^Crash', 1_000]));
@@ -59,14 +59,14 @@ const measureNext = (
 
 /** Measures Play and Next in short machines, and prints a table for each case and site. */
 export const measureOpenCode = (
-  sites: readonly Site[],
+  sites: readonly BuiltSite[],
   { prefix, rounds, slowdown: given }: PresentedOptions,
   print: (table: string) => void,
 ): Promise<void> =>
   withSlowdown(sites, given, async (browser, urls, slowdown) => {
     const cases = MACHINES.flatMap((machine) => {
       const hash = `#/write?open=${machine}`;
-      const play = (url: string, before: readonly string[]): Promise<Figures> => {
+      const play = (url: string, before: readonly string[]): Promise<VisitMeasurements> => {
         const scene = {
           hash,
           before: [...before, 1_000],
@@ -75,7 +75,7 @@ export const measureOpenCode = (
         };
         return measureScene(browser, url, scene, slowdown);
       };
-      const next = (url: string, before: readonly string[]): Promise<Figures> =>
+      const next = (url: string, before: readonly string[]): Promise<VisitMeasurements> =>
         measureNext(browser, url + hash, before, slowdown);
       return [[`Play in ${machine}`, play] as const, [`Next in ${machine}`, next] as const];
     }).filter(([name]) => name.startsWith(prefix));

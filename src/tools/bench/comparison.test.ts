@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { Unit } from './case.ts';
+import type { BenchmarkUnit } from './case.ts';
 import { extractCommit, findCommit } from './commits.ts';
 import { findCounterpart } from './counterpart.ts';
 import { figureTable } from './figure-table.ts';
@@ -103,7 +103,7 @@ describe('measuring in turns', () => {
 });
 
 describe('the table of figures', () => {
-  const results = (name: string, unit: Unit, values: readonly number[]): Results => ({
+  const results = (name: string, unit: BenchmarkUnit, values: readonly number[]): Results => ({
     name,
     figures: values.map((value) => ({ row: 'idle', column: 'bare', value, unit })),
     failures: [],

@@ -1,5 +1,5 @@
 import type { Browser, Locator, Page } from 'playwright';
-import type { Distribution } from '../../check/metrics/distribution.ts';
+import type { SampleStatistics } from '../../check/metrics/distribution.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { type Micros, milliseconds, seconds } from '../../sim/data/time.ts';
@@ -12,7 +12,7 @@ import { countFrames, type FrameRate, openPage, traceScript, withBrowser } from 
 export interface DiagramCost extends FrameRate {
   readonly messages: number;
   /** Milliseconds of script per frame. */
-  readonly script: Distribution;
+  readonly script: SampleStatistics;
 }
 
 const messageCounts = [1_000, 10_000, 100_000] as const;

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright';
 import { openPage, withSites } from './browser.ts';
-import type { Site } from './first-load.ts';
+import type { BuiltSite } from './first-load.ts';
 import { TEN_WRITES } from './response.ts';
 import type { Results } from './turns.ts';
 
@@ -31,7 +31,7 @@ export const dragPlayhead = async (
 };
 
 /** Measures the main thread's CPU time in a first and a second drag through ten writes. The sites take turns. */
-export const measureDrag = async (sites: readonly Site[]): Promise<readonly Results[]> => {
+export const measureDrag = async (sites: readonly BuiltSite[]): Promise<readonly Results[]> => {
   const results = sites.map(({ name }): Results => ({ name, figures: [], failures: [] }));
   await withSites(
     sites.map(({ folder }) => folder),

@@ -1,5 +1,5 @@
 import type { Browser, Page } from 'playwright';
-import type { Distribution } from '../../check/metrics/distribution.ts';
+import type { SampleStatistics } from '../../check/metrics/distribution.ts';
 import { formatInteger } from '../../kit/presentation/words.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
@@ -70,7 +70,7 @@ export interface DrawingCost {
   /** The factor by which the CPU was slowed. */
   readonly slowdown: number;
   /** Milliseconds of script per frame. */
-  readonly script: Distribution;
+  readonly script: SampleStatistics;
 }
 
 const WARM_UP_MILLISECONDS = 2_000;

@@ -1,6 +1,6 @@
 import { formatInteger } from '../../kit/presentation/words.ts';
 import { markdownTable } from '../../scenario/table.ts';
-import type { Figure, Unit } from './case.ts';
+import type { BenchmarkFigure, BenchmarkUnit } from './case.ts';
 import type { Results } from './turns.ts';
 
 /** Smaller differences are never marked, because two processes differ by this much with the same code. */
@@ -12,7 +12,7 @@ const ABSENT = '–';
 const threeDigits = (value: number): string =>
   value < 100 ? value.toPrecision(3) : formatInteger(Number(value.toPrecision(3)));
 
-const formats: Readonly<Record<Unit, (value: number) => string>> = {
+const formats: Readonly<Record<BenchmarkUnit, (value: number) => string>> = {
   'per second': threeDigits,
   ms: (value) => (value < 1_000 ? `${threeDigits(value)} ms` : `${threeDigits(value / 1_000)} s`),
   bytes: (value) =>
@@ -23,12 +23,16 @@ const formats: Readonly<Record<Unit, (value: number) => string>> = {
 
 /** The best and the median turn of one figure. */
 interface Summary {
-  readonly unit: Unit;
+  readonly unit: BenchmarkUnit;
   readonly best: number;
   readonly median: number;
 }
 
-const summarize = (figures: readonly Figure[], row: string, column: string): Summary | null => {
+const summarize = (
+  figures: readonly BenchmarkFigure[],
+  row: string,
+  column: string,
+): Summary | null => {
   const turns = figures
     .filter((figure) => figure.row === row && figure.column === column)
     .sort((one, other) => (one.value - other.value) * (one.unit === 'per second' ? -1 : 1));

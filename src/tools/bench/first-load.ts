@@ -2,7 +2,7 @@ import { type Browser, errors } from 'playwright';
 import { openPage, withSites } from './browser.ts';
 
 /** An address, and the elements that a visitor to it waits for. */
-export interface Visit {
+export interface BenchmarkVisit {
   readonly name: string;
   readonly hash: string;
   readonly selector: string;
@@ -48,7 +48,7 @@ export const visits = {
     selector: all(...RUN, CAPTION, FIGURE),
   },
   course: { name: 'The course lists its items', hash: '#/course', selector: 'a[href*="?item="]' },
-} as const satisfies Readonly<Record<string, Visit>>;
+} as const satisfies Readonly<Record<string, BenchmarkVisit>>;
 
 /** The cost of a visit until the first frame that shows what the visitor waits for. */
 export interface Load {
@@ -69,7 +69,7 @@ const NETWORK = {
  * Returns a script that notes when the first frame with a matching element has been rendered. It is a
  * string because compiled functions need helpers that the page lacks.
  */
-const watchFor = ({ selector, clicks }: Visit): string => `
+const watchFor = ({ selector, clicks }: BenchmarkVisit): string => `
   performance.setResourceTimingBufferSize(10_000);
   globalThis.benchShown = new Promise((resolve) => {
     let label = ${JSON.stringify(clicks ?? null)};
@@ -96,7 +96,7 @@ export const listRequests = (untilMillis: number): string => `
 
 const TIMEOUT_MILLIS = 30_000;
 
-const visitOnce = async (browser: Browser, url: string, visit: Visit): Promise<Load> => {
+const visitOnce = async (browser: Browser, url: string, visit: BenchmarkVisit): Promise<Load> => {
   const page = await openPage(browser);
   try {
     const devtools = await page.context().newCDPSession(page);
@@ -120,7 +120,11 @@ const visitOnce = async (browser: Browser, url: string, visit: Visit): Promise<L
  * Visits a site with an empty cache on a throttled network. On an overloaded machine all throttled requests
  * can stall together, so a visit that times out is reported and repeated, at most twice.
  */
-export const measureLoad = async (browser: Browser, url: string, visit: Visit): Promise<Load> => {
+export const measureLoad = async (
+  browser: Browser,
+  url: string,
+  visit: BenchmarkVisit,
+): Promise<Load> => {
   for (let attempt = 1; ; attempt++) {
     try {
       return await visitOnce(browser, url, visit);
@@ -136,7 +140,7 @@ export const transferredBytes = ({ requests }: Load): number =>
   requests.reduce((sum, { bytes }) => sum + bytes, 0);
 
 /** A built site, and its name in a table. */
-export interface Site {
+export interface BuiltSite {
   readonly name: string;
   readonly folder: string;
 }
@@ -151,7 +155,9 @@ export interface LoadSeries {
 const TURNS = 5;
 
 /** Measures every visit to several sites in turns, so that a change in the machine's speed affects them alike. */
-export const measureFirstLoads = async (sites: readonly Site[]): Promise<readonly LoadSeries[]> => {
+export const measureFirstLoads = async (
+  sites: readonly BuiltSite[],
+): Promise<readonly LoadSeries[]> => {
   const series: LoadSeries[] = [];
   await withSites(
     sites.map(({ folder }) => folder),

@@ -1,5 +1,5 @@
 import type { Browser, Page } from 'playwright';
-import { type Distribution, distributionOf } from '../../check/metrics/distribution.ts';
+import { distributionOf, type SampleStatistics } from '../../check/metrics/distribution.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { draw, randomBelow, streamKey } from '../../sim/data/random.ts';
@@ -14,7 +14,7 @@ export interface HourPageTimes {
   /** From opening a link to the end of the run until that moment is displayed. */
   readonly arrivedInMilliseconds: number;
   /** From the press of a key until the page has drawn the moment, in milliseconds. */
-  readonly seek: Distribution;
+  readonly seek: SampleStatistics;
 }
 
 /** The page's times and memory for a one-hour run. */
@@ -66,7 +66,7 @@ const press = (key: string): string => `new Promise((resolve) => {
 /** With the whole hour visible, these keys move by six minutes, by 36 seconds, or to either end. */
 const keys = ['PageUp', 'PageDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End', 'PageUp'] as const;
 
-const measureSeeks = async (page: Page): Promise<Distribution> => {
+const measureSeeks = async (page: Page): Promise<SampleStatistics> => {
   const random = streamKey(3, 'keys');
   const times: number[] = [];
   for (let count = 0; count < SEEKS; count++) {

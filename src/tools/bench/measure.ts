@@ -1,4 +1,4 @@
-import type { BenchCase, Figure } from './case.ts';
+import type { BenchCase, BenchmarkFigure } from './case.ts';
 import type { NodeSection } from './sections.ts';
 
 /*
@@ -10,7 +10,7 @@ import type { NodeSection } from './sections.ts';
 /** The answer to the start of the process or to the name of a case. */
 export type Reply =
   | { readonly kind: 'cases'; readonly names: readonly string[] }
-  | { readonly kind: 'figures'; readonly figures: readonly Figure[] }
+  | { readonly kind: 'figures'; readonly figures: readonly BenchmarkFigure[] }
   | { readonly kind: 'failure'; readonly reason: string };
 
 /** Sections load on demand, so that an earlier commit which lacks a module can still run the others. */

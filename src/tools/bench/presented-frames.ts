@@ -10,7 +10,7 @@ const MIN_MOVE_PIXELS = 0.1;
 export const START_MARK = 'measurement';
 
 /** How one message's mark is placed from a time on. Without a transform, it is gone. */
-export interface Placement {
+export interface MessageMarkPlacement {
   readonly atMillis: number;
   readonly mark: number;
   readonly transform?: string;
@@ -31,7 +31,7 @@ export interface Presented {
 }
 
 /**
- * A script that logs each `Placement` in `placements`, with times from the start mark. It is a string because compiled
+ * A script that logs each `MessageMarkPlacement` in `placements`, with times from the start mark. It is a string because compiled
  * functions need helpers that the page lacks.
  */
 export const LOG_PLACEMENTS = `(() => {
@@ -67,7 +67,10 @@ export const LOG_PLACEMENTS = `(() => {
 const pointOf = (transform = ''): readonly number[] | null =>
   /^translate\((.+)px, ?(.+)px\)$/.exec(transform)?.slice(1).map(Number) ?? null;
 
-const pointAt = ({ animation, transform }: Placement, millis: number): readonly number[] | null => {
+const pointAt = (
+  { animation, transform }: MessageMarkPlacement,
+  millis: number,
+): readonly number[] | null => {
   if (animation === undefined) return pointOf(transform);
   const { durationMillis, keyframes, startMillis } = animation;
   const share = Math.max(0, Math.min(1, (millis - startMillis) / durationMillis));
@@ -83,7 +86,7 @@ const pointAt = ({ animation, transform }: Placement, millis: number): readonly 
 const countMovingFrames = (
   timesOf: (name: string) => readonly number[],
   frames: readonly number[],
-  log: readonly Placement[],
+  log: readonly MessageMarkPlacement[],
 ): number => {
   const after = (times: readonly number[], millis: number): number =>
     times.find((each) => each >= millis) ?? Number.POSITIVE_INFINITY;
@@ -92,7 +95,7 @@ const countMovingFrames = (
     ...each,
     shownMillis: after(activations, after(commits, each.atMillis)),
   }));
-  const placements = new Map<number, Placement>();
+  const placements = new Map<number, MessageMarkPlacement>();
   const points = new Map<number, readonly number[] | null>();
   return frames.filter((millis) => {
     for (; waiting[0] && waiting[0].shownMillis <= millis; waiting.shift())
@@ -113,7 +116,7 @@ const countMovingFrames = (
 export const countPresented = (
   events: readonly TraceEvent[],
   millis: number,
-  log: readonly Placement[] = [],
+  log: readonly MessageMarkPlacement[] = [],
 ): Presented => {
   const mark = events.findLast(({ name }) => name === START_MARK);
   if (mark === undefined) throw new Error('The trace lacks the mark of its start.');

@@ -2,9 +2,9 @@ import type { Browser } from 'playwright';
 import { markdownTable } from '../../scenario/table.ts';
 import { slowCpu, tracePresented, withSites } from './browser.ts';
 import { measureClicks } from './clicks.ts';
-import type { Site } from './first-load.ts';
-import { LOG_PLACEMENTS, type Placement } from './presented-frames.ts';
-import { type Figures, measureInRounds, withPage } from './rounds.ts';
+import type { BuiltSite } from './first-load.ts';
+import { LOG_PLACEMENTS, type MessageMarkPlacement } from './presented-frames.ts';
+import { measureInRounds, type VisitMeasurements, withPage } from './rounds.ts';
 
 /** A pattern of the label of a button or a menu's item to press, or milliseconds to wait. */
 type Step = string | number;
@@ -55,7 +55,7 @@ export const measureScene = (
   url: string,
   scene: Scene,
   slowdown: number,
-): Promise<Figures> =>
+): Promise<VisitMeasurements> =>
   withPage(browser, url + (scene.hash ?? FREE_PLAY), async (page) => {
     await page.evaluate(scriptOf(scene.before ?? []));
     await page.evaluate(LOG_PLACEMENTS);
@@ -76,7 +76,7 @@ export const measureScene = (
         busyShare =
           ((await readSeconds('TaskDuration')) - busyBefore) /
           ((await readSeconds('Timestamp')) - start);
-        return page.evaluate<Placement[]>('placements');
+        return page.evaluate<MessageMarkPlacement[]>('placements');
       },
     );
     return {
@@ -100,7 +100,7 @@ export interface PresentedOptions {
   /** Selects the cases whose name starts with it, such as `slowed election` or `unslowed`. */
   readonly prefix: string;
   /** A factor, or the site on which to calibrate one. */
-  readonly slowdown: number | Site;
+  readonly slowdown: number | BuiltSite;
   readonly rounds: number;
   /** The protocols whose clicks are timed. */
   readonly protocols: readonly string[];
@@ -108,7 +108,7 @@ export interface PresentedOptions {
 
 /** Serves the sites and opens a browser for the duration of `use`, which also gets the factor by which to slow the CPU. */
 export const withSlowdown = (
-  sites: readonly Site[],
+  sites: readonly BuiltSite[],
   given: PresentedOptions['slowdown'],
   use: (browser: Browser, urls: readonly string[], slowdown: number) => Promise<void>,
 ): Promise<void> =>
@@ -124,7 +124,7 @@ export const withSlowdown = (
 
 /** Measures what free play presents, and how soon a click is painted, and prints a table for each case. */
 export const measurePresented = (
-  sites: readonly Site[],
+  sites: readonly BuiltSite[],
   { prefix, protocols, rounds, slowdown: given }: PresentedOptions,
   print: (table: string) => void,
 ): Promise<void> =>

@@ -1,6 +1,6 @@
 import type { Browser } from 'playwright';
 import { openPage, traceWhile, withSites } from './browser.ts';
-import type { Site } from './first-load.ts';
+import type { BuiltSite } from './first-load.ts';
 import { countRendering, type RenderingCounts } from './trace.ts';
 import type { Results } from './turns.ts';
 
@@ -133,7 +133,9 @@ const COLUMNS = {
 } as const;
 
 /** Counts those scenes in each site. */
-export const measureRendering = async (sites: readonly Site[]): Promise<readonly Results[]> => {
+export const measureRendering = async (
+  sites: readonly BuiltSite[],
+): Promise<readonly Results[]> => {
   const results = sites.map(({ name }): Results => ({ name, figures: [], failures: [] }));
   await withSites(
     sites.map(({ folder }) => folder),

@@ -1,7 +1,7 @@
 import type { Browser, Locator, Page } from 'playwright';
 import { CPU_SLOWDOWNS, keepPaused, openPage, slowCpu, traceWhile, withSites } from './browser.ts';
-import type { Figure } from './case.ts';
-import type { Site } from './first-load.ts';
+import type { BenchmarkFigure } from './case.ts';
+import type { BuiltSite } from './first-load.ts';
 import { longestTaskMillis } from './trace.ts';
 import type { Results } from './turns.ts';
 
@@ -42,14 +42,14 @@ const measureProtocol = async (
   browser: Browser,
   url: string,
   row: string,
-): Promise<readonly Figure[]> => {
+): Promise<readonly BenchmarkFigure[]> => {
   const page = await openPage(browser);
   await page.goto(`${url}#/${row}/free-play?t=1`, { waitUntil: 'networkidle' });
   await keepPaused(page);
   const buttons = page.getByRole('toolbar', { name: 'Tools' }).getByRole('button');
   await page.waitForTimeout(SETTLE_MILLIS);
   await slowCpu(page, SLOWED);
-  const figures: Figure[] = [];
+  const figures: BenchmarkFigure[] = [];
   for (const [column, button] of Object.entries({
     Write: buttons.first(),
     Crash: buttons.filter({ hasText: /^Crash/ }),
@@ -59,7 +59,7 @@ const measureProtocol = async (
   return figures;
 };
 
-const measureResize = async (browser: Browser, url: string): Promise<Figure> => {
+const measureResize = async (browser: Browser, url: string): Promise<BenchmarkFigure> => {
   const page = await openPage(browser);
   await page.goto(url + TEN_WRITES, { waitUntil: 'networkidle' });
   await page.getByRole('button', { name: /^Setup/ }).press('Enter');
@@ -76,7 +76,7 @@ const measureResize = async (browser: Browser, url: string): Promise<Figure> => 
 };
 
 /** Measures the longest task after a page's first Write, and after the Crash that follows, and of a change of size. The sites take turns. */
-export const measureResponse = async (sites: readonly Site[]): Promise<readonly Results[]> => {
+export const measureResponse = async (sites: readonly BuiltSite[]): Promise<readonly Results[]> => {
   const results = sites.map(({ name }): Results => ({ name, figures: [], failures: [] }));
   await withSites(
     sites.map(({ folder }) => folder),

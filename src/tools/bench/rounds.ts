@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright';
 
 /** The results of one visit, by their names. */
-export type Figures = Readonly<Record<string, number>>;
+export type VisitMeasurements = Readonly<Record<string, number>>;
 
 /** Opens an address in a laptop's window, and lets it finish loading before `use`. */
 export const withPage = async <Found>(
@@ -29,9 +29,9 @@ const formatRounds = (values: readonly number[]): string => {
 export const measureInRounds = async (
   count: number,
   urls: readonly string[],
-  measure: (url: string) => Promise<Figures>,
+  measure: (url: string) => Promise<VisitMeasurements>,
 ): Promise<readonly string[][]> => {
-  const rounds: (readonly [string, Figures])[] = [];
+  const rounds: (readonly [string, VisitMeasurements])[] = [];
   for (let round = 0; round < count; round++)
     for (const url of round % 2 === 0 ? urls : urls.toReversed())
       rounds.push([url, await measure(url)]);

@@ -2,7 +2,7 @@ import type { Browser } from 'playwright';
 import { CPU_SLOWDOWNS, withSites } from './browser.ts';
 import { figuresOf } from './case.ts';
 import { hundredLinks } from './drawing.ts';
-import { measureLoad, type Site, transferredBytes } from './first-load.ts';
+import { type BuiltSite, measureLoad, transferredBytes } from './first-load.ts';
 import { measureHourMemory } from './hour-page.ts';
 import { measureNext, measurePlay } from './motion.ts';
 import type { Results } from './turns.ts';
@@ -60,7 +60,7 @@ const measureMemory = async (browser: Browser, { figures, url }: Entrant): Promi
 };
 
 /** Measures a story link's first drawing, the frame rates on a slow CPU and the hour's memory. The sites take turns. */
-export const measureStudent = async (sites: readonly Site[]): Promise<readonly Results[]> => {
+export const measureStudent = async (sites: readonly BuiltSite[]): Promise<readonly Results[]> => {
   let entrants: readonly Entrant[] = [];
   await withSites(
     sites.map(({ folder }) => folder),

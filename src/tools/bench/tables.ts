@@ -1,5 +1,5 @@
 import { availableParallelism, cpus } from 'node:os';
-import { type Distribution, distributionOf } from '../../check/metrics/distribution.ts';
+import { distributionOf, type SampleStatistics } from '../../check/metrics/distribution.ts';
 import { formatInteger } from '../../kit/presentation/words.ts';
 import { markdownTable } from '../../scenario/table.ts';
 import type { DiagramCost } from './diagram.ts';
@@ -41,7 +41,7 @@ export const hourTable = ({ arrayBytes, heapBytes, times }: HourPageCost): strin
   );
 };
 
-const milliseconds = ({ p50, p95, max }: Distribution): readonly string[] =>
+const milliseconds = ({ p50, p95, max }: SampleStatistics): readonly string[] =>
   [p50, p95, max].map((value) => `${twoDigits(value)} ms`);
 
 /** Formats the cost of drawing, with each frame rate also as a fraction of the first at that CPU speed. */

@@ -1,5 +1,5 @@
 import { fork } from 'node:child_process';
-import type { Figure } from './case.ts';
+import type { BenchmarkFigure } from './case.ts';
 import type { Reply } from './measure.ts';
 import type { NodeSection } from './sections.ts';
 
@@ -35,7 +35,7 @@ export const startMeasurer = (name: string, script: string, section: NodeSection
 /** One commit's figures from all turns of a section, and a sentence for each workload that it cannot run. */
 export interface Results {
   readonly name: string;
-  readonly figures: Figure[];
+  readonly figures: BenchmarkFigure[];
   readonly failures: string[];
 }
 

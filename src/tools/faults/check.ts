@@ -1,4 +1,4 @@
-import { type Fault, inFile } from './fault.ts';
+import { inFile, type PlantedFault } from './fault.ts';
 
 const linearizable = inFile(
   'src/check/linearizability/linearizable.ts',
@@ -31,7 +31,7 @@ const staleness = inFile('src/check/metrics/staleness.ts', 'src/check/metrics/st
 const availability = inFile('src/check/metrics/availability.ts', 'src/check/metrics/availability');
 const elections = inFile('src/check/metrics/elections.ts', 'src/check/metrics/elections');
 
-export const checkFaults: readonly Fault[] = [
+export const checkFaults: readonly PlantedFault[] = [
   linearizable(
     'the later of two violations is reported',
     'judgement.brokenAtMicros() < earliest.brokenAtMicros()',

@@ -15,7 +15,7 @@ export interface BrowserTest {
 }
 
 /** A mutation: a text replacement in one file, and the tests that must catch it. */
-export interface Fault {
+export interface PlantedFault {
   /** A short description of the bug. */
   readonly name: string;
   /** The path from the repository root. */
@@ -30,4 +30,10 @@ export interface Fault {
 /** Returns a factory for mutations of one file. */
 export const inFile =
   (file: string, ...tests: readonly string[]) =>
-  (name: string, find: string, replace: string): Fault => ({ name, file, find, replace, tests });
+  (name: string, find: string, replace: string): PlantedFault => ({
+    name,
+    file,
+    find,
+    replace,
+    tests,
+  });

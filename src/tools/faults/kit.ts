@@ -1,4 +1,4 @@
-import { type Fault, inFile } from './fault.ts';
+import { inFile, type PlantedFault } from './fault.ts';
 
 const durability = inFile(
   'src/kit/node/durability.ts',
@@ -48,7 +48,7 @@ const commits = inFile(
   'src/protocols/two-phase-commit/testing/properties',
 );
 
-export const kitFaults: readonly Fault[] = [
+export const kitFaults: readonly PlantedFault[] = [
   durability('a message leaves before its disk write', "return 'first';", "return 'later';"),
   interpreter(
     'a node makes a transition that its chart does not list',

@@ -1,5 +1,5 @@
 import { checkFaults } from './check.ts';
-import { type Fault, inFile } from './fault.ts';
+import { inFile, type PlantedFault } from './fault.ts';
 import { kitFaults } from './kit.ts';
 import { narrationFaults } from './narration.ts';
 import { regressionFaults } from './regressions.ts';
@@ -72,7 +72,7 @@ const downtime = inFile('src/session/history/downtime.ts', 'src/panels/inspect/a
 const replay = inFile('src/hunt/replay.ts', 'src/hunt/replay');
 
 /** Realistic mutations of the engine, the views, the kit and the checkers. */
-export const faults: readonly Fault[] = [
+export const faults: readonly PlantedFault[] = [
   run(
     'a checkpoint one event off when seeking',
     'const checkpoint = this.#past.checkpointBefore(goal);',

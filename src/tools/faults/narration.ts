@@ -1,4 +1,4 @@
-import { type Fault, inFile } from './fault.ts';
+import { inFile, type PlantedFault } from './fault.ts';
 
 const inNarration = (file: string, test: string) =>
   inFile(`src/narration/${file}.ts`, `src/narration/${test}.test`);
@@ -16,7 +16,7 @@ const pool = inFile('src/workers/pool.ts', 'src/workers/pool');
 const job = inFile('src/workers/job.ts', 'src/panels/common/use-job');
 
 /** Mutations of results, stops and replays, and of the workers that compute them. */
-export const narrationFaults: readonly Fault[] = [
+export const narrationFaults: readonly PlantedFault[] = [
   report('a lost, acknowledged update is green', "LOSS = { tone: 'bad'", "LOSS = { tone: 'good'"),
   result('an acknowledged write may be discarded', "reply === 'ok' ? 'damage' : null", 'null'),
   result('a write that only crashed servers hold is safe', "return 'at-risk'", 'return null'),

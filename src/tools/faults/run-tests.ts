@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { BROWSER_VARIABLE, findBrowser } from '../tooling/browser.mjs';
 import { tallyPlaywright, tallyVitest } from '../tooling/tally.mjs';
 import { TIER_VARIABLE } from '../tooling/tiers.mjs';
-import type { BrowserTest, Fault, SharedTest } from './fault.ts';
+import type { BrowserTest, PlantedFault, SharedTest } from './fault.ts';
 
 /** How a run of tests ended. Only a failed test catches a fault. */
 export type TestResult = 'passed' | 'failed' | 'the build fails' | 'its tests do not run';
@@ -96,7 +96,10 @@ const runBrowser = async (folder: string, tests: readonly BrowserTest[]): Promis
 };
 
 /** Runs the tests of some faults in a copy of the repository, up to the first that does not pass. */
-export const runTests = async (folder: string, faults: readonly Fault[]): Promise<TestResult> => {
+export const runTests = async (
+  folder: string,
+  faults: readonly PlantedFault[],
+): Promise<TestResult> => {
   const filters = faults.flatMap(({ tests }) => ('title' in tests ? [] : tests));
   const shared = faults.flatMap(({ tests }) => ('shared' in tests ? tests : []));
   const browser = faults.flatMap(({ tests }) => ('spec' in tests ? tests : []));

@@ -1,7 +1,7 @@
-import type { Fault } from './fault.ts';
+import type { PlantedFault } from './fault.ts';
 
 /** Bugs that would change a mark, a handout, a picture or an old link without any error. */
-export const teachingFaults: readonly Fault[] = [
+export const teachingFaults: readonly PlantedFault[] = [
   {
     name: 'a time that equals its limit fails',
     file: 'src/course/design/judge-design.ts',

@@ -11,7 +11,7 @@ import { GUARANTEED, isLiveness, targetNamed } from '../../hunt/target.ts';
 import type { RuleScenario } from '../../sim/protocol/parts/teaching.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { MUTANTS, type Mutant } from './mutants.ts';
+import { MUTANTS, type ReintroducedBug } from './mutants.ts';
 import { loadMutant } from './mutate.ts';
 
 /** A known defect that the search should find. */
@@ -88,7 +88,7 @@ const rulePlan = (
     : plan;
 };
 
-const mutantPlan = async (mutant: Mutant): Promise<HuntPlan> => {
+const mutantPlan = async (mutant: ReintroducedBug): Promise<HuntPlan> => {
   const loaded = await loadMutant(mutant);
   const protocol = mutant.violates === 'safety' ? withoutLiveness(loaded) : loaded;
   return planOf(protocol, playgroundOf(protocol), GUARANTEED);

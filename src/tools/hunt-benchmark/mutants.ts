@@ -1,5 +1,5 @@
 /** A past bug, reintroduced by overriding one constant in a protocol's source. */
-export interface Mutant {
+export interface ReintroducedBug {
   /** The protocol's ID, a slash, and a name for the bug. */
   readonly id: string;
   /** A `const` declared exactly once in the protocol's folder, in any file. */
@@ -10,13 +10,18 @@ export interface Mutant {
 }
 
 const mutant =
-  (violates: Mutant['violates']) =>
-  (id: string, constant: string, value: string): Mutant => ({ id, constant, value, violates });
+  (violates: ReintroducedBug['violates']) =>
+  (id: string, constant: string, value: string): ReintroducedBug => ({
+    id,
+    constant,
+    value,
+    violates,
+  });
 const safety = mutant('safety');
 const liveness = mutant('liveness');
 
 /** Past bugs that violate a checked property and that one constant can reintroduce. */
-export const MUTANTS: readonly Mutant[] = [
+export const MUTANTS: readonly ReintroducedBug[] = [
   safety('multi-paxos/deposed-leader-continues', 'isDeposed', 'false'),
   safety('multi-paxos/lease-outlives-configuration', 'coversConfiguration', 'true'),
   safety('multi-paxos/lease-read-before-recovery', 'hasRecovered', 'true'),

@@ -11,14 +11,16 @@ import {
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import type { Mutant } from './mutants.ts';
+import type { ReintroducedBug } from './mutants.ts';
 
 const SOURCES = fileURLToPath(new URL('../..', import.meta.url));
 
-const protocolIdOf = ({ id }: Mutant): string => id.slice(0, id.indexOf('/'));
+const protocolIdOf = ({ id }: ReintroducedBug): string => id.slice(0, id.indexOf('/'));
 
 /** Returns the file that a mutant changes and its new text. Throws unless it applies exactly once. */
-export const mutateSource = (mutant: Mutant): { readonly file: string; readonly text: string } => {
+export const mutateSource = (
+  mutant: ReintroducedBug,
+): { readonly file: string; readonly text: string } => {
   const folder = join('protocols', protocolIdOf(mutant));
   const declaration = new RegExp(`\\bconst ${mutant.constant}\\b`, 'g');
   const matches = readdirSync(join(SOURCES, folder), { recursive: true, encoding: 'utf8' })
@@ -40,7 +42,7 @@ export const mutateSource = (mutant: Mutant): { readonly file: string; readonly 
 };
 
 /** Loads a protocol with a past bug from a temporary copy of its folder. The engine is shared. */
-export const loadMutant = async (mutant: Mutant): Promise<Protocol> => {
+export const loadMutant = async (mutant: ReintroducedBug): Promise<Protocol> => {
   const id = protocolIdOf(mutant);
   const { file, text } = mutateSource(mutant);
   const cache = join(SOURCES, '..', '.cache');

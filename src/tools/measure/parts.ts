@@ -2,10 +2,10 @@
 export const PARTS = ['catalogue', 'counterexamples', 'pins'] as const;
 
 /** A kind of generated file. */
-export type Part = (typeof PARTS)[number];
+export type GeneratedFileKind = (typeof PARTS)[number];
 
 /** One part of one protocol, which a thread measures by itself. */
-export interface Task {
+export interface MeasureTask {
   readonly id: string;
-  readonly part: Part;
+  readonly part: GeneratedFileKind;
 }

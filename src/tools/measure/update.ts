@@ -10,7 +10,7 @@ import { generatedFolderOf } from '../tooling/generated.mjs';
 import { type Items, listChanges } from './changes.ts';
 import { measureCounterexamples } from './counterexamples.ts';
 import { formatJson } from './format-json.ts';
-import type { Part, Task } from './parts.ts';
+import type { GeneratedFileKind, MeasureTask } from './parts.ts';
 
 /** Measures a protocol, writes one part into its folder and returns a line for each change. */
 type Update = (protocol: Protocol, folder: string) => Promise<readonly string[]>;
@@ -61,7 +61,7 @@ const itemisePins = (
 ];
 
 /** The code that writes each part. */
-export const updates: Readonly<Record<Part, Update>> = {
+export const updates: Readonly<Record<GeneratedFileKind, Update>> = {
   catalogue: updateJson<CatalogueProtocol>({
     name: 'catalogue.json',
     measure: buildEntry,
@@ -92,7 +92,7 @@ export const updates: Readonly<Record<Part, Update>> = {
 };
 
 /** Rewrites one part of a built-in protocol and returns a line for each change. */
-export const updateFiles = async ({ id, part }: Task): Promise<readonly string[]> => {
+export const updateFiles = async ({ id, part }: MeasureTask): Promise<readonly string[]> => {
   const protocol = await loadProtocol(id);
   if (protocol === null) throw new Error(`There is no protocol ${id}.`);
   return updates[part](protocol, generatedFolderOf(id));

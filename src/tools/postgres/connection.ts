@@ -2,14 +2,14 @@ import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 
 /** The rows of a statement, and its SQLSTATE. */
-export interface Answer {
+export interface StatementResult {
   readonly rows: readonly string[];
   readonly state: string;
 }
 
 /** One `psql` process. Its statements run in order, and may wait for locks. */
 export interface Connection {
-  readonly query: (statement: string) => Promise<Answer>;
+  readonly query: (statement: string) => Promise<StatementResult>;
   readonly close: () => void;
 }
 

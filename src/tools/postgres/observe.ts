@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
 import { isAccess, type Schedule, type ScheduleStep } from '../../check/schedules/schedule.ts';
-import type { StepResult } from '../../scenario/schedules/play-schedule.ts';
+import type { ScheduleStepResult } from '../../scenario/schedules/play-schedule.ts';
 import { initialValuesOf } from '../../scenario/schedules/schedule-scenario.ts';
 import type { Connection } from './connection.ts';
 
@@ -75,7 +75,7 @@ export const observe = async (
   [observer, ...connections]: readonly [Connection, ...Connection[]],
   schedule: Schedule,
   level: string,
-): Promise<readonly StepResult[]> => {
+): Promise<readonly ScheduleStepResult[]> => {
   await observer.query(`create table if not exists ${TABLE} (key text primary key, value text)`);
   await observer.query(`delete from ${TABLE}`);
   for (const [key, value] of initialValuesOf(schedule))

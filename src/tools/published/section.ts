@@ -1,6 +1,6 @@
 import { pointOf, type SweepResult } from '../../compare/sweeps/run-sweep.ts';
 import { expandCombinations } from '../../compare/sweeps/sweep.ts';
-import type { LoadProtocol } from '../../compare/table/compared-protocol.ts';
+import type { OptionalProtocolLoader } from '../../compare/table/compared-protocol.ts';
 import { formatNumber } from '../../compare/table/format.ts';
 import { markdownTable } from '../../scenario/table.ts';
 import type { PublishedFigure, Sweep } from '../../sim/protocol/sweep.ts';
@@ -10,7 +10,7 @@ const heading = '## Reference values';
 /** Groups a sweep's reference values by protocol. */
 export const figuresBy = async (
   sweep: Sweep,
-  loadProtocol: LoadProtocol,
+  loadProtocol: OptionalProtocolLoader,
 ): Promise<ReadonlyMap<string, readonly PublishedFigure[]>> => {
   const { published = [] } = sweep;
   const points = published.length === 0 ? [] : await expandCombinations(sweep, loadProtocol);

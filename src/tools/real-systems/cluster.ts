@@ -11,7 +11,7 @@ export interface Status {
  * A real or simulated cluster that stores one key. A request goes to one server and follows no
  * redirect. Cuts never affect the client. Time is counted in the system's failure timeouts.
  */
-export interface Cluster {
+export interface ClusterUnderTest {
   readonly servers: readonly NodeId[];
   /** Returns null if the server does not answer. */
   readonly status: (server: NodeId) => Promise<Status | null>;

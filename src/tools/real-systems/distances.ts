@@ -11,7 +11,7 @@ import { withRealCluster } from './host/real-cluster.ts';
 import { startRelay } from './host/relay.ts';
 import { retry } from './host/shell.ts';
 import { etcdAt, moveLeader } from './programs/etcd.ts';
-import type { Host, Program } from './programs/program.ts';
+import type { RealSystemProgram, ServerHost } from './programs/program.ts';
 
 const WRITES = 31;
 const LEADERS = ['n3', 'n4'];
@@ -49,8 +49,8 @@ const timeModel = async (leader: NodeId): Promise<readonly number[]> => {
 
 /** Prints the write times of five etcd servers around the world beside the model's, for a client next to each of two leaders. */
 export const measureDistances = async (): Promise<void> => {
-  const hosts = new Map<NodeId, Host>();
-  const program: Program = {
+  const hosts = new Map<NodeId, ServerHost>();
+  const program: RealSystemProgram = {
     ...etcdAt(({ number }) => `http://${ROUTER}:${RELAY_PORTS + number}`),
     configure: (host, all) => {
       hosts.set(`n${host.number}`, host);

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import type { Cluster } from './cluster.ts';
+import type { ClusterUnderTest } from './cluster.ts';
 
 /** A healthy cluster that has replicated the value `first`. */
 interface Start {
@@ -13,7 +13,7 @@ interface Start {
 export interface Experiment {
   readonly id: string;
   readonly nodes?: number;
-  readonly observe: (cluster: Cluster, start: Start) => Promise<string>;
+  readonly observe: (cluster: ClusterUnderTest, start: Start) => Promise<string>;
 }
 
 /** How many timeouts pass before we conclude that a fault has caused no reaction. */
@@ -24,7 +24,7 @@ const POLL_TIMEOUTS = 0.5;
 
 /** Polls until the result is not null, or the time is up. */
 const waitFor = async <Value>(
-  cluster: Cluster,
+  cluster: ClusterUnderTest,
   timeouts: number,
   poll: () => Promise<Value | null>,
 ): Promise<Value | null> => {
@@ -37,7 +37,11 @@ const waitFor = async <Value>(
 };
 
 /** Waits until exactly one of the servers leads, and answers a read. */
-const waitForLeader = (cluster: Cluster, among = cluster.servers, timeouts = FAILOVER_TIMEOUTS) =>
+const waitForLeader = (
+  cluster: ClusterUnderTest,
+  among = cluster.servers,
+  timeouts = FAILOVER_TIMEOUTS,
+) =>
   waitFor(cluster, timeouts, async () => {
     const statuses = await Promise.all(among.map(cluster.status));
     const [leader, rival] = among.filter((_, index) => statuses[index]?.leads);
@@ -50,16 +54,19 @@ const waitForLeader = (cluster: Cluster, among = cluster.servers, timeouts = FAI
 const without = (servers: readonly NodeId[], server: NodeId): readonly NodeId[] =>
   servers.filter((each) => each !== server);
 
-const isolate = (cluster: Cluster, server: NodeId, from = without(cluster.servers, server)) =>
-  cluster.cut(from.flatMap((other) => [[server, other] as const, [other, server] as const]));
+const isolate = (
+  cluster: ClusterUnderTest,
+  server: NodeId,
+  from = without(cluster.servers, server),
+) => cluster.cut(from.flatMap((other) => [[server, other] as const, [other, server] as const]));
 
-const observeRequests = async (cluster: Cluster, server: NodeId): Promise<string> => {
+const observeRequests = async (cluster: ClusterUnderTest, server: NodeId): Promise<string> => {
   const reads = (await cluster.read(server)) !== null;
   const writes = await cluster.write(server, 'second');
   return `read ${reads ? 'succeeds' : 'fails'}, write ${writes ? 'succeeds' : 'fails'}`;
 };
 
-const observeLeader = async (cluster: Cluster, leader: NodeId): Promise<string> => {
+const observeLeader = async (cluster: ClusterUnderTest, leader: NodeId): Promise<string> => {
   const stepsDown = await waitFor(cluster, QUIET_TIMEOUTS, async () =>
     (await cluster.status(leader))?.leads === false ? true : null,
   );
@@ -67,7 +74,7 @@ const observeLeader = async (cluster: Cluster, leader: NodeId): Promise<string> 
 };
 
 const observeElection = async (
-  cluster: Cluster,
+  cluster: ClusterUnderTest,
   { epoch, leader }: Start,
   timeouts = QUIET_TIMEOUTS,
 ): Promise<string> => {
@@ -77,13 +84,16 @@ const observeElection = async (
   return now.leader === leader && now.epoch === epoch ? 'no election' : 'election';
 };
 
-const observeFailover = async (cluster: Cluster, among: readonly NodeId[]): Promise<string> => {
+const observeFailover = async (
+  cluster: ClusterUnderTest,
+  among: readonly NodeId[],
+): Promise<string> => {
   const next = await waitForLeader(cluster, among);
   if (next === null) return 'no failover';
   return `failover, value ${next.value === 'first' ? 'kept' : 'lost'}`;
 };
 
-const observeValue = async (cluster: Cluster): Promise<string> => {
+const observeValue = async (cluster: ClusterUnderTest): Promise<string> => {
   await cluster.sleep(QUIET_TIMEOUTS);
   const now = await waitForLeader(cluster);
   if (now === null) return 'no single leader';
@@ -204,7 +214,7 @@ export const sizeOf = ({ nodes = 3 }: Experiment): number => nodes;
 
 /** Writes a value to a new cluster, and returns an experiment's outcome. Trials take turns among the followers. */
 export const runExperiment = async (
-  cluster: Cluster,
+  cluster: ClusterUnderTest,
   { observe }: Experiment,
   trial: number,
 ): Promise<string> => {

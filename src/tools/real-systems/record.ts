@@ -7,7 +7,7 @@ import { startRouter } from './host/network.ts';
 import { withRealCluster } from './host/real-cluster.ts';
 import { findProgram } from './host/shell.ts';
 import { saveMeasurement } from './measurements.ts';
-import type { Program } from './programs/program.ts';
+import type { RealSystemProgram } from './programs/program.ts';
 import { parseSelection } from './selection.ts';
 
 const TRIALS = 3;
@@ -15,7 +15,7 @@ const FILE = fileURLToPath(new URL('generated/outcomes.json', import.meta.url));
 
 /** Records each experiment whose trials all finish, and returns whether every one did. */
 const record = async (
-  program: Program,
+  program: RealSystemProgram,
   programIndex: number,
   experiments: readonly Experiment[],
 ): Promise<boolean> => {

@@ -2,7 +2,7 @@ import { EXPERIMENTS, type Experiment } from './experiments.ts';
 import { etcd } from './programs/etcd.ts';
 import { mongodb } from './programs/mongodb.ts';
 import { postgresql } from './programs/postgresql.ts';
-import type { Program } from './programs/program.ts';
+import type { RealSystemProgram } from './programs/program.ts';
 import { redis } from './programs/redis.ts';
 import { zookeeper } from './programs/zookeeper.ts';
 
@@ -18,7 +18,7 @@ export const parseSelection = (
   names: readonly string[],
 ):
   | {
-      readonly programs: readonly Program[];
+      readonly programs: readonly RealSystemProgram[];
       readonly experiments: readonly Experiment[];
       readonly isDistances?: true;
     }

@@ -5,13 +5,13 @@ import { milliseconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { Cluster } from './cluster.ts';
+import type { ClusterUnderTest } from './cluster.ts';
 
 /** No preset's failure timeout is much longer. */
 const TIMEOUT_MICROS = milliseconds(300);
 
 /** Starts a scenario behind the same interface as a real cluster. */
-export const simulateCluster = (protocol: Protocol, scenario: Scenario): Cluster => {
+export const simulateCluster = (protocol: Protocol, scenario: Scenario): ClusterUnderTest => {
   const clientSettings = { ...scenario.clientSettings, attempts: 1 };
   const run = Run.start(protocol, { ...scenario, clientSettings }, { monitors: false });
   const request = (to: NodeId, operation: Operation): OperationRecord | undefined => {

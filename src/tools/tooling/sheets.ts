@@ -3,13 +3,13 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { parseSheet } from '../../course/sheets/parse-sheet.ts';
-import type { Sheet } from '../../course/sheets/sheet.ts';
+import type { RevisionSheet } from '../../course/sheets/sheet.ts';
 import { root } from './process.mjs';
 
 const folder = join(root, 'src', 'protocols');
 
 /** Reads the sheet of every built-in protocol that has one, by the protocol's ID. */
-export const readSheets = (onRead?: (file: string) => void): ReadonlyMap<string, Sheet> =>
+export const readSheets = (onRead?: (file: string) => void): ReadonlyMap<string, RevisionSheet> =>
   new Map(
     readdirSync(folder)
       .sort()

@@ -3,7 +3,7 @@ import { isRecord } from '../../../sim/data/type-guards.ts';
 import { excerpt } from '../../../text/characters.ts';
 
 /** A program's misbehaviour, in the form of the `error` of an answer. */
-export interface Fault {
+export interface ProgramMisbehaviour {
   readonly message: string;
   readonly line?: number;
   readonly syntax?: boolean;
@@ -29,7 +29,7 @@ export const describeRequest = (request: string): string => {
 };
 
 /** Describes an exit, with the line of the error output that most likely says why. */
-export const crashFault = (how: string, request: string, errors: string): Fault => {
+export const crashFault = (how: string, request: string, errors: string): ProgramMisbehaviour => {
   const lines = errors.split('\n').flatMap((line) => line.trim() || []);
   const last = lines.at(-1);
   const pythonLine = [...errors.matchAll(/^ *File "[^<"]+", line (\d+)/gm)].at(-1)?.[1];

@@ -5,7 +5,7 @@ import type { Grade } from '../../../labs/grading/result.ts';
 import type { LabSource } from '../../../labs/load.ts';
 import type { Submission } from '../../../labs/submission.ts';
 import { membersOf } from './faults.ts';
-import { type Relay, startRelay } from './relay.ts';
+import { type ProgramCopies, startRelay } from './relay.ts';
 import type { TimeLimits } from './runner.ts';
 
 /** The grade of a program, and what is needed to report it. */
@@ -44,7 +44,10 @@ export const fileOfCommand = (command: string): string =>
     .map((word) => word.replace(/^(["'])(.*)\1$/, '$2'))
     .findLast(isFile) ?? 'your program';
 
-const printedBy = (relay: Relay, exchanges: ReadonlyMap<string, string>): readonly string[] => {
+const printedBy = (
+  relay: ProgramCopies,
+  exchanges: ReadonlyMap<string, string>,
+): readonly string[] => {
   const output = [...exchanges].flatMap(([request, answer]) => {
     const [{ node }, { output: lines }] = [membersOf(request), membersOf(answer)];
     const { id, nowMs } = membersOf(JSON.stringify(node ?? {}));

@@ -6,7 +6,7 @@ import {
   STATUS,
 } from '../../../labs/external/mailbox.ts';
 import { SandboxError } from '../../../sandbox/errors.ts';
-import { type Fault, hiddenStateSentence, membersOf } from './faults.ts';
+import { hiddenStateSentence, membersOf, type ProgramMisbehaviour } from './faults.ts';
 import { DESCRIBE, Runner, TIME_LIMITS, type TimeLimits } from './runner.ts';
 
 /** A program's first requests are all repeated. After those, one in `SAMPLED` is. Both are prime, to avoid a run's rhythm. */
@@ -16,7 +16,7 @@ const SAMPLED = 31;
 /** Of the first requests, one in this many also goes to a second process, which has seen fewer. */
 const WITNESSED = 3;
 
-const lineOf = (answer: string | Fault): string =>
+const lineOf = (answer: string | ProgramMisbehaviour): string =>
   typeof answer === 'string' ? answer : JSON.stringify({ error: answer });
 
 const SIGNALS = ['SIGTERM', 'SIGHUP', 'SIGQUIT'] as const;
@@ -43,7 +43,7 @@ const repeater = (main: Runner, witness: Runner) => {
 };
 
 /** The running copies of a program. */
-export interface Relay {
+export interface ProgramCopies {
   readonly mailboxes: readonly Mailbox[];
   /** Resolves with the code that the program sends in its description, or with the empty string. */
   readonly source: () => Promise<string>;
@@ -62,7 +62,7 @@ export const startRelay = (
   command: string,
   threads: number,
   limits: TimeLimits = TIME_LIMITS,
-): Relay => {
+): ProgramCopies => {
   const slots = Array.from({ length: threads }, () => ({
     mailbox: createMailbox(),
     main: new Runner(command, limits),

@@ -3,7 +3,7 @@ import { strayOutput } from '../../../labs/external/program.ts';
 import { SandboxError } from '../../../sandbox/errors.ts';
 import { LIMITS } from '../../../sandbox/limits.ts';
 import { type Child, startChild } from './child.ts';
-import { crashFault, type Fault, hangSentence, membersOf } from './faults.ts';
+import { crashFault, hangSentence, membersOf, type ProgramMisbehaviour } from './faults.ts';
 
 /** The time that a program has for its first answer, which can include compiling, and for each later one. */
 export interface TimeLimits {
@@ -39,7 +39,7 @@ export class Runner {
   }
 
   /** Resolves with the answer to a request, or with what the program did instead. Rejects with a SandboxError if it hangs. */
-  async ask(request: string): Promise<string | Fault> {
+  async ask(request: string): Promise<string | ProgramMisbehaviour> {
     if (this.#isClosed) throw new SandboxError('Grading has ended.');
     const isNew = this.#child === null;
     this.#child ??= startChild(this.#command);
@@ -73,7 +73,11 @@ export class Runner {
     this.#child = null;
   }
 
-  async #nextLine(child: Child, request: string, limitMillis: number): Promise<string | Fault> {
+  async #nextLine(
+    child: Child,
+    request: string,
+    limitMillis: number,
+  ): Promise<string | ProgramMisbehaviour> {
     const event = await child.next(limitMillis);
     if (event.kind === 'line') return event.text;
     if (event.kind === 'exit') return crashFault(event.how, request, child.errors());
@@ -81,11 +85,11 @@ export class Runner {
   }
 
   /** A Python file's top-level `print` can run before the runtime can capture it, so that is tolerated. */
-  async #greet(child: Child): Promise<Fault | null> {
+  async #greet(child: Child): Promise<ProgramMisbehaviour | null> {
     const { startMillis, stepMillis } = this.#limits;
     const deadline = performance.now() + startMillis + stepMillis;
     child.write(DESCRIBE);
-    let stray: Fault | null = null;
+    let stray: ProgramMisbehaviour | null = null;
     while (performance.now() < deadline) {
       const line = await this.#nextLine(child, DESCRIBE, startMillis).catch((error: unknown) => {
         if (stray === null) throw error;
@@ -99,7 +103,7 @@ export class Runner {
     return stray;
   }
 
-  async #exchange(child: Child, request: string): Promise<string | Fault> {
+  async #exchange(child: Child, request: string): Promise<string | ProgramMisbehaviour> {
     const early = child.takeLine();
     if (early !== undefined) return { message: strayOutput(early) };
     child.write(request);

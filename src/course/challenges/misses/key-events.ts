@@ -11,7 +11,7 @@ import { findLateMove, isRepair } from './late-move.ts';
 import { describeReply } from './results.ts';
 
 /** One line of the account of a lost attempt. */
-export interface KeyEvent {
+export interface LostAttemptEvent {
   /** The index of its event in the run. */
   readonly index: number;
   readonly atMicros: Micros;
@@ -129,20 +129,20 @@ const listSteps = (game: Game, records: readonly EventRecord[]): readonly Step[]
   return steps;
 };
 
-const describeStep = ({ others, record, text }: Step): KeyEvent => ({
+const describeStep = ({ others, record, text }: Step): LostAttemptEvent => ({
   index: record.index,
   atMicros: record.atMicros,
   text: `${record.node} ${text}.${others.length > 0 ? ` Likewise ${formatList(others)}.` : ''}`,
 });
 
-const inOrder = (events: readonly KeyEvent[]): readonly KeyEvent[] =>
+const inOrder = (events: readonly LostAttemptEvent[]): readonly LostAttemptEvent[] =>
   events.toSorted((one, other) => one.index - other.index);
 
 /** Tells an attempt in a few lines: the latest actions with their timing, and the servers' steps that bear on the goal. */
-export const listKeyEvents = (game: Game): readonly KeyEvent[] => {
+export const listKeyEvents = (game: Game): readonly LostAttemptEvent[] => {
   const { run, startEvent } = game;
   const records = [...run.records.between(startEvent, run.eventCount)];
-  const actions: KeyEvent[] = [];
+  const actions: LostAttemptEvent[] = [];
   for (const record of records.toReversed()) {
     if (record.kind !== 'intervention' || actions.length === MAX_ACTIONS) continue;
     const text = describeAction(run, record, records);

@@ -1,9 +1,9 @@
 import { hashOf } from '../../../sim/run/fingerprint.ts';
 import type { Paper } from '../paper.ts';
-import type { Question } from '../questions.ts';
+import type { PaperQuestion } from '../questions.ts';
 
 /** Responses are stored by position and by an option's text, so only the prose of a question is left out. */
-const contentOf = (question: Question): unknown =>
+const contentOf = (question: PaperQuestion): unknown =>
   question.kind === 'choice'
     ? question.options.map(({ isCorrect, text }) => [text, isCorrect])
     : [

@@ -2,7 +2,7 @@ import { draw, pick, split, streamKey } from '../../../sim/data/random.ts';
 import { WORLD_REGIONS, type WorldRegion } from '../../../sim/scenario/world-regions.ts';
 import { isSoak } from '../../../sim/testing/soak.ts';
 import { DESIGN_OPTIONS, modesOfDesign } from '../design-options.ts';
-import type { Design, DesignProtocol } from '../problem.ts';
+import type { DesignProtocol, LearnerDesign } from '../problem.ts';
 
 /** Most servers stand near the users, where designs differ most. */
 const REGIONS = [
@@ -17,7 +17,7 @@ const REGIONS = [
 const SIZES = [2, 3, 3, 3, 4, 4, 5, 5, 6, 7];
 
 /** Draws a design of a protocol, with any of its offered modes. */
-export const drawDesign = (protocol: DesignProtocol, seed: number): Design => {
+export const drawDesign = (protocol: DesignProtocol, seed: number): LearnerDesign => {
   const key = streamKey(seed, protocol);
   const random = (index: number): number => split(draw(key, 0), index);
   const servers = Array.from({ length: pick(random(0), SIZES) }, (_, index) =>

@@ -9,13 +9,13 @@ import { loadCaptions } from '../../../narration/index.ts';
 import { withLeaderIn } from '../../../narration/setup.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { buildDesign } from '../build-design.ts';
-import type { Design, Problem } from '../problem.ts';
+import type { DesignProblem, LearnerDesign } from '../problem.ts';
 
 /** Runs every failure of a design, with its usual seed or another. */
 export const runFailures = async (
   protocol: Protocol,
-  problem: Pick<Problem, 'users'>,
-  design: Design,
+  problem: Pick<DesignProblem, 'users'>,
+  design: LearnerDesign,
   scope: FailureScope,
   seed?: number,
 ): Promise<readonly FailureRow[]> => {

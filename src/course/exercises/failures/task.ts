@@ -5,7 +5,7 @@ import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { InvariantError } from '../../../sim/scenario/errors.ts';
 import { parseStories } from '../../../story/parse-story.ts';
-import type { AnswerProof, Attempt, Exercise, ExerciseTable } from '../exercise.ts';
+import type { AnswerProof, Exercise, ExerciseAttempt, ExerciseTable } from '../exercise.ts';
 import { numeric } from '../generator.ts';
 
 /** A run with some choices left to the student, who must make it fail. */
@@ -77,7 +77,7 @@ export const createTask = async (task: FailureTask): Promise<Exercise> => {
   };
   const fails = (chosen: readonly number[]): boolean =>
     findProblem(chosen) === null && findFailureMillis(protocol, goal, proofOf(chosen)) !== null;
-  const play = (chosen: readonly number[]): Attempt => {
+  const play = (chosen: readonly number[]): ExerciseAttempt => {
     const whole = proofOf(chosen);
     const failureMillis =
       findProblem(chosen) === null ? findFailureMillis(protocol, goal, whole) : null;

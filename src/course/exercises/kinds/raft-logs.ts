@@ -3,7 +3,7 @@ import { type Random, serverNames, upTo } from '../generator.ts';
 import { runProof, sentMessages } from '../proof.ts';
 
 /** A server and the term of each entry in its log. */
-export interface Server {
+export interface RaftLogServer {
   readonly id: string;
   readonly log: readonly number[];
 }
@@ -15,16 +15,16 @@ export const NEXT_TERM = 6;
 export const MAJORITY = 3;
 
 /** Positive if the first log is more up to date than the second (§5.4.1). */
-export const compareLogs = (a: Server['log'], b: Server['log']): number =>
+export const compareLogs = (a: RaftLogServer['log'], b: RaftLogServer['log']): number =>
   (a.at(-1) ?? 0) - (b.at(-1) ?? 0) || a.length - b.length;
 
 /** Counts the leading entries that two logs share. */
-export const commonLength = (a: Server['log'], b: Server['log']): number =>
+export const commonLength = (a: RaftLogServer['log'], b: RaftLogServer['log']): number =>
   [...a, Number.NaN].findIndex((term, index) => term !== b[index]);
 
 /** Draws logs that Raft can reach: in each term an eligible leader appends entries and replicates some. */
-export const drawLogs = (random: Random): readonly Server[] => {
-  let servers: readonly Server[] = serverNames(5).map((id) => ({ id, log: [1] }));
+export const drawLogs = (random: Random): readonly RaftLogServer[] => {
+  let servers: readonly RaftLogServer[] = serverNames(5).map((id) => ({ id, log: [1] }));
   for (const term of upTo(NEXT_TERM - 1)) {
     const leader = random.pick(
       servers.filter(
@@ -45,7 +45,7 @@ export const drawLogs = (random: Random): readonly Server[] => {
 };
 
 /** Shows logs as in the Raft paper. */
-export const logTable = (servers: readonly Server[]): ExerciseTable => {
+export const logTable = (servers: readonly RaftLogServer[]): ExerciseTable => {
   const indexes = upTo(Math.max(...servers.map(({ log }) => log.length)));
   return {
     caption: 'The term of each log entry',
@@ -57,7 +57,7 @@ export const logTable = (servers: readonly Server[]): ExerciseTable => {
   };
 };
 
-const diskSetting = ({ id, log }: Server): string => {
+const diskSetting = ({ id, log }: RaftLogServer): string => {
   const entries = log.map((term, index) => ({
     term,
     operation: { kind: 'put', key: 'x', value: `${index + 1}/${term}` },
@@ -70,7 +70,11 @@ export const ELECTED_MILLIS = 32;
 export const REPAIRED_MILLIS = 300;
 
 /** Runs an election with one candidate. */
-export const campaign = async (servers: readonly Server[], candidate: Server, atMillis: number) => {
+export const campaign = async (
+  servers: readonly RaftLogServer[],
+  candidate: RaftLogServer,
+  atMillis: number,
+) => {
   const proof: AnswerProof = {
     atMillis,
     story: `on raft

@@ -11,7 +11,7 @@ import { formatRegion } from '../../../sim/scenario/regions.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import {
   listedPlacement,
-  type Placement,
+  type RegionPlacement,
   roundTripMicros,
   WORLD_REGIONS,
   type WorldRegion,
@@ -26,7 +26,7 @@ import { loadSlideRun } from './slide-run.ts';
 /** The world's regions with their nodes, and the round trips from one of them. */
 export interface MapFigure {
   readonly kind: 'map';
-  readonly placement: Placement;
+  readonly placement: RegionPlacement;
   readonly leader: NodeId | undefined;
   /** The region from which the round trips are measured. */
   readonly origin: WorldRegion;
@@ -89,10 +89,10 @@ const readPlacement = (text: string): Source => {
 const findRegion = (typed: string): WorldRegion | undefined =>
   findName(typed.normalize('NFD'), WORLD_REGIONS);
 
-const nodesIn = (placement: Placement, region: WorldRegion | undefined): readonly NodeId[] =>
+const nodesIn = (placement: RegionPlacement, region: WorldRegion | undefined): readonly NodeId[] =>
   Object.keys(placement).filter((id) => placement[id] === region);
 
-const readLeader = (typed: string, placement: Placement): NodeId => {
+const readLeader = (typed: string, placement: RegionPlacement): NodeId => {
   const servers = Object.keys(placement).filter(isServerId);
   const leader = findName(typed, servers) ?? nodesIn(placement, findRegion(typed)).find(isServerId);
   if (leader !== undefined) return leader;

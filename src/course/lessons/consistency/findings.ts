@@ -1,6 +1,6 @@
 import { sessionEdges } from '../../../check/consistency/session-edges.ts';
 import { judgeHistory, type Verdicts } from '../../../check/judge.ts';
-import type { OrderEdge, Violation } from '../../../check/verdict.ts';
+import type { CheckerViolation, OrderEdge } from '../../../check/verdict.ts';
 import { type Bar, describeBar, historyOf } from './timeline.ts';
 
 const MODELS = [
@@ -17,7 +17,7 @@ const MODELS = [
 export type ModelId = (typeof MODELS)[number][0];
 
 /** A checker's verdict, with the evidence to draw on the timeline. */
-export interface Finding {
+export interface ConsistencyFinding {
   readonly model: ModelId;
   readonly title: string;
   /** Null if the checker cannot judge the whole history. */
@@ -30,10 +30,10 @@ export interface Finding {
   readonly edges: readonly OrderEdge[];
 }
 
-type Evidence = Pick<Finding, 'holds' | 'explanation'> & Partial<Finding>;
+type Evidence = Pick<ConsistencyFinding, 'holds' | 'explanation'> & Partial<ConsistencyFinding>;
 
 /** The checker picks the earliest linearization points, which often coincide. This spreads them out. */
-const spreadPoints = (order: readonly Bar[]): Finding['order'] =>
+const spreadPoints = (order: readonly Bar[]): ConsistencyFinding['order'] =>
   order.map((bar, index) => {
     const earliest = Math.max(...order.slice(0, index + 1).map(({ start }) => start));
     const latest = Math.min(...order.slice(index).map(({ end }) => end));
@@ -42,7 +42,7 @@ const spreadPoints = (order: readonly Bar[]): Finding['order'] =>
 
 /** A minimal conflict often omits the writes that its reads saw, but the drawing needs them. */
 const withSources = (
-  { operations, tried }: Violation,
+  { operations, tried }: CheckerViolation,
   bars: readonly Bar[],
 ): readonly OrderEdge[] => [
   ...tried.filter(({ because }) => because !== 'reads-from'),
@@ -143,7 +143,7 @@ const explain = (model: ModelId, bars: readonly Bar[], verdicts: Verdicts): Evid
 };
 
 /** Judges a timeline against three models from strong to weak, and the session guarantees alone and together. */
-export const judgeTimeline = (bars: readonly Bar[]): readonly Finding[] => {
+export const judgeTimeline = (bars: readonly Bar[]): readonly ConsistencyFinding[] => {
   const { verdicts } = judgeHistory(historyOf(bars));
   return MODELS.map(([model, title]) => ({
     model,

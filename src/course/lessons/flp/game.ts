@@ -14,12 +14,12 @@ import {
   voteOf,
 } from './configuration.ts';
 import {
-  type Delivery,
+  type FlpDelivery,
+  type FlpGamePosition,
   MAX_ROUNDS,
   MAX_SEARCH_STATES,
-  type Mark,
-  type Position,
   type ServerView,
+  type ValencyVerdict,
 } from './position.ts';
 
 const STEPS_PER_ROUND = 2;
@@ -102,7 +102,7 @@ const createMarker = (model: Model) => {
     const paths = [...witnesses.keys()]
       .sort()
       .map((value) => ({ value, moves: witnesses.get(value)?.flatMap(deliveredBy) ?? [] }));
-    const mark: Mark = kind === 'univalent' ? `${paths[0]?.value}-valent` : kind;
+    const mark: ValencyVerdict = kind === 'univalent' ? `${paths[0]?.value}-valent` : kind;
     return { mark, decision, states, paths };
   };
 };
@@ -128,13 +128,13 @@ const analyse = (
   model: Model,
   markOf: ReturnType<typeof createMarker>,
   schedule: readonly string[],
-): Position => {
+): FlpGamePosition => {
   const { configuration, turns } = play(model, schedule);
   const { mark, decision, states, paths } = markOf(configuration);
   const locals = configuration.locals.map((local) => model.locals[local]);
   const steps = locals.map((local) => serverOf(local).conclusions.length);
   const rounds = Math.floor(Math.min(...steps) / STEPS_PER_ROUND);
-  const viewDelivery = (message: number): Delivery => {
+  const viewDelivery = (message: number): FlpDelivery => {
     const { from, to } = model.messageAt(message);
     const { round, step, type, value } = voteOf(model, message);
     return {
@@ -171,7 +171,9 @@ const analyse = (
  * Returns a function that plays a schedule on Ben-Or's algorithm without its coin, and marks the result and
  * every next move. Its calls share one model, because successive searches repeat most of their steps.
  */
-export const createAnalyser = async (): Promise<(schedule: readonly string[]) => Position> => {
+export const createAnalyser = async (): Promise<
+  (schedule: readonly string[]) => FlpGamePosition
+> => {
   const { protocol, scenario } = await compileStory(formatStory([]));
   const model = new Model(protocol, scenario);
   const markOf = createMarker(model);

@@ -6,10 +6,10 @@ export const GOAL_ROUNDS = 3;
 export const MAX_ROUNDS = 10;
 
 /** The model checker's verdict on a configuration. */
-export type Mark = 'bivalent' | `${string}-valent` | 'unknown';
+export type ValencyVerdict = 'bivalent' | `${string}-valent` | 'unknown';
 
 /** A message in flight, with the mark of the configuration that its delivery leads to. */
-export interface Delivery {
+export interface FlpDelivery {
   readonly id: string;
   readonly from: string;
   readonly to: string;
@@ -17,7 +17,7 @@ export interface Delivery {
   readonly label: string;
   /** Whether the receiver has yet to reach the message's step. */
   readonly isEarly: boolean;
-  readonly mark: Mark;
+  readonly mark: ValencyVerdict;
 }
 
 /** A server as the game shows it. */
@@ -30,13 +30,13 @@ export interface ServerView {
 }
 
 /** The game after some moves. */
-export interface Position {
+export interface FlpGamePosition {
   /** The IDs of the messages that the student chose. */
   readonly schedule: readonly string[];
   readonly servers: readonly ServerView[];
   /** Oldest first. Empty once the game is over. */
-  readonly deliveries: readonly Delivery[];
-  readonly mark: Mark;
+  readonly deliveries: readonly FlpDelivery[];
+  readonly mark: ValencyVerdict;
   readonly searchedStates: number;
   readonly decision: string | null;
   /** The rounds that every server has finished. */
@@ -53,11 +53,11 @@ export interface Position {
 
 /** The worker handler of the FLP game. */
 export type FlpApi = {
-  readonly analyseSchedule: (schedule: readonly string[]) => Promise<Position>;
+  readonly analyseSchedule: (schedule: readonly string[]) => Promise<FlpGamePosition>;
 };
 
 /** Returns the adversary's move: the oldest message whose delivery keeps both decisions possible. */
-export const adversaryMove = ({ deliveries }: Position): Delivery | undefined =>
+export const adversaryMove = ({ deliveries }: FlpGamePosition): FlpDelivery | undefined =>
   deliveries.find(({ mark }) => mark === 'bivalent');
 
 /** Explains a position's mark and the evidence for it. */
@@ -67,7 +67,7 @@ export const explainMark = ({
   rounds,
   searchedStates,
   witnesses,
-}: Position): string => {
+}: FlpGamePosition): string => {
   const states = `${searchedStates} ${searchedStates === 1 ? 'configuration' : 'configurations'}`;
   if (decision !== null) return `A server has decided ${decision}. Undo and try another order.`;
   if (mark === 'unknown') return `The search stopped after ${states} without a result.`;

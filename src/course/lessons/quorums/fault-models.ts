@@ -3,8 +3,8 @@ import {
   crashPaxos,
   deceiveBracha,
   partitionPaxos,
+  type QuorumTrial,
   silenceBracha,
-  type Trial,
 } from './trials.ts';
 
 /** The largest cluster on the sliders. */
@@ -21,7 +21,7 @@ export interface FaultModel {
   readonly explain: (n: number, f: number) => string;
   /** How the protocol in the runs chooses its quorums. */
   readonly note: string;
-  readonly trials: (n: number, f: number) => readonly Promise<Trial>[];
+  readonly trials: (n: number, f: number) => readonly Promise<QuorumTrial>[];
 }
 
 const overlapText = (n: number, f: number): string =>
@@ -66,21 +66,21 @@ export const faultModels = {
 } as const satisfies Record<string, FaultModel>;
 
 /** The student's choice of failure model, servers and faults. */
-export interface Cluster {
+export interface QuorumLessonCluster {
   readonly model: keyof typeof faultModels;
   readonly n: number;
   readonly f: number;
 }
 
 /** Brings n and f into the range that the model's protocol can run. */
-export const clampCluster = ({ model, n, f }: Cluster): Cluster => {
+export const clampCluster = ({ model, n, f }: QuorumLessonCluster): QuorumLessonCluster => {
   const { minServers, maxFaults } = faultModels[model];
   const servers = Math.max(n, minServers);
   return { model, n: servers, f: Math.min(f, maxFaults(servers)) };
 };
 
 /** Returns each server's part in the worst case, where the quorums are the first and the last n − f. */
-export const worstCase = ({ model, n, f }: Cluster) =>
+export const worstCase = ({ model, n, f }: QuorumLessonCluster) =>
   Array.from({ length: n }, (_, index) => {
     if (model === 'fail-stop') return index < f ? 'crashed' : 'correct';
     const firstLiar = Math.min(f, Math.floor((n - f) / 2));

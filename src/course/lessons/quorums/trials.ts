@@ -10,7 +10,7 @@ interface Check {
 }
 
 /** A run of n servers of which f are faulty. */
-export interface Trial {
+export interface QuorumTrial {
   readonly title: string;
   readonly story: string;
   readonly checks: readonly Check[];
@@ -33,7 +33,7 @@ const runTrial = async (
   title: string,
   lines: readonly (string | false)[],
   check: (run: Run) => readonly Check[],
-): Promise<Trial> => {
+): Promise<QuorumTrial> => {
   const story = [`# ${title}`, ...lines.filter(Boolean)].join('\n');
   const run = await runStory(story);
   const checks = check(run);
@@ -59,7 +59,7 @@ const allFinish = (run: Run, ids: readonly string[], field: string): boolean =>
   ids.every((id) => Boolean((run.world.node(id).state.context as Record<string, unknown>)[field]));
 
 /** Writes to a chain of n replicas, crashes f of them, and then reads and writes again. */
-export const crashChain = (n: number, f: number): Promise<Trial> =>
+export const crashChain = (n: number, f: number): Promise<QuorumTrial> =>
   runTrial(
     `Chain replication with ${f} of ${n} crashed`,
     [
@@ -77,7 +77,7 @@ export const crashChain = (n: number, f: number): Promise<Trial> =>
   );
 
 /** Crashes f of n Paxos servers and proposes a value. */
-export const crashPaxos = (n: number, f: number): Promise<Trial> =>
+export const crashPaxos = (n: number, f: number): Promise<QuorumTrial> =>
   runTrial(
     `Paxos with ${f} of ${n} crashed`,
     [
@@ -97,7 +97,7 @@ export const crashPaxos = (n: number, f: number): Promise<Trial> =>
   );
 
 /** Separates f of n Paxos servers from the rest, for 0 < f < n, and proposes a value on each side. */
-export const partitionPaxos = (n: number, f: number): Promise<Trial> =>
+export const partitionPaxos = (n: number, f: number): Promise<QuorumTrial> =>
   runTrial(
     `Paxos partitioned into ${n - f} and ${f}`,
     [
@@ -113,7 +113,7 @@ export const partitionPaxos = (n: number, f: number): Promise<Trial> =>
   );
 
 /** Broadcasts from a correct sender while f of n servers stay silent. */
-export const silenceBracha = (n: number, f: number): Promise<Trial> =>
+export const silenceBracha = (n: number, f: number): Promise<QuorumTrial> =>
   runTrial(
     `Bracha’s broadcast with ${f} of ${n} silent`,
     [
@@ -129,7 +129,7 @@ export const silenceBracha = (n: number, f: number): Promise<Trial> =>
   );
 
 /** Lets f > 0 of n servers, including the sender, lie to half of the correct servers. */
-export const deceiveBracha = (n: number, f: number): Promise<Trial> => {
+export const deceiveBracha = (n: number, f: number): Promise<QuorumTrial> => {
   const deceived = servers(Math.ceil((n + f) / 2) + 1, n);
   return runTrial(
     `Bracha’s broadcast with ${f} of ${n} equivocating`,
@@ -143,7 +143,8 @@ export const deceiveBracha = (n: number, f: number): Promise<Trial> => {
 };
 
 /** Returns whether a run had all the properties that were checked. */
-export const passes = ({ checks }: Trial): boolean => checks.every(({ holds }) => holds === true);
+export const passes = ({ checks }: QuorumTrial): boolean =>
+  checks.every(({ holds }) => holds === true);
 
 /** Measures how many crashes a Paxos cluster survives, and whether it survives the most even partition. */
 export const measureCluster = async (n: number) => {

@@ -6,7 +6,7 @@ import { latencyMillisOf } from '../replies.ts';
 const REGIONS = ['Europe', 'America', 'Asia'] as const;
 
 /** The number of replicas in each region. The first region has the leader. */
-export type Placement = readonly number[];
+export type ReplicasPerRegion = readonly number[];
 
 /** Placements of five replicas. */
 export const placements = [[5], [3, 2], [2, 3], [3, 1, 1], [2, 2, 1]] as const;
@@ -21,7 +21,7 @@ export interface RegionOutage {
 }
 
 /** Runs Raft once for the loss of each region that has replicas. */
-export const runOutages = (placement: Placement): Promise<readonly RegionOutage[]> => {
+export const runOutages = (placement: ReplicasPerRegion): Promise<readonly RegionOutage[]> => {
   const regionOfServer = placement.flatMap((count, index) =>
     Array.from({ length: count }, () => REGIONS[index]),
   );

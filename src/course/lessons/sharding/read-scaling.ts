@@ -12,7 +12,7 @@ export const workloads = [
   { label: 'Writes', operation: 'put', isSpread: false },
 ] as const;
 
-export type Workload = (typeof workloads)[number];
+export type ReadScalingWorkload = (typeof workloads)[number];
 
 /** The throughput of one cluster size. */
 export interface Throughput {
@@ -26,7 +26,7 @@ export const measureScaling = ({
   label,
   operation,
   isSpread,
-}: Workload): Promise<readonly Throughput[]> =>
+}: ReadScalingWorkload): Promise<readonly Throughput[]> =>
   Promise.all(
     CLUSTER_SIZES.map(async (servers) => {
       const clients = Array.from(

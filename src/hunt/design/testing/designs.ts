@@ -5,13 +5,17 @@ import { invariant } from '../../../sim/scenario/errors.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 
 /** A changed algorithm whose fate is known. */
-export interface Design {
+export interface KnownAlgorithmChange {
   readonly name: string;
   readonly protocol: string;
   readonly changes: Readonly<Record<string, string>>;
 }
 
-const design = (protocol: string, name: string, changes: Design['changes']): Design => ({
+const design = (
+  protocol: string,
+  name: string,
+  changes: KnownAlgorithmChange['changes'],
+): KnownAlgorithmChange => ({
   name,
   protocol,
   changes,
@@ -24,7 +28,7 @@ export const HALF_QUORUMS = design('paxos', 'half of the acceptors are a quorum'
 });
 
 /** Designs that can violate a requirement. */
-export const UNSAFE_DESIGNS: readonly Design[] = [
+export const UNSAFE_DESIGNS: readonly KnownAlgorithmChange[] = [
   design('paxos', 'a proposer adopts the first reported value', { 'better-report': 'false' }),
   design('paxos', 'a restart raises the accepted ballot to the promise', {
     'restart-accepted': '(promised, accepted.value)',
@@ -47,7 +51,7 @@ export const UNSAFE_DESIGNS: readonly Design[] = [
 ];
 
 /** Safe designs that stop answering where the original does not. */
-export const STUCK_DESIGNS: readonly Design[] = [
+export const STUCK_DESIGNS: readonly KnownAlgorithmChange[] = [
   design('raft', 'voters demand a longer log', {
     'outdated-log': '(lastLogTerm, lastLogIndex) <= last',
   }),
@@ -61,7 +65,7 @@ export const STUCK_DESIGNS: readonly Design[] = [
 ];
 
 /** Designs that are safe and tolerate as many crashes as the original. */
-export const HARMLESS_DESIGNS: readonly Design[] = [
+export const HARMLESS_DESIGNS: readonly KnownAlgorithmChange[] = [
   design('paxos', 'half of the acceptors suffice in phase 1', {
     'enough-promises': '|promises| >= acceptors / 2',
   }),
@@ -78,7 +82,7 @@ export const HARMLESS_DESIGNS: readonly Design[] = [
 ];
 
 /** Safe designs whose quorums intersect without being majorities, which breaks lemmas and costs availability. */
-export const FLEXIBLE_DESIGNS: readonly Design[] = [
+export const FLEXIBLE_DESIGNS: readonly KnownAlgorithmChange[] = [
   design('paxos', 'two acceptances follow promises from all but one', {
     'enough-promises': '|promises| >= acceptors - 1',
     'enough-acceptances': '|acceptedBy[n, v]| >= 2',
@@ -97,7 +101,10 @@ export const FLEXIBLE_DESIGNS: readonly Design[] = [
 export const loadDesign = async ({
   changes,
   protocol: id,
-}: Omit<Design, 'name'>): Promise<{ readonly protocol: Protocol; readonly scenario: Scenario }> => {
+}: Omit<KnownAlgorithmChange, 'name'>): Promise<{
+  readonly protocol: Protocol;
+  readonly scenario: Scenario;
+}> => {
   const protocol = await loadProtocol(id);
   invariant(protocol, `There is no protocol ${id}.`);
   return { protocol, scenario: { ...freePlayOf(protocol).scenario, changes } };

@@ -3,7 +3,7 @@ import { valueNames } from '../value-names.ts';
 import { spaceOfValues } from './values.ts';
 
 /** A request, a reply or a message between servers. `id` identifies a client's request. */
-export type Message<Inner extends object> =
+export type RegisterMessage<Inner extends object> =
   | { readonly type: 'put'; readonly id: number; readonly value: string }
   | { readonly type: 'get'; readonly id: number }
   | { readonly type: 'putOk'; readonly id: number }
@@ -19,8 +19,8 @@ export interface Servers<State, Inner extends object> {
     server: number,
     state: State,
     from: number,
-    message: Message<Inner>,
-    send: (to: number, message: Message<Inner>) => void,
+    message: RegisterMessage<Inner>,
+    send: (to: number, message: RegisterMessage<Inner>) => void,
   ) => State | null;
 }
 
@@ -32,7 +32,7 @@ interface Client {
 interface Envelope<Inner extends object> {
   readonly from: number;
   readonly to: number;
-  readonly message: Message<Inner>;
+  readonly message: RegisterMessage<Inner>;
 }
 
 /**

@@ -4,7 +4,7 @@ import { stateValueOf } from '../../../sim/machine/statechart.ts';
 import type { EventRecord, NodeState } from '../../../sim/run/record.ts';
 import { activePaths } from '../state-values.ts';
 import { createVisit, type Path, pathOfState, startsWith, type Visit } from '../visits.ts';
-import { formatVariable, type Report } from './reports.ts';
+import { formatVariable, type TraceReport } from './reports.ts';
 
 /** Returns the key of a state under which a path goes on, such as `on` or `always`. A state may have either name too. */
 const sectionOf = (path: Path): Path[number] | undefined =>
@@ -31,7 +31,10 @@ const withChangedReads = (visit: Visit, { after, before }: EventRecord): Visit =
 });
 
 /** Lists a step's visits in order. A part that was visited several times keeps the details of the last time. */
-export const listVisits = (reports: readonly Report[], record: EventRecord): readonly Visit[] => {
+export const listVisits = (
+  reports: readonly TraceReport[],
+  record: EventRecord,
+): readonly Visit[] => {
   const { after, before } = record;
   const visits = new Map<string, Visit>();
   const enabled = new Map<string, Visit>();

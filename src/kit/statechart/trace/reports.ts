@@ -11,7 +11,7 @@ const TRACE_NOTE = 'xstate.trace';
 const MAX_ITEMS = 6;
 
 /** One thing that happened in a traced step. */
-export interface Report {
+export interface TraceReport {
   readonly visit?: Visit;
   /** The guard, description and target of a transition that was taken. */
   readonly guard?: string;
@@ -36,20 +36,20 @@ export interface Reporter {
 }
 
 /** A note's data holds no lists, so the report is JSON. */
-const noteOptionsOf = (report: Report) => ({
+const noteOptionsOf = (report: TraceReport) => ({
   id: TRACE_NOTE,
   data: { report: JSON.stringify(report) },
 });
 
 /** Returns a report as an effect, for a step that has ended. */
-export const toNote = (report: Report): NoteEffect => ({
+export const toNote = (report: TraceReport): NoteEffect => ({
   kind: 'note',
   text: '',
   ...noteOptionsOf(report),
 });
 
 /** Adds a report to the effects of the running step. */
-export const sendReport = (node: Reporter, report: Report): void =>
+export const sendReport = (node: Reporter, report: TraceReport): void =>
   node.note('', noteOptionsOf(report));
 
 /** Formats a variable for `Visit.read`. */
@@ -83,13 +83,15 @@ const toVisit = (given: Visit): Visit =>
  * Reads the reports among a step's effects. Code in the sandbox can write any note, so each member is converted to its type.
  * @throws if a note is not a report at all
  */
-export const readReports = (effects: readonly AnyEffect[]): readonly Report[] =>
+export const readReports = (effects: readonly AnyEffect[]): readonly TraceReport[] =>
   effects.filter(isReport).map(({ data }) => {
-    const { enabled, statements, visit, ...words }: Report = JSON.parse(String(data?.['report']));
+    const { enabled, statements, visit, ...words }: TraceReport = JSON.parse(
+      String(data?.['report']),
+    );
     return {
       ...mapValues(words, (value) => (typeof value === 'boolean' ? value : String(value))),
       ...(visit && { visit: toVisit(visit) }),
       ...(enabled && { enabled: toVisit(enabled) }),
       ...(statements && { statements: statements.map(String) }),
-    } as Report; // `Trace` only tests the flags, and converts the words again
+    } as TraceReport; // `Trace` only tests the flags, and converts the words again
   });

@@ -2,7 +2,7 @@
 import { mapValues } from 'es-toolkit/object';
 import { compiledChartIn, WITH_MACHINE } from '../../../sim/machine/statechart.ts';
 import { splitEntry } from '../../node/handler-syntax.ts';
-import type { AnyDefinition, Entry, NodeContext, NodeTypes } from '../../node/types.ts';
+import type { AnyDefinition, HandlerEntry, NodeContext, NodeTypes } from '../../node/types.ts';
 import { createVisit, type Path, type Visit } from '../visits.ts';
 import { sendReport } from './reports.ts';
 import { tracedMachine } from './traced-machine.ts';
@@ -11,7 +11,7 @@ import { tracedMachine } from './traced-machine.ts';
 export const TRACED = Symbol('traced');
 
 const tracedEntry = (entry: unknown, kind: Visit['kind'], path: Path) => {
-  const [handler, targets] = splitEntry(entry as Entry<NodeTypes, never>);
+  const [handler, targets] = splitEntry(entry as HandlerEntry<NodeTypes, never>);
   const traced = (node: NodeContext<NodeTypes>, event: never): void => {
     sendReport(node, { visit: createVisit(kind, path) });
     handler(node, event);

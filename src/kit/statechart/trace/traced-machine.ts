@@ -4,12 +4,12 @@ import { mapValues } from 'es-toolkit/object';
 import { type AnyStateMachine, type AnyStateNodeConfig, createMachine } from 'xstate';
 import { actionNames, nameOf } from '../references.ts';
 import { createVisit, type Path, pathOfState } from '../visits.ts';
-import { type Report, type Reporter, sendReport } from './reports.ts';
+import { type Reporter, sendReport, type TraceReport } from './reports.ts';
 import { nameGuard, tracedGuard } from './traced-guard.ts';
 
 /** Returns an action that sends a report. As a guard, it is false. */
 const reporting =
-  (report: Report) =>
+  (report: TraceReport) =>
   ({ context }: { readonly context: { readonly node: Reporter } }): void =>
     sendReport(context.node, report);
 

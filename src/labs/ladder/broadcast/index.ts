@@ -9,7 +9,7 @@ import { formatTime } from '../../../kit/presentation/words.ts';
 import { returnsElement } from '../../../sim/clients/returned-elements.ts';
 import { allSucceed, atMostMessages } from '../../grading/requirements.ts';
 import { type GuestTypes, guestNode } from '../../guest/node.ts';
-import type { Lab, LabCheck, Requirement } from '../../lab.ts';
+import type { Lab, LabCheck, LabRequirement } from '../../lab.ts';
 import { serverAnswers } from '../progress/answered.ts';
 import { idsUpTo, repeatLines } from '../story-lines.ts';
 import { SURVIVORS_MICROS, survivorsConverge } from './properties.ts';
@@ -93,7 +93,7 @@ with nodes 3, c1 prefers n1, c2 prefers n1, c3 prefers n2, latency 10 ms, c1 c2 
 `;
 
 /** Stricter than the specification, which waits for every server to be up and connected. */
-const readsAreComplete: Requirement = ({ operations }) => {
+const readsAreComplete: LabRequirement = ({ operations }) => {
   for (const each of operations) {
     const { answeredBy, completedAtMicros: atMicros, completedByEvent, operation } = each;
     if (operation.kind !== 'get' || atMicros === null) continue;

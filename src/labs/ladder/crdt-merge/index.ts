@@ -10,18 +10,25 @@ import {
 import { formatCount } from '../../../kit/presentation/words.ts';
 import type { NodeSnapshot } from '../../../kit/protocol/invariant.ts';
 import type { NodeState } from '../../../sim/run/record.ts';
-import type { Lab, Requirement } from '../../lab.ts';
+import type { Lab, LabRequirement } from '../../lab.ts';
 import { type ServerProblem, serverInvariant } from '../server-invariant.ts';
 import { repeatLines } from '../story-lines.ts';
-import { countOf, itemsOf, type Replica, replicaText, serverWith, type Types } from './server.ts';
+import {
+  type CrdtReplica,
+  countOf,
+  itemsOf,
+  replicaText,
+  serverWith,
+  type Types,
+} from './server.ts';
 import { texts } from './task.ts';
 
-const replicaOf = ({ context }: NodeState): Replica => context as Replica;
+const replicaOf = ({ context }: NodeState): CrdtReplica => context as CrdtReplica;
 
 const wrongCount = ({
   id,
   state: { counter, updates },
-}: NodeSnapshot<Replica>): ServerProblem | null => {
+}: NodeSnapshot<CrdtReplica>): ServerProblem | null => {
   const up = updates.filter(({ amount }) => amount === 1).length;
   const down = updates.filter(({ amount }) => amount === -1).length;
   return countOf(counter) === up - down
@@ -35,7 +42,7 @@ const wrongCount = ({
 const wrongItem = ({
   id,
   state: { set, updates },
-}: NodeSnapshot<Replica>): ServerProblem | null => {
+}: NodeSnapshot<CrdtReplica>): ServerProblem | null => {
   const gone = new Set(updates.flatMap(({ removes = [] }) => removes));
   const due = updates.flatMap(({ adds, tag }) => (adds === undefined || gone.has(tag) ? [] : adds));
   const items = itemsOf(set);
@@ -54,7 +61,7 @@ const wrongItem = ({
       ];
 };
 
-const staysSmall: Requirement = ({ records }) => {
+const staysSmall: LabRequirement = ({ records }) => {
   for (const { after, atMicros, index, node } of records) {
     if (after === null || !node?.startsWith('n')) continue;
     const { added, removed } = replicaOf(after).set;
@@ -154,12 +161,12 @@ export const lab: Lab = {
       cluster: { sizes: { choices: [3, 5], minimum: 2, maximum: 9 } },
       replicas: { content: (state) => replicaText(replicaOf(state)) },
       invariants: [
-        serverInvariant<Replica>(
+        serverInvariant<CrdtReplica>(
           'counter-is-exact',
           'A server’s counter reflects each update that it has seen exactly once.',
           wrongCount,
         ),
-        serverInvariant<Replica>(
+        serverInvariant<CrdtReplica>(
           'set-is-exact',
           'A server’s set has the items with an addition that it has seen and that no removal observed.',
           wrongItem,

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { done, ms, type WithDefaults } from '../../../kit/internal.ts';
 import type { NodeBehaviour } from '../../../kit/node/types.ts';
-import type { Program } from '../../../sandbox/lab/program.ts';
+import type { SandboxedProgram } from '../../../sandbox/lab/program.ts';
 import { guestFunction } from '../../guest/functions.ts';
 
 const TOTALS = v.record(v.string(), v.pipe(v.number(), v.finite()));
@@ -15,7 +15,7 @@ type Counter = v.InferOutput<typeof COUNTER>;
 type ItemSet = v.InferOutput<typeof ITEM_SET>;
 
 /** A client's update. The list of these is the specification, which the student's code never sees. */
-export interface Update {
+export interface CrdtUpdate {
   readonly tag: string;
   readonly amount?: 1 | -1;
   readonly adds?: string;
@@ -24,12 +24,12 @@ export interface Update {
 }
 
 /** A server's two CRDTs, and the updates that they should reflect. */
-export type Replica = { counter: Counter; set: ItemSet; updates: readonly Update[] };
+export type CrdtReplica = { counter: Counter; set: ItemSet; updates: readonly CrdtUpdate[] };
 
 /** The types of a server that gossips its replica. */
 export type Types = WithDefaults<{
-  state: Replica;
-  message: { type: 'state' } & Replica;
+  state: CrdtReplica;
+  message: { type: 'state' } & CrdtReplica;
   timer: 'gossip';
 }>;
 
@@ -49,11 +49,11 @@ export const itemsOf = ({ added, removed }: ItemSet): readonly string[] => {
 };
 
 /** Describes a replica as the stage shows it: `2 {eggs, milk}`. */
-export const replicaText = ({ counter, set }: Pick<Replica, 'counter' | 'set'>): string =>
+export const replicaText = ({ counter, set }: Pick<CrdtReplica, 'counter' | 'set'>): string =>
   `${countOf(counter)} {${itemsOf(set).join(', ')}}`;
 
 /** Returns a server that applies updates locally, and leaves merging to the student's code. */
-export const serverWith = (program: Program): NodeBehaviour<Types> => {
+export const serverWith = (program: SandboxedProgram): NodeBehaviour<Types> => {
   const mergeCounter = guestFunction<[Counter, Counter], Counter>(program, 'mergeCounter', {
     schema: COUNTER,
     text: 'a Counter whose entries are numbers',

@@ -7,7 +7,7 @@ import type { EventRecord } from '../../../sim/run/record.ts';
 import { Calm } from './calm.ts';
 
 /** Something that a task promises by some time, and that has not happened yet. */
-export interface Obligation {
+export interface TaskObligation {
   /** Infinite while faults make it impossible. */
   readonly dueMicros: Micros;
   readonly nodes: readonly NodeId[];
@@ -21,7 +21,7 @@ export interface Obligation {
 export interface ObligationWatch {
   /** Processes an event, and counts what it fulfils. Returns whether the obligations may have changed. */
   readonly observe: (record: EventRecord) => boolean;
-  readonly open: () => readonly Obligation[];
+  readonly open: () => readonly TaskObligation[];
 }
 
 /** Returns a monitor that is violated by the first obligation that is still open when it is due. */
@@ -35,7 +35,7 @@ export const deadlineMonitor = (
   isAboutTime: true,
   boundMicros: () => boundMicros,
   watch(setup) {
-    let first: Obligation | undefined;
+    let first: TaskObligation | undefined;
     const tally = new Tally(property.cases ?? { noun: 'request' }, (nowMicros) =>
       first !== undefined && first.dueMicros < nowMicros
         ? { atMicros: first.dueMicros, sentence: first.missed, assumption: null }

@@ -1,7 +1,7 @@
 import { seconds } from '../../../kit/internal.ts';
 import { serverIds } from '../../../sim/world/nodes.ts';
 import { atMostMessages } from '../../grading/requirements.ts';
-import type { LabCheck, Requirement } from '../../lab.ts';
+import type { LabCheck, LabRequirement } from '../../lab.ts';
 import { readGuest } from '../guest-state.ts';
 import { describeTerms, leaderProblem } from './properties.ts';
 
@@ -104,7 +104,7 @@ with nodes 3
 
 /** Requires that the run ends with exactly one leader among the running servers that are not isolated. */
 const endsWithLeader =
-  (when: string): Requirement =>
+  (when: string): LabRequirement =>
   ({ nowMicros, scenario, world }) => {
     const servers = serverIds(scenario);
     const running = servers
@@ -122,7 +122,7 @@ const endsWithLeader =
   };
 
 /** Requires that no term begins after the first election's deadline. */
-const keepsLeader: Requirement = ({ records }) => {
+const keepsLeader: LabRequirement = ({ records }) => {
   for (const { after, atMicros, before, index, node } of records) {
     const term = readGuest(after)?.currentTerm;
     if (atMicros <= seconds(2) || term === readGuest(before)?.currentTerm) continue;

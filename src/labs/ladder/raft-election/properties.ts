@@ -16,7 +16,7 @@ import {
 } from '../../../kit/internal.ts';
 import { formatCount, formatDuration } from '../../../kit/presentation/words.ts';
 import { type GuestState, readGuest } from '../guest-state.ts';
-import { deadlineMonitor, type Obligation } from '../progress/deadline-monitor.ts';
+import { deadlineMonitor, type TaskObligation } from '../progress/deadline-monitor.ts';
 
 /** A server's term and role, after one of them has changed. */
 interface Standing {
@@ -181,7 +181,7 @@ export const electionLiveness = (id: string): Monitor =>
     const states = new Map<NodeId, GuestState>();
     let hasLeader = false;
     /** Set if a leader steps down after the deadline. */
-    let lost: Obligation | null = null;
+    let lost: TaskObligation | null = null;
     const situation = () => {
       const { majority, sinceMicros } = calm;
       const isWhole = majority.length === nodes.length;

@@ -1,7 +1,7 @@
 import { ms } from '../../../kit/internal.ts';
 import type { Message } from '../../../protocols/raft/algorithm/messages.ts';
 import { allSucceed } from '../../grading/requirements.ts';
-import type { LabCheck, Requirement } from '../../lab.ts';
+import type { LabCheck, LabRequirement } from '../../lab.ts';
 import { idsUpTo, repeatLines } from '../story-lines.ts';
 import { followsRules } from './rules.ts';
 
@@ -143,7 +143,7 @@ ${repeatLines(5, (index) => `${500 * index + 400} ms heal, isolate leader`)}
 
 /** Requires that a voter's last answer to a candidate, if there is one, is the expected one. */
 const answers =
-  (voter: string, candidate: string, isGranted: boolean, although: string): Requirement =>
+  (voter: string, candidate: string, isGranted: boolean, although: string): LabRequirement =>
   ({ records }) => {
     const last = [...records].findLast(
       (record) =>

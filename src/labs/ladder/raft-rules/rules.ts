@@ -5,7 +5,7 @@ import type { Message } from '../../../protocols/raft/algorithm/messages.ts';
 import { matchIndexOf } from '../../../protocols/raft/algorithm/server.ts';
 import type { Raft } from '../../../protocols/raft/algorithm/state.ts';
 import type { EventRecord } from '../../../sim/run/record.ts';
-import type { Requirement } from '../../lab.ts';
+import type { LabRequirement } from '../../lab.ts';
 
 type State = ServerState<Raft>;
 type VoteRequest = Extract<Message, { type: 'requestVote' }>;
@@ -68,7 +68,7 @@ const deviationIn = (record: EventRecord): string | null => {
 };
 
 /** Requires that every vote and commit in a run is the one that Raft's rules give. */
-export const followsRules: Requirement = ({ records }) => {
+export const followsRules: LabRequirement = ({ records }) => {
   for (const record of records) {
     const sentence = deviationIn(record);
     if (sentence !== null) return { sentence, atMicros: record.atMicros, atEvent: record.index };

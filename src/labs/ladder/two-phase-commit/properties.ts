@@ -13,7 +13,7 @@ import {
   stableFacts,
   violation,
 } from '../../../kit/internal.ts';
-import type { Requirement } from '../../lab.ts';
+import type { LabRequirement } from '../../lab.ts';
 import { type GuestState, readGuest } from '../guest-state.ts';
 import { deadlineMonitor } from '../progress/deadline-monitor.ts';
 import { COORDINATOR, type CommitOutcome, type Message } from './coordinator.ts';
@@ -149,7 +149,7 @@ const termination = (property: Property): Monitor =>
   });
 
 /** Requires that each participant votes as `canCommit` says, and has finished each transaction at the end. */
-export const finishesAsAsked: Requirement = ({ nowMicros, records, world }) => {
+export const finishesAsAsked: LabRequirement = ({ nowMicros, records, world }) => {
   const all = [...records];
   const sent = all.flatMap((record) => record.sent);
   for (const record of all) {

@@ -1,7 +1,7 @@
 import type { NodeContext, RequestDelivered } from '../../../kit/internal.ts';
 import { splitEntry } from '../../../kit/node/handler-syntax.ts';
-import type { NodeBehaviour, Targets } from '../../../kit/node/types.ts';
-import type { Program } from '../../../sandbox/lab/program.ts';
+import type { NodeBehaviour, TargetStates } from '../../../kit/node/types.ts';
+import type { SandboxedProgram } from '../../../sandbox/lab/program.ts';
 import { type GuestTypes, guestNode } from '../../guest/node.ts';
 import { contentsOf } from '../../python/tags.ts';
 import { type GuestState, requiringFields } from '../guest-state.ts';
@@ -14,7 +14,7 @@ import {
 
 type Node = NodeContext<GuestTypes>;
 type Handler = (node: never, event: never) => void;
-type Handlers = Readonly<Record<string, Handler | readonly [Handler, Targets<string>]>>;
+type Handlers = Readonly<Record<string, Handler | readonly [Handler, TargetStates<string>]>>;
 
 const redirect = (node: Node, { message }: RequestDelivered): void =>
   node.redirect(message.request, [COORDINATOR]);
@@ -37,7 +37,7 @@ const dispatching = (participant: Handlers, types = Object.keys(participant)): H
  * Returns servers of which n1 is the coordinator and the others are a program's participants.
  * @throws CodeError if the program's definition is missing or malformed
  */
-export const withCoordinator = (program: Program): NodeBehaviour<GuestTypes> => {
+export const withCoordinator = (program: SandboxedProgram): NodeBehaviour<GuestTypes> => {
   const guest = requiringFields(guestNode(program), { outcomes: {} });
   const durable = guest.durable as readonly string[]; // a program can only give a list
   const shared = guest.inEveryState as Handlers;

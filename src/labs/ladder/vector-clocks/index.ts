@@ -11,7 +11,7 @@ import {
 import type { NodeSnapshot } from '../../../kit/protocol/invariant.ts';
 import type { NodeState } from '../../../sim/run/record.ts';
 import { serverIds } from '../../../sim/world/nodes.ts';
-import type { Lab, Requirement } from '../../lab.ts';
+import type { Lab, LabRequirement } from '../../lab.ts';
 import { type ServerProblem, serverInvariant } from '../server-invariant.ts';
 import { repeatLines } from '../story-lines.ts';
 import { clockText, type Post, serverWith, type Types } from './server.ts';
@@ -41,7 +41,7 @@ const disorderAt = ({ id, state }: NodeSnapshot<State>): ServerProblem | null =>
   return null;
 };
 
-const nothingWaits: Requirement = ({ records, scenario, world }) => {
+const nothingWaits: LabRequirement = ({ records, scenario, world }) => {
   for (const id of serverIds(scenario)) {
     const { clock, waiting } = stateOf(world.node(id).state);
     const [post] = waiting;

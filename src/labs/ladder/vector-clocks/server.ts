@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { done, ms, type NodeContext, type WithDefaults } from '../../../kit/internal.ts';
 import type { NodeBehaviour } from '../../../kit/node/types.ts';
-import type { Program } from '../../../sandbox/lab/program.ts';
+import type { SandboxedProgram } from '../../../sandbox/lab/program.ts';
 import { guestFunction } from '../../guest/functions.ts';
 
 type Clock = Readonly<Record<string, number>>;
@@ -34,7 +34,7 @@ const heldBy = ({ readonlyState: { delivered, waiting } }: NodeContext<Types>): 
 ];
 
 /** Returns a server that disseminates messages reliably, and leaves their order to the student's code. */
-export const serverWith = (program: Program): NodeBehaviour<Types> => {
+export const serverWith = (program: SandboxedProgram): NodeBehaviour<Types> => {
   type Arguments = [clock: Clock, timestamp: Clock, sender: string];
   const canDeliver = guestFunction<Arguments, boolean>(program, 'canDeliver', {
     schema: v.boolean(),

@@ -1,7 +1,7 @@
 import { SandboxError } from '../../../sandbox/errors.ts';
 
 /** CPython as WebAssembly, and its standard library. Both are from the package `pyodide`. */
-export interface Assets {
+export interface PythonAssets {
   readonly interpreter: Uint8Array;
   readonly library: Uint8Array;
 }
@@ -34,7 +34,7 @@ const keep = async (urls: readonly URL[], files: readonly Uint8Array[]): Promise
       await cache.put(url, new Response(files[index]?.slice()));
 };
 
-const fromSite = async (): Promise<Assets> => {
+const fromSite = async (): Promise<PythonAssets> => {
   const urls = [
     new URL('pyodide/pyodide.asm.wasm', import.meta.url),
     new URL('pyodide/python_stdlib.zip', import.meta.url),
@@ -45,7 +45,7 @@ const fromSite = async (): Promise<Assets> => {
 };
 
 /** An installed package has these files in its site. A checkout and an autograder take them from `pyodide`. */
-const fromPackage = (): Assets => {
+const fromPackage = (): PythonAssets => {
   const { existsSync, readdirSync, readFileSync } = process.getBuiltinModule('node:fs');
   const { resolve } = process.getBuiltinModule('node:module').createRequire(import.meta.url);
   const site = resolve('quorate/package.json').replace(/package\.json$/, 'dist/assets/');
@@ -61,5 +61,5 @@ const fromPackage = (): Assets => {
  * Reads the interpreter's files: from the site in a browser, and from the installed package in Node.
  * @throws SandboxError
  */
-export const loadAssets = async (): Promise<Assets> =>
+export const loadAssets = async (): Promise<PythonAssets> =>
   import.meta.url.startsWith('file:') ? fromPackage() : fromSite();

@@ -41,7 +41,7 @@ const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
 /** CPython in WebAssembly. Every call starts from a snapshot, so nothing outlives it. */
-export interface Interpreter {
+export interface PythonInterpreter {
   /** Runs a file from the state after start-up. Returns the state that it leaves, or an answer with an error. */
   readonly load: (source: string, undoesGlobals?: boolean) => Snapshot | string;
   /** Answers a request from a loaded file's state. */
@@ -58,7 +58,7 @@ const interruptionOf = (error: unknown, fuel: number): string => {
 };
 
 /** Starts CPython, which takes a few seconds. It pauses between its stages, so that a page can draw. */
-export const startInterpreter = async (): Promise<Interpreter> => {
+export const startInterpreter = async (): Promise<PythonInterpreter> => {
   const assets = await loadAssets();
   const module = await WebAssembly.compile(instrument(assets.interpreter));
   const system = createSystem(

@@ -2,7 +2,7 @@ import { type AnyNode, parse } from 'acorn';
 import { full } from 'acorn-walk';
 
 /** A program with one small change. */
-export interface Mutant {
+export interface LabMutant {
   /** The line and the change, as in `12: a < b → a <= b`. It is unique among a program's mutants. */
   readonly id: string;
   readonly source: string;
@@ -87,13 +87,13 @@ const shorten = (code: string): string => {
 };
 
 /** Returns every mutant of a JavaScript module, in the order of the text. */
-export const mutantsOf = (source: string): readonly Mutant[] => {
+export const mutantsOf = (source: string): readonly LabMutant[] => {
   const text: TextOf = ({ end, start }) => source.slice(start, end);
   const changes: Change[] = [];
   full(parse(source, { ecmaVersion: 2023, sourceType: 'module' }), (node) => {
     changes.push(...changesOf(node as AnyNode, text), ...resetsOf(node as AnyNode, text));
   });
-  const mutants = new Map<string, Mutant>();
+  const mutants = new Map<string, LabMutant>();
   for (const [node, replacement] of changes.toSorted(([one], [other]) => one.start - other.start)) {
     const before = source.slice(0, node.start);
     let id = `${before.split('\n').length}: ${shorten(text(node))} → ${shorten(replacement)}`;

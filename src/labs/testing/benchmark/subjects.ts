@@ -1,6 +1,6 @@
 import type { LabAnswers } from '../answers.ts';
 import harmless from './harmless.json' with { type: 'json' };
-import { type Mutant, mutantsOf } from './mutants.ts';
+import { type LabMutant, mutantsOf } from './mutants.ts';
 
 /** By lab, solution and reason, the IDs of the mutants that still do all that the task asks. */
 export const HARMLESS: Readonly<
@@ -8,7 +8,7 @@ export const HARMLESS: Readonly<
 > = harmless;
 
 /** A mutant of one of a lab's solutions. */
-export interface Subject extends Mutant {
+export interface BenchmarkSubject extends LabMutant {
   readonly solution: string;
   /** Why it is harmless, or null if it counts as harmful. */
   readonly reason: string | null;
@@ -37,7 +37,7 @@ export const answersOf = async (lab: string): Promise<LabAnswers> => {
 };
 
 /** Returns the mutants of those solutions of a lab whose survivors have been studied. */
-export const subjectsOf = (lab: string, { solutions }: LabAnswers): readonly Subject[] =>
+export const subjectsOf = (lab: string, { solutions }: LabAnswers): readonly BenchmarkSubject[] =>
   Object.entries(HARMLESS[lab] ?? {}).flatMap(([solution, reasons]) =>
     mutantsOf(solutions[solution] ?? '').map((mutant) => ({
       ...mutant,

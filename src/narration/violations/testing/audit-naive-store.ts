@@ -10,7 +10,7 @@ import { fatesAt } from '../../endings/rows.ts';
 import { endingOf } from '../../episodes/load-narrator.ts';
 import type { FateClaim } from '../../model/claim.ts';
 import { judge } from '../../model/result.ts';
-import type { Stop } from '../../model/stop.ts';
+import type { NarrationStop } from '../../model/stop.ts';
 import { defineNaiveStore, drawDesign, readStore, type StoreDesign } from './naive-stores.ts';
 
 const SERVERS: readonly string[] = ['n1', 'n2', 'n3'];
@@ -121,7 +121,7 @@ const auditRecap = (run: Run, recap: string): readonly (string | false)[] =>
     return named.map((write) => isWrong(write) && `“${sentence}” is false of ${write.value}`);
   });
 
-const auditEnding = (run: Run, stop: Stop): readonly (string | false)[] => [
+const auditEnding = (run: Run, stop: NarrationStop): readonly (string | false)[] => [
   ...fatesAt(stop).flatMap((fate) => {
     const write = writesOf(run).find(({ id }) => id === fate.request.id);
     return write

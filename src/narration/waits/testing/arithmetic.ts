@@ -4,7 +4,7 @@
 export type Latency = (from: string, to: string) => number;
 
 /** One write, and who takes part in it. */
-export interface Write {
+export interface WriteParticipants {
   readonly latency: Latency;
   readonly client: string;
   /** The server that the client asks first. */
@@ -20,22 +20,22 @@ export interface ExpectedWait {
   readonly messageDelays: number;
 }
 
-const roundTrip = ({ latency }: Write, one: string, other: string): number =>
+const roundTrip = ({ latency }: WriteParticipants, one: string, other: string): number =>
   one === other ? 0 : latency(one, other) + latency(other, one);
 
 /** Returns how long a server takes to hear from some number of replicas. Its own answer takes no time. */
-const round = (write: Write, server: string, needed: number): number =>
+const round = (write: WriteParticipants, server: string, needed: number): number =>
   write.replicas.map((replica) => roundTrip(write, server, replica)).sort((a, b) => a - b)[
     needed - 1
   ] ?? Number.NaN;
 
-const majorityOf = ({ replicas }: Write): number => Math.floor(replicas.length / 2) + 1;
+const majorityOf = ({ replicas }: WriteParticipants): number => Math.floor(replicas.length / 2) + 1;
 
-const firstOf = ({ replicas }: Write): string => replicas[0] ?? '';
+const firstOf = ({ replicas }: WriteParticipants): string => replicas[0] ?? '';
 
 /** Adds up the client's round trips to the servers that it asks, and the rounds among the servers. */
 const total = (
-  write: Write,
+  write: WriteParticipants,
   asked: readonly string[],
   rounds: readonly number[],
 ): ExpectedWait => ({
@@ -48,15 +48,15 @@ const total = (
 });
 
 /** Any other server redirects the client to the leader, which waits for some number of copies. */
-const throughLeader = (write: Write, copies: number): ExpectedWait =>
+const throughLeader = (write: WriteParticipants, copies: number): ExpectedWait =>
   total(write, [write.contact, firstOf(write)], [round(write, firstOf(write), copies)]);
 
 /** The server that is asked runs every round itself. */
-const throughContact = (write: Write, rounds: number, needed: number): ExpectedWait =>
+const throughContact = (write: WriteParticipants, rounds: number, needed: number): ExpectedWait =>
   total(write, [write.contact], Array(rounds).fill(round(write, write.contact, needed)));
 
 /** The write passes from the head to the tail, which replies. */
-const downChain = (write: Write): ExpectedWait => {
+const downChain = (write: WriteParticipants): ExpectedWait => {
   const { client, contact, latency, replicas } = write;
   const redirect = total(write, contact === firstOf(write) ? [] : [contact], []);
   return {
@@ -72,7 +72,7 @@ const downChain = (write: Write): ExpectedWait => {
 };
 
 /** A server without a copy forwards the write to the first replica. The coordinator waits for W = 2 copies. */
-const throughCoordinator = (write: Write): ExpectedWait => {
+const throughCoordinator = (write: WriteParticipants): ExpectedWait => {
   const { contact, replicas } = write;
   const coordinator = replicas.includes(contact) ? contact : firstOf(write);
   return total(
@@ -83,14 +83,14 @@ const throughCoordinator = (write: Write): ExpectedWait => {
 };
 
 /** A protocol in one mode, and its formula. */
-export interface Design {
+export interface DesignWithWaitFormula {
   readonly protocol: string;
   readonly parameters?: Readonly<Record<string, string | number>>;
-  readonly waitOf: (write: Write) => ExpectedWait;
+  readonly waitOf: (write: WriteParticipants) => ExpectedWait;
 }
 
 /** The designs whose waits are known. */
-export const DESIGNS: readonly Design[] = [
+export const DESIGNS: readonly DesignWithWaitFormula[] = [
   { protocol: 'raft', waitOf: (write) => throughLeader(write, majorityOf(write)) },
   {
     protocol: 'primary-backup',

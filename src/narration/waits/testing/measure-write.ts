@@ -10,11 +10,11 @@ import { serverIds } from '../../../sim/world/nodes.ts';
 import { currentLeader } from '../../cluster/leader.ts';
 import type { RequestWait, WaitKind } from '../request-wait.ts';
 import { traceWait } from '../trace-wait.ts';
-import type { Design, ExpectedWait, Latency } from './arithmetic.ts';
+import type { DesignWithWaitFormula, ExpectedWait, Latency } from './arithmetic.ts';
 
 /** Starts a design's free play with instant disks and a fixed latency on each link, and lets it elect a leader. */
 export const startOnMatrix = async (
-  { parameters = {}, protocol: id }: Omit<Design, 'waitOf'>,
+  { parameters = {}, protocol: id }: Omit<DesignWithWaitFormula, 'waitOf'>,
   latency: Latency,
   changes: Partial<Scenario>,
 ): Promise<Run> => {
@@ -67,7 +67,7 @@ export const sendWrite = (run: Run, client: NodeId, to?: NodeId): RequestWait =>
 export const compareWithArithmetic = (
   run: Run,
   { messageDelays, micros, parts, request }: RequestWait,
-  design: Design,
+  design: DesignWithWaitFormula,
   latency: Latency,
 ): Readonly<Record<'traced' | 'expected', ExpectedWait & { readonly micros: number }>> => {
   const contact = run.records.at(request.invokedByEvent)?.sent[0]?.to ?? '';

@@ -7,8 +7,8 @@ import type { TableLevel, Tables } from '../../../sim/protocol/tables.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { currentLeader } from '../../cluster/leader.ts';
-import type { Judgement } from './judge.ts';
-import { type Timing, waitScaleOf } from './timing.ts';
+import type { CaseRunJudgement } from './judge.ts';
+import { type SlowLinkPlan, waitScaleOf } from './timing.ts';
 
 /** Controls the network in a search for a run that refutes a protocol's predicted result. */
 export interface Adversary {
@@ -30,7 +30,7 @@ export interface CaseSetup
 }
 
 /** A finished run of a case. When the user opens it, it plays from `faultAtMicros`. */
-export interface Played extends Judgement {
+export interface Played extends CaseRunJudgement {
   readonly scenario: Scenario;
   readonly faultAtMicros: Micros;
   /**
@@ -41,11 +41,11 @@ export interface Played extends Judgement {
 }
 
 /** One way to run a case, with the link delays (`timing`) that the table tries it with. */
-export interface Attempt {
-  readonly timing: Timing;
+export interface CaseRunPlan {
+  readonly timing: SlowLinkPlan;
   /** True if this attempt is tried only when the request has taken effect in all earlier runs. */
   readonly isLastResort?: true;
-  readonly play: (timing: Timing) => Played;
+  readonly play: (timing: SlowLinkPlan) => Played;
 }
 
 const MAX_WAIT_MICROS = seconds(3);

@@ -6,17 +6,17 @@ import { type FinalState, finalStateOf } from '../../endings/final-state.ts';
 import { hasTakenEffect } from '../../model/result.ts';
 import { advanceToEnding, openCluster } from '../baseline.ts';
 import {
-  type Attempt,
   awaitLeader,
+  type CaseRunPlan,
   type CaseSetup,
   call,
   leaderFirst,
   type Played,
 } from './attempt.ts';
-import { type Judgement, judgeEnding, judgeReads } from './judge.ts';
-import { APART_MICROS, applyTiming, type Timing } from './timing.ts';
+import { type CaseRunJudgement, judgeEnding, judgeReads } from './judge.ts';
+import { APART_MICROS, applyTiming, type SlowLinkPlan } from './timing.ts';
 
-const judgeSides = (state: FinalState): Judgement => {
+const judgeSides = (state: FinalState): CaseRunJudgement => {
   const ending = judgeEnding(state);
   const [first, second] = state.fates;
   if (!first || !second || ending.outcome === 'damage') return ending;
@@ -35,7 +35,7 @@ const judgeSides = (state: FinalState): Judgement => {
  * Adjusts the judgement of reads after a heal, when replicas must converge. Still differing is bad, while a lost update
  * is expected if all rules are on, since a merge may converge by discarding a write.
  */
-const judgeHealed = (reads: Judgement, hasAllRules: boolean): Judgement => {
+const judgeHealed = (reads: CaseRunJudgement, hasAllRules: boolean): CaseRunJudgement => {
   if (reads.outcome === 'diverged') return { ...reads, label: 'Still diverged', tone: 'bad' };
   return reads.outcome === 'damage' && hasAllRules
     ? { ...reads, detail: 'an update is lost, as expected', tone: 'caution' }
@@ -43,10 +43,10 @@ const judgeHealed = (reads: Judgement, hasAllRules: boolean): Judgement => {
 };
 
 /** Plans a write on each side of a partition. The first side has the leader and `count` servers, by default half of all. */
-export const planBothSides = (setup: CaseSetup, reads: boolean): readonly Attempt[] => {
+export const planBothSides = (setup: CaseSetup, reads: boolean): readonly CaseRunPlan[] => {
   const { adversary, heals, phases, protocol, request, scenario, writes } = setup;
   const { count = Math.floor(scenario.nodes / 2) } = setup;
-  const play = (timing: Timing): Played => {
+  const play = (timing: SlowLinkPlan): Played => {
     const run = openCluster(protocol, scenario);
     // Put the second client's preferred server on the far side. Without a leader, it may be the only other server that
     // accepts writes.

@@ -1,7 +1,7 @@
 import { finalStateOf } from '../../endings/final-state.ts';
 import { hasTakenEffect } from '../../model/result.ts';
 import { openCluster, sendRequest } from '../baseline.ts';
-import { type Attempt, awaitLeader, type CaseSetup, leaderFirst } from './attempt.ts';
+import { awaitLeader, type CaseRunPlan, type CaseSetup, leaderFirst } from './attempt.ts';
 import { judgeEnding } from './judge.ts';
 import { applyTiming } from './timing.ts';
 
@@ -16,7 +16,7 @@ export const planCrashes = ({
   protocol,
   request,
   scenario,
-}: CaseSetup): readonly Attempt[] =>
+}: CaseSetup): readonly CaseRunPlan[] =>
   [true, false].map((crashesLeader) => ({
     timing: [],
     play(timing) {

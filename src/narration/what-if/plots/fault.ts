@@ -9,11 +9,11 @@ import { nextOperation } from '../../cluster/next-operation.ts';
 import { finalStateOf } from '../../endings/final-state.ts';
 import { advanceToEnding, sendRequest } from '../baseline.ts';
 import type { FaultPlan } from '../cases.ts';
-import { type Question, requestsOf } from '../question.ts';
+import { requestsOf, type WhatIfQuestion } from '../question.ts';
 import {
-  type Attempt,
   awaitLeader,
   awaitReply,
+  type CaseRunPlan,
   type CaseSetup,
   call,
   lastClient,
@@ -28,9 +28,9 @@ import {
   applyTiming,
   isSynchronous,
   SLOW_MICROS,
+  type SlowLinkPlan,
   slowLinks,
   slowServers,
-  type Timing,
   waitScaleOf,
 } from './timing.ts';
 
@@ -38,7 +38,7 @@ import {
  * The input for one cell of a fault's table. If `isRace` is true, a second request comes during the fault, and a read
  * at the end.
  */
-interface FaultCase extends CaseSetup, Pick<Question, 'fault' | 'sequel'> {
+interface FaultCase extends CaseSetup, Pick<WhatIfQuestion, 'fault' | 'sequel'> {
   readonly isRace: boolean;
   /** True if the table's columns say which servers the faulty server's last messages have reached. */
   readonly hasReaches: boolean;
@@ -59,7 +59,7 @@ const leavesInFlight = ({ fault, hasReaches }: FaultCase, plan: FaultPlan): bool
     ? plan.reached?.length === 0
     : !hasReaches && plan.receivers.length > 0 && (fault === 'pause' || fault === 'partition');
 
-const startFault = (setup: FaultCase, plan: FaultPlan, timing: Timing) => {
+const startFault = (setup: FaultCase, plan: FaultPlan, timing: SlowLinkPlan) => {
   const { adversary, fault, phases, protocol } = setup;
   const run = Run.start(protocol, plan.scenario, { monitors: false });
   run.advanceTo(plan.atMicros);
@@ -74,7 +74,12 @@ const startFault = (setup: FaultCase, plan: FaultPlan, timing: Timing) => {
  * Runs a case in which each action waits until the previous one has had its result. Only a rival request does not wait.
  * If `isLate` is true, the faulty server's last messages arrive only when the fault ends.
  */
-const playInTurn = (setup: FaultCase, plan: FaultPlan, timing: Timing, isLate = false): Played => {
+const playInTurn = (
+  setup: FaultCase,
+  plan: FaultPlan,
+  timing: SlowLinkPlan,
+  isLate = false,
+): Played => {
   const { fault, heals, isRace, phases, protocol, request, sequel } = setup;
   const { node, reached, refusers, scenario } = plan;
   const { absent, run } = startFault(setup, plan, timing);
@@ -119,7 +124,7 @@ const playEarlyRead = (
   setup: FaultCase,
   plan: FaultPlan,
   { read, reader }: { read: NamedOperation; reader: NodeId },
-  timing: Timing,
+  timing: SlowLinkPlan,
 ): Played => {
   const { absent, run } = startFault(setup, plan, timing);
   const arrivals = run.world
@@ -147,7 +152,7 @@ const playEarlyRead = (
  * Runs a case in which a new leader gets a second request at once. That request can displace the first one, if the
  * leader hears of the first too late.
  */
-const playOvertaken = (setup: FaultCase, plan: FaultPlan, timing: Timing): Played => {
+const playOvertaken = (setup: FaultCase, plan: FaultPlan, timing: SlowLinkPlan): Played => {
   const { absent, run } = startFault(setup, plan, timing);
   awaitLeader(run, plan.peers, milliseconds(10));
   sendRequest(run, setup.request, lastClient(plan.scenario), absent);
@@ -182,13 +187,13 @@ const planEarlyReads = (
   setup: FaultCase,
   plan: FaultPlan,
   maySlow: boolean,
-): readonly Attempt[] => {
+): readonly CaseRunPlan[] => {
   const { read } = requestsOf(setup.protocol);
   if (read === undefined) return [];
   const { node, peers, scenario } = plan;
   const { holding, lacking } = sidesOf(plan);
   const bystander = serversOf(scenario).find((id) => id !== node && !peers.includes(id));
-  const readAt = (reader: NodeId | undefined): readonly Attempt[] =>
+  const readAt = (reader: NodeId | undefined): readonly CaseRunPlan[] =>
     reader === undefined
       ? []
       : [
@@ -204,11 +209,14 @@ const planEarlyReads = (
  * Plans a cell's runs: each plan unchanged, then with the servers that have the write slowed, and then with those that
  * lack it slowed.
  */
-export const planFault = (setup: FaultCase, plans: readonly FaultPlan[]): readonly Attempt[] => {
+export const planFault = (
+  setup: FaultCase,
+  plans: readonly FaultPlan[],
+): readonly CaseRunPlan[] => {
   const [first] = plans;
   if (first === undefined) return [];
   const maySlow = !isSynchronous(setup.protocol, first.scenario) && !setup.isRace;
-  const slowing = (plan: FaultPlan, servers: readonly NodeId[]): Attempt => ({
+  const slowing = (plan: FaultPlan, servers: readonly NodeId[]): CaseRunPlan => ({
     timing: slowServers(servers),
     play: (timing) => playInTurn(setup, plan, timing),
   });

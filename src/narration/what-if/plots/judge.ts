@@ -16,7 +16,7 @@ import { hasTakenEffect, type RequestResult } from '../../model/result.ts';
  * How a run ends, in three forms: the summary that a cell shows, the `outcome` to compare with the protocol's
  * prediction, and the full `text`.
  */
-export interface Judgement extends Summary {
+export interface CaseRunJudgement extends Summary {
   readonly outcome: CaseOutcome;
   readonly text: string;
   readonly requests: readonly RequestResult[];
@@ -34,7 +34,10 @@ const outcomeOf = ({ condition, fates, violation }: FinalState): CaseOutcome => 
 };
 
 /** Judges a run by the results of its requests. `absent` lists the servers that are still down or cut off. */
-export const judgeEnding = (state: FinalState, absent: readonly NodeId[] = []): Judgement => ({
+export const judgeEnding = (
+  state: FinalState,
+  absent: readonly NodeId[] = [],
+): CaseRunJudgement => ({
   ...summarise(state, absent),
   outcome: outcomeOf(state),
   requests: state.fates.map(({ result }) => result),
@@ -54,7 +57,7 @@ const reflectsAll = (values: readonly string[], writes: readonly Operation[]): b
 };
 
 /** Judges concurrent writes by the reads that have followed them. */
-export const judgeReads = (run: Run, phases: Phases<never>): Judgement => {
+export const judgeReads = (run: Run, phases: Phases<never>): CaseRunJudgement => {
   const { allows, fates } = presentStateOf(run, phases);
   const ending = {
     text: fates.map((each) => each.text).join(' '),

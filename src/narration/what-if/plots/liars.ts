@@ -1,9 +1,9 @@
-import type { Plot } from '../../../sim/protocol/tables.ts';
+import type { TablePlot } from '../../../sim/protocol/tables.ts';
 import { parametersOf } from '../../../sim/world/nodes.ts';
 import { type FinalState, finalStateOf } from '../../endings/final-state.ts';
 import { hasTakenEffect } from '../../model/result.ts';
 import { openCluster, sendRequest } from '../baseline.ts';
-import { type Attempt, type CaseSetup, lastClient, leaderFirst } from './attempt.ts';
+import { type CaseRunPlan, type CaseSetup, lastClient, leaderFirst } from './attempt.ts';
 import { judgeEnding } from './judge.ts';
 import { APART_MICROS, applyTiming } from './timing.ts';
 
@@ -38,10 +38,10 @@ const endsWell = (state: FinalState): boolean =>
  */
 export const planLiars = (
   { adversary, count = 1, phases, protocol, request, scenario }: CaseSetup,
-  { behaviours, isService, needsTwoCorrect }: Extract<Plot, { kind: 'liars' }>,
-): readonly Attempt[] => {
+  { behaviours, isService, needsTwoCorrect }: Extract<TablePlot, { kind: 'liars' }>,
+): readonly CaseRunPlan[] => {
   const bound = protocol.tolerates?.(scenario.nodes, parametersOf(protocol, scenario)) ?? 0;
-  const plan = (behaviour: string, senderLies: boolean): Attempt => ({
+  const plan = (behaviour: string, senderLies: boolean): CaseRunPlan => ({
     timing: [],
     play(timing) {
       const run = openCluster(protocol, scenario);

@@ -2,9 +2,9 @@ import { finalStateOf } from '../../endings/final-state.ts';
 import { advanceToEnding, type Baseline, openCluster, sendRequest } from '../baseline.ts';
 import { racesApart } from '../choose-server.ts';
 import { requestsOf, type WhatIfFollowUp } from '../question.ts';
-import { type Attempt, type CaseSetup, lastClient, type Played, serversOf } from './attempt.ts';
+import { type CaseRunPlan, type CaseSetup, lastClient, type Played, serversOf } from './attempt.ts';
 import { judgeEnding } from './judge.ts';
-import { applyTiming, slowLinks, slowServers, type Timing } from './timing.ts';
+import { applyTiming, type SlowLinkPlan, slowLinks, slowServers } from './timing.ts';
 
 /** Whether the client sends its request to several servers at once. */
 const isMulticast = ({ run }: Baseline): boolean =>
@@ -18,13 +18,13 @@ export const planSimultaneous = (
   { adversary, collisionNote, phases, protocol, request, scenario }: CaseSetup,
   baselines: readonly Baseline[],
   followUp: WhatIfFollowUp,
-): readonly Attempt[] => {
+): readonly CaseRunPlan[] => {
   const rival = lastClient(scenario);
   const later =
     followUp === 'request' || followUp === 'read' ? requestsOf(protocol)[followUp] : undefined;
   const playLike =
     ({ refusers, run: { scenario: own } }: Baseline) =>
-    (timing: Timing): Played => {
+    (timing: SlowLinkPlan): Played => {
       const run = openCluster(protocol, { ...scenario, seed: own.seed });
       const faultAtMicros = run.nowMicros;
       adversary?.begin(run);
@@ -62,7 +62,7 @@ export const planSimultaneous = (
     ...slowLinks(['c1'], servers.slice(half)),
     ...slowLinks([rival], servers.slice(0, half)),
   ];
-  const timed = (timing: Timing): Attempt => ({ timing, play: playLike(first) });
+  const timed = (timing: SlowLinkPlan): CaseRunPlan => ({ timing, play: playLike(first) });
   return [
     ...(isMulticast(first)
       ? [timed(crossed)]

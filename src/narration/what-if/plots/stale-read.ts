@@ -7,7 +7,7 @@ import { harmOf } from '../../model/harm.ts';
 import { resultStyleOfKind } from '../../model/report.ts';
 import { openCluster } from '../baseline.ts';
 import {
-  type Attempt,
+  type CaseRunPlan,
   type CaseSetup,
   call,
   lastClient,
@@ -15,7 +15,7 @@ import {
   serversOf,
 } from './attempt.ts';
 import { presentStateOf } from './judge.ts';
-import { applyTiming, SLOW_MICROS, slowLinks, type Timing } from './timing.ts';
+import { applyTiming, SLOW_MICROS, type SlowLinkPlan, slowLinks } from './timing.ts';
 
 /** The limit on the number of servers that get the write promptly, and also on the number that get it late. */
 const MAX_GROUP = 5;
@@ -51,13 +51,13 @@ export const planStaleReads = (
   { adversary, phases, protocol, request, scenario, skewMicros }: CaseSetup,
   replicas: readonly NodeId[],
   isOwnWrite: boolean,
-): readonly Attempt[] => {
+): readonly CaseRunPlan[] => {
   const [writer = 'n1'] = replicas;
   const others = serversOf(scenario).filter((id) => !replicas.includes(id));
   const order = [...replicas.slice(0, -1), ...others, ...replicas.slice(-1)];
   const readAt =
     (reader: NodeId) =>
-    (timing: Timing): Played => {
+    (timing: SlowLinkPlan): Played => {
       const run = openCluster(protocol, scenario);
       if (skewMicros !== undefined)
         setClockErrors(run, { [writer]: skewMicros, [reader]: -skewMicros });

@@ -10,7 +10,7 @@ import { parametersOf } from '../../../sim/world/nodes.ts';
 import { timeoutScaleOf } from '../../setup/timeouts.ts';
 
 /** The links to slow down in a run. An entry without `to` slows all links from its node. */
-export type Timing = readonly {
+export type SlowLinkPlan = readonly {
   readonly from: NodeId;
   readonly to?: NodeId;
   /** The extra delay, for the default network of free play. It is scaled up for the distances between regions. */
@@ -26,7 +26,7 @@ export const SLOW_MICROS: Micros = milliseconds(66);
 export const APART_MICROS: Micros = 10;
 
 /** Slows everything that some servers send. */
-export const slowServers = (servers: readonly NodeId[]): Timing =>
+export const slowServers = (servers: readonly NodeId[]): SlowLinkPlan =>
   servers.map((from) => ({ from, byMicros: SLOW_MICROS }));
 
 /** Slows the links from some servers to others. */
@@ -34,7 +34,7 @@ export const slowLinks = (
   senders: readonly NodeId[],
   receivers: readonly NodeId[],
   byMicros = SLOW_MICROS,
-): Timing =>
+): SlowLinkPlan =>
   senders.flatMap((from) => receivers.flatMap((to) => (to === from ? [] : { from, to, byMicros })));
 
 /** Returns how many times longer than in free play's own network a request or an election can take. */
@@ -58,7 +58,7 @@ const scaleDelay = ({ protocol, scenario }: Run, micros: Micros): Micros => {
 };
 
 /** Slows a run's links, at an instant that no other action shares. */
-export const applyTiming = (run: Run, timing: Timing): void => {
+export const applyTiming = (run: Run, timing: SlowLinkPlan): void => {
   if (timing.length === 0) return;
   run.advanceTo(run.nowMicros + APART_MICROS);
   for (const { byMicros, ...link } of timing) {

@@ -3,8 +3,8 @@ import { startOf } from '../../../compare/runs/run-start.ts';
 import { shownClaim } from '../../../compare/table/claims.ts';
 import type {
   CheckedClaim,
-  Column,
-  Comparison,
+  ComparisonColumn,
+  ProtocolComparison,
   RunReference,
 } from '../../../compare/table/comparison.ts';
 import { formatRedundancy } from '../../../compare/table/format.ts';
@@ -18,7 +18,7 @@ import { barShare, displayLines, runLinksOf, toneOf, visibleRows } from './cell-
 import styles from './MeasuredTable.module.css';
 
 interface ComparisonTableProps {
-  readonly comparison: Comparison;
+  readonly comparison: ProtocolComparison;
   /** If true, the table has only the main rows and short column titles, so that it fits a slide. */
   readonly isBrief: boolean;
 }
@@ -64,8 +64,8 @@ export const ComparisonTable = memo(({ comparison, isBrief }: ComparisonTablePro
 ));
 
 interface CellProps {
-  readonly comparison: Comparison;
-  readonly column: Column;
+  readonly comparison: ProtocolComparison;
+  readonly column: ComparisonColumn;
   readonly row: ComparisonRow;
   readonly title: string;
 }

@@ -2,7 +2,7 @@ import { memo, type ReactNode, useDeferredValue } from 'react';
 import { compare } from '../../../compare/compare.ts';
 import { type ComparisonView, comparisonHash } from '../../../compare/table/address.ts';
 import { listShownSources } from '../../../compare/table/claims.ts';
-import type { Comparison, ComparisonSpec } from '../../../compare/table/comparison.ts';
+import type { ComparisonSpec, ProtocolComparison } from '../../../compare/table/comparison.ts';
 import { legend } from '../../../compare/table/format.ts';
 import { registerGlobal } from '../../../runtime/stores.ts';
 import { goTo } from '../../../session/routing/opening.ts';
@@ -20,7 +20,9 @@ import styles from './MeasuredTable.module.css';
 import { tableFile } from './table-files.ts';
 
 const measuring = registerGlobal(
-  createMeasuringJob<ComparisonSpec, Comparison>((order, services) => compare(order, services)),
+  createMeasuringJob<ComparisonSpec, ProtocolComparison>((order, services) =>
+    compare(order, services),
+  ),
 );
 
 interface MeasuredTableProps {
@@ -105,7 +107,7 @@ const SeedChoice = ({ onSeeds, shown }: Pick<MeasuredTableProps, 'onSeeds' | 'sh
 };
 
 interface ProgressProps {
-  readonly comparison: Comparison | null;
+  readonly comparison: ProtocolComparison | null;
   readonly isRunning: boolean;
 }
 
@@ -127,7 +129,7 @@ const formats = [
 ] as const;
 
 interface FootProps {
-  readonly comparison: Comparison;
+  readonly comparison: ProtocolComparison;
   readonly shown: ComparisonView;
 }
 

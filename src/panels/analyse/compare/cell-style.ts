@@ -1,6 +1,6 @@
 import {
-  type Cell,
-  type Column,
+  type ComparisonCell,
+  type ComparisonColumn,
   measures,
   type RunReference,
 } from '../../../compare/table/comparison.ts';
@@ -8,7 +8,7 @@ import { type CellLines, cellLines } from '../../../compare/table/format.ts';
 import type { ComparisonRow } from '../../../sim/protocol/evaluation.ts';
 
 /** Returns a cell's colour. Green is reserved for guarantees: the absence of a violation is neutral. */
-export const toneOf = (cell: Cell): 'good' | 'fair' | 'poor' | 'plain' => {
+export const toneOf = (cell: ComparisonCell): 'good' | 'fair' | 'poor' | 'plain' => {
   switch (cell.kind) {
     case 'pending':
     case 'none':
@@ -28,7 +28,7 @@ export const toneOf = (cell: Cell): 'good' | 'fair' | 'poor' | 'plain' => {
 
 /** Returns the runs that a cell opens: a representative one, then the worst if it is of interest. */
 export const runLinksOf = (
-  cell: Cell,
+  cell: ComparisonCell,
 ): readonly { readonly shown: RunReference; readonly label: string }[] => {
   switch (cell.kind) {
     case 'pending':
@@ -51,17 +51,17 @@ export const runLinksOf = (
 /** Returns a duration as a share of the longest in its row; null if the cell gets no bar. */
 export const barShare = (
   row: ComparisonRow,
-  column: Column,
-  columns: readonly Column[],
+  column: ComparisonColumn,
+  columns: readonly ComparisonColumn[],
 ): number | null => {
-  const lengthOf = ({ cells: { [row]: cell } }: Column): number =>
+  const lengthOf = ({ cells: { [row]: cell } }: ComparisonColumn): number =>
     cell.kind === 'number' && cell.unit === 'micros' ? cell.spread.p50 : 0;
   const length = lengthOf(column);
   return length === 0 ? null : length / Math.max(...columns.map(lengthOf));
 };
 
 /** Formats a cell for the page, keeping each number on one line with its unit. */
-export const displayLines = (cell: Cell): CellLines => {
+export const displayLines = (cell: ComparisonCell): CellLines => {
   if (cell.kind === 'none') return [cell.reason];
   const [value, ...note] = cellLines(cell);
   return [value.replace(/(\d) (µs|ms|s)\b/g, '$1\u00a0$2'), ...note];
@@ -81,7 +81,10 @@ const slideRows: readonly ComparisonRow[] = [
 const ROWS_PER_SLIDE = 7;
 
 /** Returns the rows that apply to at least one column; for a slide, only the most important. */
-export const visibleRows = (columns: readonly Column[], isBrief: boolean): typeof measures => {
+export const visibleRows = (
+  columns: readonly ComparisonColumn[],
+  isBrief: boolean,
+): typeof measures => {
   const rows = measures.filter(({ id }) => columns.some(({ cells }) => cells[id].kind !== 'none'));
   return isBrief
     ? rows

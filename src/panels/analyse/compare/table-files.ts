@@ -1,11 +1,11 @@
-import type { Comparison } from '../../../compare/table/comparison.ts';
+import type { ProtocolComparison } from '../../../compare/table/comparison.ts';
 import { tableOf } from '../../../compare/table/format.ts';
 import { csvFile, csvTable } from '../../../scenario/csv.ts';
 import { escapeMarkdown, markdownTable } from '../../../scenario/table.ts';
 import { element, textElement, translateGroup } from '../../inspect/diagram/export/svg.ts';
 
 /** The table's export formats, by file extension. */
-export type TableFormat = 'csv' | 'md' | 'svg';
+export type TableExportFormat = 'csv' | 'md' | 'svg';
 
 /** The row height and a generous character width, in pixels. */
 const ROW_HEIGHT = 26;
@@ -17,14 +17,14 @@ const ink = '#1b1e23';
 const soft = '#5c6470';
 const line = '#dedad0';
 
-const headOf = ({ done, order, title, total }: Comparison): string => {
+const headOf = ({ done, order, title, total }: ProtocolComparison): string => {
   const { first, last } = order.seeds;
   const runs = done < total ? `, ${done} of ${total} runs` : '';
   return `${title}: ${order.servers} servers, seeds ${first} to ${last}${runs}`;
 };
 
 /** Renders the table as a standalone SVG for slides or print, always in the light theme. */
-const tableSvg = (comparison: Comparison): string => {
+const tableSvg = (comparison: ProtocolComparison): string => {
   const rows = tableOf(comparison);
   const widths = (rows[0] ?? []).map(
     (_, column) =>
@@ -80,7 +80,7 @@ const types = {
 };
 
 /** Formats the results so far as the text of a file. */
-export const tableText = (comparison: Comparison, format: TableFormat): string => {
+export const tableText = (comparison: ProtocolComparison, format: TableExportFormat): string => {
   const table = tableOf(comparison);
   switch (format) {
     case 'csv':
@@ -95,7 +95,7 @@ export const tableText = (comparison: Comparison, format: TableFormat): string =
 };
 
 /** Returns the table as a file to save. */
-export const tableFile = (comparison: Comparison, format: TableFormat): Blob =>
+export const tableFile = (comparison: ProtocolComparison, format: TableExportFormat): Blob =>
   format === 'csv'
     ? csvFile(tableOf(comparison))
     : new Blob([tableText(comparison, format)], { type: types[format] });

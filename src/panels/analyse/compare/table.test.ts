@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { compare } from '../../../compare/compare.ts';
 import { defaultComparison } from '../../../compare/table/address.ts';
-import type { Comparison } from '../../../compare/table/comparison.ts';
+import type { ProtocolComparison } from '../../../compare/table/comparison.ts';
 import { localWorker } from '../../../compare/testing/local-worker.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { barShare, displayLines, runLinksOf, toneOf } from './cell-style.ts';
@@ -9,8 +9,8 @@ import { tableText } from './table-files.ts';
 
 const { order } = defaultComparison('leader-dies', [{ protocol: 'raft' }, { protocol: 'gossip' }]);
 
-const measured = async (): Promise<Comparison> => {
-  let last: Comparison | null = null;
+const measured = async (): Promise<ProtocolComparison> => {
+  let last: ProtocolComparison | null = null;
   const means = { loadProtocol, workers: [localWorker()] };
   for await (const state of compare({ ...order, seeds: { first: 1, last: 2 } }, means))
     last = state;

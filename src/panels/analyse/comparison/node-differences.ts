@@ -5,7 +5,7 @@ import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { NodeView, WorldView } from '../../../sim/protocol/world-view.ts';
 
 /** One attribute of a node in each of two runs; null if the node is absent. */
-export interface Difference {
+export interface NodeAttributeDifference {
   readonly name: string;
   readonly one: string | null;
   readonly other: string | null;
@@ -14,7 +14,7 @@ export interface Difference {
 /** The attributes of a server that differ between two runs. */
 export interface NodeDifference {
   readonly node: NodeId;
-  readonly differences: readonly Difference[];
+  readonly differences: readonly NodeAttributeDifference[];
 }
 
 type Facts = ReadonlyMap<string, string>;
@@ -45,7 +45,7 @@ const logDifference = (
   epochWord: string,
   one: readonly LogCell[],
   other: readonly LogCell[],
-): Difference | null => {
+): NodeAttributeDifference | null => {
   const there = new Map(other.map((cell) => [cell.index, cell]));
   const here = new Map(one.map((cell) => [cell.index, cell]));
   const first = Math.max(one[0]?.index ?? 0, other[0]?.index ?? 0);

@@ -4,13 +4,13 @@ import {
   applyEdit,
   chooseSpot,
   connect,
-  type EditorState,
+  type DiagramEditorState,
   select,
 } from '../../../course/diagrams/editor.ts';
 import { removeEvent, type Spot } from '../../../course/diagrams/edits.ts';
 import { layoutEvents, placeEvents } from '../../../figures/events.ts';
 import { Sections } from '../../../figures/Sections.tsx';
-import type { Point } from '../../../figures/shapes.ts';
+import type { FigurePoint } from '../../../figures/shapes.ts';
 import type { EventDiagram } from '../../../sim/protocol/figure.ts';
 import styles from './DiagramEditor.module.css';
 import { clampSpot, type SpotButton, spotAfterKey, spotButtons } from './spots.ts';
@@ -19,18 +19,18 @@ const LANE_HEIGHT = 96;
 
 interface CanvasProps {
   readonly drawing: EventDiagram;
-  readonly state: EditorState;
-  readonly onChange: (state: EditorState) => void;
+  readonly state: DiagramEditorState;
+  readonly onChange: (state: DiagramEditorState) => void;
 }
 
 /** A message that is being dragged out. */
 interface Drag {
   readonly start: Spot;
-  readonly from: Point;
-  readonly to: Point;
+  readonly from: FigurePoint;
+  readonly to: FigurePoint;
 }
 
-const pointIn = ({ clientX, clientY }: PointerEvent, sheet: Element | null): Point => {
+const pointIn = ({ clientX, clientY }: PointerEvent, sheet: Element | null): FigurePoint => {
   const { left = 0, top = 0 } = sheet?.getBoundingClientRect() ?? {};
   return { x: clientX - left, y: clientY - top };
 };

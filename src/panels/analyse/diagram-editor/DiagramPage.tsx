@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { cutSizesOf } from '../../../course/diagrams/diagram.ts';
-import { type EditorState, openFile, typeText } from '../../../course/diagrams/editor.ts';
+import { type DiagramEditorState, openFile, typeText } from '../../../course/diagrams/editor.ts';
 import { describeDiagram } from '../../../course/diagrams/notation.ts';
 import { drawDiagram, stampEvents } from '../../../course/diagrams/run-diagram.ts';
 import { describeFigure } from '../../../figures/describe.ts';
@@ -33,7 +33,7 @@ export const DiagramPage = ({ hash }: { readonly hash: string }) => {
   const [clocks, setShown] = useState({ hasLamport: true, hasVectors: true });
   const shown = hidesAnswer ? NO_CLOCKS : clocks;
   const { diagram, ignored, textProblem } = state;
-  const change = (next: EditorState, hides = hidesAnswer): void => {
+  const change = (next: DiagramEditorState, hides = hidesAnswer): void => {
     const changed = { state: next, hidesAnswer: hides };
     setView(changed);
     storeChange(state, changed);

@@ -1,5 +1,5 @@
 import type { MessageDiagram } from '../../../course/diagrams/diagram.ts';
-import { applyEdit, type EditorState, undo } from '../../../course/diagrams/editor.ts';
+import { applyEdit, type DiagramEditorState, undo } from '../../../course/diagrams/editor.ts';
 import {
   addProcess,
   clearDiagram,
@@ -11,8 +11,8 @@ import { Button } from '../../../ui/Button.tsx';
 import frame from '../../learn/course/Frame.module.css';
 
 interface EditToolsProps {
-  readonly state: EditorState;
-  readonly onChange: (state: EditorState) => void;
+  readonly state: DiagramEditorState;
+  readonly onChange: (state: DiagramEditorState) => void;
 }
 
 /** The buttons that change the selected event or the whole diagram. */

@@ -3,7 +3,7 @@ import type { MessageDiagram } from '../../../course/diagrams/diagram.ts';
 import { packDiagram } from '../../../course/diagrams/notation.ts';
 import { scriptOf, storyOf } from '../../../course/diagrams/run-diagram.ts';
 import { DIAGRAM_PREFIX } from '../../../course/exercises/titles.ts';
-import { type Draft, listDrafts } from '../../../session/course/drafts.ts';
+import { listDrafts, type StoredDraft } from '../../../session/course/drafts.ts';
 import { goTo } from '../../../session/routing/opening.ts';
 import { milliseconds } from '../../../sim/data/time.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -22,7 +22,7 @@ export const UseCard = ({ diagram, title }: UseCardProps) => {
   const [[latest]] = useState(listDrafts);
   const action = useAction();
   const exercise = `#/exercise/${DIAGRAM_PREFIX}${packDiagram(diagram)}?seed=1`;
-  const assign = (draft?: Draft): void =>
+  const assign = (draft?: StoredDraft): void =>
     action.open(
       async () =>
         (await import('../../../session/course/assign.ts')).assignLink(exercise, title, draft),

@@ -1,5 +1,5 @@
 import {
-  type EditorState,
+  type DiagramEditorState,
   EXAMPLE,
   openDiagram,
   typeText,
@@ -20,20 +20,21 @@ import { showInAddress } from '../typed-problem/use-problem.ts';
 
 /** The state of the diagram page. */
 export interface DiagramView {
-  readonly state: EditorState;
+  readonly state: DiagramEditorState;
   readonly hidesAnswer: boolean;
 }
 
 /** Matches the address format of earlier releases, which encoded only the diagram, in hexadecimal. */
 const RELEASED_ADDRESS = /^#\/course\/diagram\/([\da-f]{4,})/i;
 
-const draftNameOf = ({ diagram }: EditorState): string => `diagram.${hashOf(packDiagram(diagram))}`;
+const draftNameOf = ({ diagram }: DiagramEditorState): string =>
+  `diagram.${hashOf(packDiagram(diagram))}`;
 
 /**
  * Restores the stored draft of this diagram's text, if any. A draft exists only for text that had an error. It is used
  * when the address itself contains no text.
  */
-const withDraft = (state: EditorState): DiagramView => {
+const withDraft = (state: DiagramEditorState): DiagramView => {
   const text = loadDraft(draftNameOf(state))?.['text'];
   return { state: text === undefined ? state : typeText(state, text), hidesAnswer: false };
 };
@@ -65,7 +66,7 @@ export const problemOf = ({ hidesAnswer, state }: DiagramView): TypedProblem => 
 });
 
 /** Stores the new state in the address. If its text has an error, that text is also stored as a draft. */
-export const storeChange = (before: EditorState, view: DiagramView): void => {
+export const storeChange = (before: DiagramEditorState, view: DiagramView): void => {
   const { state } = view;
   if (before.textProblem !== null) saveDraft(draftNameOf(before), null);
   if (state.textProblem !== null) saveDraft(draftNameOf(state), { text: state.text });

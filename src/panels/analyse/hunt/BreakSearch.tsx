@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import type { DesignReport } from '../../../hunt/design/search.ts';
+import type { BreakSearchReport } from '../../../hunt/design/search.ts';
 import {
   ACTIVITY_LABELS,
   describeExtent,
@@ -21,7 +21,7 @@ import styles from './BreakSearch.module.css';
 interface FindsProps {
   readonly protocol: Protocol;
   readonly design: Scenario;
-  readonly report: DesignReport;
+  readonly report: BreakSearchReport;
   readonly isRunning: boolean;
 }
 

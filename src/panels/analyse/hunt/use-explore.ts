@@ -5,7 +5,7 @@ import { readClock } from '../../../runtime/clock.ts';
 import { forProtocol } from '../../../session/labs/workers.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import type { JobState, Work } from '../../../workers/job.ts';
+import type { JobState, LongComputation } from '../../../workers/job.ts';
 import { useJob } from '../../common/use-job.ts';
 import { type ExploreForm, exploreRequestOf } from './explore-form.ts';
 
@@ -33,7 +33,7 @@ interface Progress {
   readonly statesASecond: number;
 }
 
-const explore: Work<Search, Progress, ExploreResult> = (
+const explore: LongComputation<Search, Progress, ExploreResult> = (
   { protocol, scenario, form },
   { report, startWorker },
 ) => {

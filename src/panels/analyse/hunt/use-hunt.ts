@@ -7,7 +7,7 @@ import { readClock } from '../../../runtime/clock.ts';
 import { forProtocol } from '../../../session/labs/workers.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import type { JobState, Work } from '../../../workers/job.ts';
+import type { JobState, LongComputation } from '../../../workers/job.ts';
 import { useJob } from '../../common/use-job.ts';
 import { boundsOf, type HuntForm, huntedScenario } from './hunt-form.ts';
 
@@ -37,7 +37,7 @@ interface Progress {
 
 type SearchState = JobState<Search, Progress, HuntResult>;
 
-const search: Work<Search, Progress, HuntResult> = (
+const search: LongComputation<Search, Progress, HuntResult> = (
   { protocol, scenario, form, tried },
   { report, signal, startWorkers },
 ) => {

@@ -1,4 +1,4 @@
-import type { Table, TableCorrections } from '../../../check/tables/table.ts';
+import type { TableCorrections, TypedTable } from '../../../check/tables/table.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Select } from '../../../ui/Select.tsx';
 import styles from './RecordedHistory.module.css';
@@ -6,7 +6,7 @@ import { isInDoubt, MAX_SHOWN, roleChoices, withRole } from './table-grid.ts';
 import type { TypedReading } from './typed-reading.ts';
 
 interface TableGridProps {
-  readonly table: Table;
+  readonly table: TypedTable;
   readonly reading: TypedReading;
   readonly isSchedule: boolean;
   readonly corrections: TableCorrections;

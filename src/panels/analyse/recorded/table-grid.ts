@@ -1,5 +1,5 @@
-import { ROLES, type Role } from '../../../check/tables/headings.ts';
-import type { Table, TableCorrections } from '../../../check/tables/table.ts';
+import { type HeadingRole, ROLES } from '../../../check/tables/headings.ts';
+import type { TableCorrections, TypedTable } from '../../../check/tables/table.ts';
 import { capitalised } from '../../../scenario/wording.ts';
 import type { TypedReading } from './typed-reading.ts';
 
@@ -11,9 +11,9 @@ export const MAX_SHOWN = { rows: 200, columns: 110 } as const;
 
 /** Returns the roles that a column can be given. */
 export const roleChoices = (
-  role: Role | null,
+  role: HeadingRole | null,
   isSchedule: boolean,
-): readonly { readonly value: Role | 'unknown'; readonly label: string }[] =>
+): readonly { readonly value: HeadingRole | 'unknown'; readonly label: string }[] =>
   [...(role === null ? (['unknown'] as const) : []), ...ROLES].map((value) => ({
     value,
     label: capitalised(value === 'process' && isSchedule ? 'transaction' : value),
@@ -23,7 +23,7 @@ export const roleChoices = (
 export const withRole = (
   corrections: TableCorrections,
   index: number,
-  role: Role,
+  role: HeadingRole,
 ): TableCorrections => ({
   ...corrections,
   roles: [
@@ -36,12 +36,12 @@ export const withRole = (
  * Returns a key that identifies a table by its headings. The user's corrections apply only while this key stays the
  * same.
  */
-export const headingsOf = (table: Table | null): string =>
+export const headingsOf = (table: TypedTable | null): string =>
   JSON.stringify(table?.columns.map(({ heading }) => heading.text) ?? []);
 
 /** Whether the user should check the roles: the table has a mistake or an unknown column, or has been corrected. */
 export const isInDoubt = (
-  { columns }: Table,
+  { columns }: TypedTable,
   { kind }: TypedReading,
   { roles, transpose }: TableCorrections,
 ): boolean =>

@@ -12,7 +12,7 @@ import {
 import { separationNotes } from '../../../check/schedules/sites.ts';
 import { requireOneVerdict } from '../../../check/schedules/two-readings.ts';
 import { BadCell } from '../../../check/tables/cell.ts';
-import type { Table, TableCorrections } from '../../../check/tables/table.ts';
+import type { TableCorrections, TypedTable } from '../../../check/tables/table.ts';
 import { formatCount, formatInteger } from '../../../kit/presentation/words.ts';
 import { capitalised } from '../../../scenario/wording.ts';
 import { MAX_TYPED_CHARACTERS } from './recorded-store.ts';
@@ -87,7 +87,7 @@ export const findTypedTable = (
   isForSchedules: boolean,
   corrections: TableCorrections = {},
   line = 0,
-): { readonly table: Table | null; readonly isSchedule: boolean } => {
+): { readonly table: TypedTable | null; readonly isSchedule: boolean } => {
   if (text.length > MAX_TYPED_CHARACTERS) return { table: null, isSchedule: false };
   const hasSchedules = isForSchedules || isSchedule(text, corrections);
   const tables =

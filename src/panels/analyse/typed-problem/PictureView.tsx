@@ -3,16 +3,16 @@ import { Sections } from '../../../figures/Sections.tsx';
 import { Button } from '../../../ui/Button.tsx';
 import { useAction } from '../../common/use-async.ts';
 import { useContentSize } from '../../common/use-content-size.ts';
-import type { Picture } from '../../inspect/picture/export-figure.tsx';
+import type { ExportablePicture } from '../../inspect/picture/export-figure.tsx';
 import styles from './TypedProblem.module.css';
 
 const DEFAULT_SPACE = { width: 720, height: 440 } as const;
 
-const download = async (picture: Picture, format: 'svg' | 'png'): Promise<string> =>
+const download = async (picture: ExportablePicture, format: 'svg' | 'png'): Promise<string> =>
   (await import('../../inspect/picture/export-figure.tsx')).exportPicture(picture, format);
 
 /** The buttons that save a picture. */
-export const Downloads = ({ picture }: { readonly picture: Picture }) => {
+export const Downloads = ({ picture }: { readonly picture: ExportablePicture }) => {
   const { error, run, status } = useAction();
   return (
     <div className={styles['tools']}>
@@ -37,7 +37,7 @@ export const Downloads = ({ picture }: { readonly picture: Picture }) => {
 };
 
 /** A picture at the full width of its frame. It scrolls if it needs more. */
-export const PictureView = ({ picture }: { readonly picture: Picture }) => {
+export const PictureView = ({ picture }: { readonly picture: ExportablePicture }) => {
   const [size, observe] = useContentSize();
   const { width } = size ?? DEFAULT_SPACE;
   const layout = useMemo(() => picture.layOut({ ...DEFAULT_SPACE, width }), [picture, width]);

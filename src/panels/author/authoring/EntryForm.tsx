@@ -13,7 +13,7 @@ import {
   valuesOf,
 } from '../../run/interventions/intervention-form.ts';
 import styles from './LineForm.module.css';
-import { type FormError, LineForm, TimeField } from './LineForm.tsx';
+import { LineForm, type LineFormError, TimeField } from './LineForm.tsx';
 import { useMessageChoices } from './use-message-choices.ts';
 
 /** Returns the nodes and the protocol that an action's form offers. */
@@ -65,7 +65,7 @@ export const EntryForm = ({
   const [time, setTime] = useState(formatSeconds(entry.atMicros));
   const [kind, setKind] = useState<InterventionKind>(entry.intervention.kind);
   const [values, setValues] = useState<FieldValues>(valuesOf(entry.intervention));
-  const [wrong, setWrong] = useState<FormError | null>(null);
+  const [wrong, setWrong] = useState<LineFormError | null>(null);
   const atMicros = parseTime(time, untilMicros);
   const hasMessage = fieldsOf(kind, values, around).some(({ name }) => name === 'message');
   const messages = useMessageChoices(

@@ -11,7 +11,7 @@ import { Button } from '../../../ui/Button.tsx';
 import styles from './LineForm.module.css';
 
 /** A validation error in a row's form. */
-export interface FormError {
+export interface LineFormError {
   /** Whether the error is in the time or in another field. */
   readonly what: 'time' | 'rest';
   readonly sentence: string;
@@ -48,7 +48,7 @@ export const closesOnEscape =
 interface LineFormProps {
   /** The submit button's label. */
   readonly submit: string;
-  readonly wrong: FormError | null;
+  readonly wrong: LineFormError | null;
   /** Whether to focus the first field. */
   readonly isNew: boolean;
   readonly onSubmit: (event: FormEvent<HTMLFormElement>) => void;

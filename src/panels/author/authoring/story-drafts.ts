@@ -2,7 +2,7 @@ import { keepFormerEngine } from '../../../scenario/engine-revision.ts';
 import { formatScenario, parseScenarioFile } from '../../../scenario/files/file.ts';
 import { withRevision } from '../../../scenario/revisions.ts';
 import { UNTITLED_STORY } from '../../../scenario/stories/untitled.ts';
-import { createDraftSaver, type Draft, readDrafts } from '../../../session/course/drafts.ts';
+import { createDraftSaver, readDrafts, type StoredDraft } from '../../../session/course/drafts.ts';
 import { pageSession } from '../../../session/store.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 
@@ -10,7 +10,7 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 const STORAGE_KEY = 'quorate.stories';
 
 /** Lists the stories that were authored on this device. */
-export const listStoryDrafts = (): readonly Draft[] => readDrafts(STORAGE_KEY);
+export const listStoryDrafts = (): readonly StoredDraft[] => readDrafts(STORAGE_KEY);
 
 const wordsOf = ({
   captions = [],
@@ -28,7 +28,7 @@ const wordsOf = ({
  * Returns the open story as a draft to store. Returns null if it is a built-in story, has neither captions nor a
  * challenge, or is stored already.
  */
-const unsavedDraft = (): Draft | null => {
+const unsavedDraft = (): StoredDraft | null => {
   const { run } = pageSession.store.getState();
   if (run === null) return null;
   const { protocol, scenario } = run;
@@ -71,7 +71,7 @@ export const keepStoryDrafts = (): (() => void) => {
 };
 
 /** Loads a draft, and returns a function that replaces the open scenario with it. */
-export const loadStoryDraft = async ({ text }: Draft): Promise<() => void> => {
+export const loadStoryDraft = async ({ text }: StoredDraft): Promise<() => void> => {
   const { playText, readText } = await import('./story-text.ts');
   const parsed = parseScenarioFile(text);
   // An earlier version of the page may have stored the draft. Like an old link, it keeps that version's engine

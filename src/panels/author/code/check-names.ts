@@ -2,7 +2,7 @@ import type { EditorView } from '@codemirror/view';
 import type { StoreApi } from 'zustand';
 import { hasAudience } from '../../../session/page/layout.ts';
 import { recordNameError } from '../../../session/user-protocol/code-status.ts';
-import type { EditorState } from '../../../session/user-protocol/editor.ts';
+import type { CodePaneState } from '../../../session/user-protocol/editor.ts';
 import { whenSettled } from '../../../ui/when-idle.ts';
 import type { TypeConnection } from '../../editor/type-connection.ts';
 import { checkTypes } from '../../editor/type-support.ts';
@@ -13,7 +13,7 @@ import { checkTypes } from '../../editor/type-support.ts';
  * only for editing. Returns a function that stops the checks.
  */
 export const checkNames = (
-  store: StoreApi<EditorState>,
+  store: StoreApi<CodePaneState>,
   view: EditorView,
   checker: TypeConnection,
 ): (() => void) => {

@@ -1,7 +1,7 @@
 import type { ActionRow } from '../../../narration/pairs.ts';
 import type { StillSide } from '../../../session/lecture/cluster-pages.ts';
 import type { Session } from '../../../session/store.ts';
-import type { PrintedQuestion } from '../../../session/story/printed-story.ts';
+import type { PrintedStoryQuestion } from '../../../session/story/printed-story.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import type { RunDrawing } from '../../inspect/run-diagram/drawing.ts';
 
@@ -13,7 +13,7 @@ export interface Page {
   readonly caption?: string;
   /** The clusters on the page: either one, with its figure beside it, or two. */
   readonly sides: readonly StillSide[];
-  readonly question?: PrintedQuestion | null;
+  readonly question?: PrintedStoryQuestion | null;
 }
 
 /** The contents of a run's slides or handout. */

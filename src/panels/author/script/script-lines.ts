@@ -5,7 +5,7 @@ import type { Caption } from '../../../sim/scenario/scenario.ts';
 import type { RowKeys } from './row-keys.ts';
 
 /** An action or caption in the script panel. */
-export type ScriptLine = {
+export type ScriptPanelLine = {
   /**
    * The line's React key. It stays the same when the entry or caption moves, so that text typed in its form stays with
    * it.
@@ -29,7 +29,7 @@ export type ScriptLine = {
 export const scriptLines = (
   { scenario, off }: Pick<Branch, 'scenario' | 'off'>,
   keys: RowKeys,
-): readonly ScriptLine[] => {
+): readonly ScriptPanelLine[] => {
   const count = new Map<object, number>();
   const keyOf = (shown: object): string => {
     const before = count.get(shown) ?? 0;

@@ -5,7 +5,7 @@ import { useSession } from '../../../session/store.ts';
 import { useAsync } from '../../common/use-async.ts';
 import { AddToMenu, type SlidePart } from './AddToMenu.tsx';
 import { listAssignmentChoices } from './assignment-choices.ts';
-import { lectureItem, PARTS, type Part, partOf } from './lecture-item.ts';
+import { type LectureRunPart, lectureItem, PARTS, partOf } from './lecture-item.ts';
 import type { LinkStart } from './share-link.ts';
 
 interface AddRunProps {
@@ -41,7 +41,7 @@ export const AddRun = ({ shared, start }: AddRunProps) => {
       [protocol, scenario],
     ),
   );
-  const offer = (each: Part): SlidePart => ({
+  const offer = (each: LectureRunPart): SlidePart => ({
     ...PARTS[each],
     itemNow: (previous) => lectureItem(each, shared, previous),
   });

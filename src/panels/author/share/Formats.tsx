@@ -7,7 +7,7 @@ import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
 import { pictureMenu } from '../../common/SavePicture.tsx';
 import { shownPictures } from '../../common/shown-pictures.ts';
-import type { Action } from '../../common/use-async.ts';
+import type { AsyncActionState } from '../../common/use-async.ts';
 import { useDeckCode } from '../print/deck-code.ts';
 import { EmbedField, type SharedLink } from './EmbedField.tsx';
 import styles from './SharePopover.module.css';
@@ -33,7 +33,7 @@ export interface Shareable {
   readonly onSlides?: (() => void) | undefined;
 }
 
-interface FormatsProps extends Shareable, Pick<Action, 'run'> {
+interface FormatsProps extends Shareable, Pick<AsyncActionState, 'run'> {
   readonly url: string;
   readonly onSaveFile: (() => void) | undefined;
 }

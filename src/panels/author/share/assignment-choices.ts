@@ -1,16 +1,16 @@
-import { type Draft, idOf, listDrafts } from '../../../session/course/drafts.ts';
+import { idOf, listDrafts, type StoredDraft } from '../../../session/course/drafts.ts';
 import { listLectures } from '../../../session/lecture/stored-lectures.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import type { AssignmentChoice } from './AddToMenu.tsx';
 
-const lastAssignmentDraft = (): Draft | undefined => {
+const lastAssignmentDraft = (): StoredDraft | undefined => {
   const lectureIds = listLectures().map(({ id }) => id);
   return listDrafts().find((each) => !lectureIds.includes(idOf(each)));
 };
 
 /** Like `listAssignmentChoices`, for a link. */
 export const listLinkChoices = (link: string, title: string): readonly AssignmentChoice[] => {
-  const choice = (label: string, draft?: Draft): AssignmentChoice => ({
+  const choice = (label: string, draft?: StoredDraft): AssignmentChoice => ({
     label,
     save: async () =>
       (await import('../../../session/course/assign.ts')).assignLink(link, title, draft),

@@ -3,7 +3,7 @@ import { isFreePlay } from '../../../protocols/free-play.ts';
 import { MAXIMUM_LINK_CHARACTERS } from '../../../scenario/links/link.ts';
 import { linkFailure } from '../../../scenario/links/link-problem.ts';
 import { currentBranch } from '../../../session/branches/branches.ts';
-import { type Link, linkTo } from '../../../session/routing/address.ts';
+import { type LinkOrError, linkTo } from '../../../session/routing/address.ts';
 import { shareUrl } from '../../../session/routing/public-site.ts';
 import { branchAlone, inFormat, type SharedView } from '../../../session/routing/shared-view.ts';
 import { firstStopMicros, isStory } from '../../../session/story/story-state.ts';
@@ -39,7 +39,7 @@ export const placeAt = (place: SharedView, start: LinkStart): SharedView => {
 };
 
 /** Makes the link to share. Only a link to a moment contains a challenge's stored solution. */
-export const shareLink = async (place: SharedView, start: LinkStart): Promise<Link> => {
+export const shareLink = async (place: SharedView, start: LinkStart): Promise<LinkOrError> => {
   const scenario = withoutSolution(place.scenario);
   if (start !== 'challenge' || scenario.challenge === undefined)
     return linkTo(placeAt(place, start));

@@ -2,7 +2,7 @@
 import { Text } from '@codemirror/state';
 import { keyStatements } from '../../../sandbox/source/statement-keys.ts';
 import { argumentsOf, descendantsOf, isFunction, type Syntax } from './syntax.ts';
-import type { Place } from './types.ts';
+import type { SourceMemberRange } from './types.ts';
 import { partOf, type Value, type Values } from './values.ts';
 
 const BRANCHES = /^(If|Switch|Try|For|While|Do)Statement$/;
@@ -24,7 +24,7 @@ const isStatement = ({ name, parent }: Syntax): boolean => {
 };
 
 /** Returns the part of a statement that is sure to have run: all of it up to the first block or statement inside it. */
-const headOf = (statement: Syntax): Place => {
+const headOf = (statement: Syntax): SourceMemberRange => {
   const { from, text, to } = statement;
   const inner = descendantsOf(statement).find((each) => isBlock(each) || isStatement(each));
   const end = inner ? inner.from + Number(isBlock(inner)) : to;
@@ -59,7 +59,7 @@ export const listStatements = (
   values: Values,
   keys: ReadonlyMap<Syntax, string>,
   code: Value | null,
-): readonly (readonly [key: string, place: Place])[] =>
+): readonly (readonly [key: string, place: SourceMemberRange])[] =>
   [...new Set(functionsIn(values, code))]
     .map((each) => descendantsOf(each))
     .filter((inner) => inner.some(({ name }) => BRANCHES.test(name)))

@@ -2,18 +2,18 @@
 
 import { uniqBy } from 'es-toolkit/array';
 import { memoize } from 'es-toolkit/function';
-import { createTracer, type Trace } from '../../../kit/statechart/trace-step.ts';
+import { createTracer, type StepTrace } from '../../../kit/statechart/trace-step.ts';
 import { type Path, pathOfState, type Visit } from '../../../kit/statechart/visits.ts';
 import { unwrapCode } from '../../../sandbox/source/typed-code.ts';
 import { statechartOf } from '../../../sim/machine/statechart.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { listStatements, readStatementKeys } from './branches.ts';
 import { formatCondition, formatEventTest } from './conditions.ts';
-import { type Found, findDefinition, findPart } from './find-place.ts';
+import { type FoundSourcePart, findDefinition, findPart } from './find-place.ts';
 import { listParts } from './parts.ts';
 import { findServerSource } from './server-source.ts';
 import { parse } from './syntax.ts';
-import type { CodeMap, Mark, Place } from './types.ts';
+import type { CodeMap, SourceMemberRange, StepSourceMark } from './types.ts';
 import { Values } from './values.ts';
 
 /** Replaces the Markdown around pasted code by spaces. The sandbox skips it too. */
@@ -28,7 +28,7 @@ const blankMarkdown = (source: string): string => {
 const byPath = <Result>(find: (path: Path) => Result): typeof find =>
   memoize(find, { getCacheKey: (path) => JSON.stringify(path) });
 
-const exactPlaces = (found: readonly (Found | null)[]): readonly Place[] =>
+const exactPlaces = (found: readonly (FoundSourcePart | null)[]): readonly SourceMemberRange[] =>
   uniqBy(
     found.flatMap((each) => (each?.place.isExact ? each.place : [])),
     ({ from }) => from,
@@ -52,7 +52,7 @@ const createCodeMap = ({ machine }: Protocol, text: string): CodeMap => {
     return guard ? formatCondition(values, findGuard, guard) : null;
   };
 
-  const markOf = (visit: Visit): Mark => {
+  const markOf = (visit: Visit): StepSourceMark => {
     const { kind, name, path, quorums, read } = visit;
     const definition = (visit.definition && definitionAt(visit.definition)?.place) ?? null;
     const place = kind === 'action' ? definition : (partAt(path)?.place ?? null);
@@ -63,19 +63,19 @@ const createCodeMap = ({ machine }: Protocol, text: string): CodeMap => {
   // The sandbox counts two carriage returns and a line feed as one line break, and the editor as two, so their line
   // numbers differ. No statements are matched in such a file.
   const keys = readStatementKeys(text.includes('\r\r\n') ? [] : nodes, source);
-  const statementsIn = memoize((code: Found | null) =>
+  const statementsIn = memoize((code: FoundSourcePart | null) =>
     listStatements(values, keys, code?.value ?? null),
   );
   const codeOf = ({
     definition,
     kind,
     path,
-  }: Pick<Visit, 'definition' | 'kind' | 'path'>): Found | null => {
+  }: Pick<Visit, 'definition' | 'kind' | 'path'>): FoundSourcePart | null => {
     if (kind === 'action') return definition && definitionAt(definition);
     if (kind === 'taken' && hasMachine) return partAt([...path, 'actions']);
     return kind === 'taken' || kind === 'ran' ? partAt(path) : null;
   };
-  const branchesOf = ({ statements, visits }: Trace): readonly Mark[] =>
+  const branchesOf = ({ statements, visits }: StepTrace): readonly StepSourceMark[] =>
     [...new Map(visits.flatMap((each) => statementsIn(codeOf(each))))]
       .filter(([key]) => statements.includes(key))
       .map(([, place]) => ({ ...PLAIN_MARK, kind: 'branch', place }));

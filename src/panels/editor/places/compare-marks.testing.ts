@@ -14,7 +14,7 @@ import { Run } from '../../../sim/run/run.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { codeMapOf } from './code-map.ts';
 import { readTruePlaces } from './true-places.testing.ts';
-import type { CodeMap, Mark, Place, Range } from './types.ts';
+import type { CodeMap, Range, SourceMemberRange, StepSourceMark } from './types.ts';
 
 type TruePlaces = ReturnType<typeof readTruePlaces>;
 
@@ -39,12 +39,16 @@ export const listSteps = (
 const isAt = (place: Range, truth: Range | null | undefined): boolean =>
   place.from === truth?.from && place.to === truth.to;
 
-const judgePlace = (place: Place | null, along: readonly (Range | null)[]) => {
+const judgePlace = (place: SourceMemberRange | null, along: readonly (Range | null)[]) => {
   if (place?.isExact) return isAt(place, along.at(-1)) ? 'exact' : 'wrong';
   return place === null || along.some((each) => isAt(place, each)) ? 'enclosing' : 'wrong';
 };
 
-const judgeMark = ({ definition, kind, place }: Mark, visit: Visit, truth: TruePlaces) => [
+const judgeMark = (
+  { definition, kind, place }: StepSourceMark,
+  visit: Visit,
+  truth: TruePlaces,
+) => [
   ...(kind === 'action' ? [] : [judgePlace(place, truth.along(visit.path))]),
   ...(visit.definition
     ? [judgePlace(kind === 'action' ? place : definition, [truth.definedAt(visit.definition)])]
@@ -64,7 +68,7 @@ export const compareMarks = async (source: string, seeds: readonly number[]) => 
       const trace = createTracer(protocol.machine)(record);
       const marks = map.marksOf(record) ?? [];
       const verdicts = (trace?.visits ?? []).flatMap((visit, index) =>
-        judgeMark(marks[index] as Mark, visit, truth),
+        judgeMark(marks[index] as StepSourceMark, visit, truth),
       );
       const [worst = trace ? 'unmarked' : 'untraced'] = (
         ['wrong', 'enclosing', 'exact'] as const
@@ -86,7 +90,9 @@ export const judgeTransitions = (source: string): readonly string[] => {
   const verdicts = listSteps(protocol, { nodes: 2 }, milliseconds(15)).flatMap((record) => {
     const marks = codeMapOf(protocol)?.marksOf(record) ?? [];
     const visits = createTracer(protocol.machine)(record)?.visits ?? [];
-    return visits.flatMap((visit, index) => judgeMark(marks[index] as Mark, visit, truth));
+    return visits.flatMap((visit, index) =>
+      judgeMark(marks[index] as StepSourceMark, visit, truth),
+    );
   });
   return [...new Set(verdicts)].sort();
 };

@@ -5,7 +5,7 @@
 import type { Path } from '../../../kit/statechart/visits.ts';
 import type { ServerSource } from './server-source.ts';
 import { childOf, keyNodeOf } from './syntax.ts';
-import type { Place } from './types.ts';
+import type { SourceMemberRange } from './types.ts';
 import {
   type Candidates,
   firstDefined,
@@ -16,12 +16,12 @@ import {
 } from './values.ts';
 
 /** Where a part of the definition is written. `value` is its expression, or null if the place is not exact. */
-export interface Found {
-  readonly place: Place;
+export interface FoundSourcePart {
+  readonly place: SourceMemberRange;
   readonly value: Value | null;
 }
 
-const placeOf = ({ whole }: Member, isExact: boolean): Place => {
+const placeOf = ({ whole }: Member, isExact: boolean): SourceMemberRange => {
   const { from, name, parts, to } = whole;
   if (name !== 'Property') return { from, to, keyTo: from, valueFrom: from, isExact };
   const key = childOf(whole, ']') ?? keyNodeOf(whole);
@@ -38,7 +38,7 @@ const descend = (
   candidates: Candidates,
   rest: Path,
   outer: Member | null,
-): Found | null => {
+): FoundSourcePart | null => {
   const [member, second] = candidates;
   // No candidate means that the source lacks this part, as for the handlers that the kit adds by itself.
   if (member === undefined) return null;
@@ -55,7 +55,7 @@ export const findPart = (
   values: Values,
   server: ServerSource,
   [key, ...rest]: Path,
-): Found | null =>
+): FoundSourcePart | null =>
   key === undefined
     ? server.machine && { place: placeOf(server.machine, false), value: null }
     : descend(values, values.membersOf(server.root, key), rest, server.machine);
@@ -68,7 +68,7 @@ export const findDefinition = (
   values: Values,
   { implementations }: ServerSource,
   [group = '', name = '', ...rest]: Path,
-): Found | null => {
+): FoundSourcePart | null => {
   const candidates = firstDefined(implementations, (each) =>
     values.membersOf(each, group).flatMap((member, _, all) => {
       const inner = values.membersOf(member?.value, name);

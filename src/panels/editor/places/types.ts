@@ -8,7 +8,7 @@ export interface Range {
 }
 
 /** The range of a part of the definition in the source: a property including its key, or an item of a list. */
-export interface Place extends Range {
+export interface SourceMemberRange extends Range {
   /** The end of the key. For an item of a list, it equals `from`. */
   readonly keyTo: number;
   /** The start of the value. */
@@ -18,17 +18,17 @@ export interface Place extends Range {
 }
 
 /** What a step did at one place in the source. */
-export interface Mark extends Pick<Visit, 'name' | 'quorums' | 'read'> {
+export interface StepSourceMark extends Pick<Visit, 'name' | 'quorums' | 'read'> {
   /**
    * `branch` is a statement that ran, inside an action or handler that has branches and so may skip some statements.
    */
   readonly kind: Visit['kind'] | 'branch';
   /** Where the part is written, or null if it could not be located. A named action's place is its definition. */
-  readonly place: Place | null;
+  readonly place: SourceMemberRange | null;
   /** A false guard's condition on one line, such as `term > my.currentTerm`. */
   readonly condition: string | null;
   /** The definition of a false guard that has a name. */
-  readonly definition: Place | null;
+  readonly definition: SourceMemberRange | null;
 }
 
 /** Where a state is defined in the source. In a protocol that is written as handlers, each role counts as a state. */
@@ -37,7 +37,7 @@ export interface StatePlace {
   readonly name: string;
   readonly path: readonly string[];
   readonly isInnermost: boolean;
-  readonly place: Place | null;
+  readonly place: SourceMemberRange | null;
   /**
    * The object literal that defines the state. It lies outside `place` if the state's property only refers to a
    * constant.
@@ -52,11 +52,11 @@ export interface CodeMap {
   /** Every state but the root, parents first. */
   readonly states: readonly StatePlace[];
   /** The exact places that a `taken` mark can have. */
-  readonly transitions: readonly Place[];
+  readonly transitions: readonly SourceMemberRange[];
   /** The exact places that a `ran` or `action` mark can have. */
-  readonly actions: readonly Place[];
+  readonly actions: readonly SourceMemberRange[];
   /** Lists the places that a `branch` mark can have. */
-  readonly listStatements: () => readonly Place[];
+  readonly listStatements: () => readonly SourceMemberRange[];
   /** Returns a step's marks in order, or null if the record is not a server's step or cannot be repeated. */
-  readonly marksOf: (record: EventRecord) => readonly Mark[] | null;
+  readonly marksOf: (record: EventRecord) => readonly StepSourceMark[] | null;
 }

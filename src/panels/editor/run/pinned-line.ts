@@ -15,7 +15,7 @@ import marks from './StepMarks.module.css';
 import {
   occupiedStates,
   type Program,
-  type ShownRun,
+  type RunShownInEditor,
   type SourceRange,
   type StateRange,
   shownRunOf,
@@ -56,7 +56,12 @@ export const findEnclosingState = (
       isExact && from < topOffset && /[^\s,)\]}]/.test(source.slice(offset, to)),
   );
 
-const pinnedOf = (doc: Text, run: ShownRun, topOffset: number, offset: number): Pinned | null => {
+const pinnedOf = (
+  doc: Text,
+  run: RunShownInEditor,
+  topOffset: number,
+  offset: number,
+): Pinned | null => {
   const enclosing = findEnclosingState(run.program, topOffset, offset);
   if (enclosing === undefined) return null;
   const { from, number, text } = doc.lineAt(enclosing.from);
@@ -69,7 +74,10 @@ const pinnedOf = (doc: Text, run: ShownRun, topOffset: number, offset: number): 
  * Returns the tokens of every occupied state, without empty slots. Returns null if any state's first line is in view,
  * or if no state is occupied.
  */
-const summaryOf = ({ program, tokens }: ShownRun, visible: SourceRange): Seating[] | null => {
+const summaryOf = (
+  { program, tokens }: RunShownInEditor,
+  visible: SourceRange,
+): Seating[] | null => {
   const occupied = uniqBy(occupiedStates(program, tokens), ({ name }) => name);
   const showsState = program.states.some(({ from }) => visible.from <= from && from <= visible.to);
   if (showsState || occupied.length === 0) return null;

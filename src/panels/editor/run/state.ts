@@ -30,7 +30,7 @@ export interface StateRange extends SourceRange {
 }
 
 /** A server's token: the small disc that is drawn on the first line of each state that the server is in. */
-export interface Token {
+export interface EditorServerToken {
   readonly server: string;
   /** The server's CSS colour on the stage. */
   readonly colour: string;
@@ -57,17 +57,17 @@ export interface Program {
 }
 
 /** Everything that the editor draws of a run. */
-export interface ShownRun {
+export interface RunShownInEditor {
   readonly program: Program;
   readonly marks: readonly StepMark[];
-  readonly tokens: readonly Token[];
+  readonly tokens: readonly EditorServerToken[];
 }
 
-const setRun = StateEffect.define<ShownRun | null>();
+const setRun = StateEffect.define<RunShownInEditor | null>();
 
 /** Holds the latest run, and whether the document is still the code that it runs. */
 export const runField = StateField.define<{
-  readonly run: ShownRun | null;
+  readonly run: RunShownInEditor | null;
   readonly isCurrent: boolean;
 }>({
   create: () => ({ run: null, isCurrent: false }),
@@ -84,13 +84,13 @@ export const runField = StateField.define<{
 });
 
 /** Returns the run to draw. It is null while the document differs from the code that runs, so no mark is ever stale. */
-export const shownRunOf = (state: EditorState): ShownRun | null => {
+export const shownRunOf = (state: EditorState): RunShownInEditor | null => {
   const { isCurrent, run } = state.field(runField);
   return isCurrent ? run : null;
 };
 
 /** Draws a run in the editor, or removes it. It dispatches nothing if the editor has equal data already. */
-export const showRun = (view: EditorView, run: ShownRun | null): void => {
+export const showRun = (view: EditorView, run: RunShownInEditor | null): void => {
   if (!isEqual(run, view.state.field(runField).run)) view.dispatch({ effects: setRun.of(run) });
 };
 
@@ -100,7 +100,7 @@ export const overlaps = (a: SourceRange, b: SourceRange): boolean => a.from < b.
 /** Lists the innermost states that any of these servers is in. */
 export const occupiedStates = (
   { states }: Program,
-  tokens: readonly Token[],
+  tokens: readonly EditorServerToken[],
 ): readonly StateRange[] =>
   states.filter(
     ({ isInnermost, name }) => isInnermost && tokens.some((each) => each.states.includes(name)),

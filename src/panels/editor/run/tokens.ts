@@ -7,7 +7,7 @@ import { countBy } from 'es-toolkit/array';
 import { isEqual } from 'es-toolkit/predicate';
 import { formatList } from '../../../kit/presentation/words.ts';
 import { createSpan } from './create-span.ts';
-import { runField, shownRunOf, type Token } from './state.ts';
+import { type EditorServerToken, runField, shownRunOf } from './state.ts';
 import styles from './Token.module.css';
 
 /**
@@ -23,7 +23,7 @@ const MAX_SEATS = 9;
 export interface Seating {
   readonly state: string;
   /** The token in each slot, or null if the slot is empty. */
-  readonly seats: readonly (Token | null)[];
+  readonly seats: readonly (EditorServerToken | null)[];
   /** The servers that are in the state, but for which no slot is left. */
   readonly unseated: readonly string[];
   /** True if a server has a long name such as `n10`. Every slot is then wider. */
@@ -34,8 +34,8 @@ export interface Seating {
  * Assigns a slot to each server that is in a state. In a cluster of up to nine, each server has the same slot in every
  * state.
  */
-export const assignTokenSlots = (state: string, tokens: readonly Token[]): Seating => {
-  const isInside = (token: Token): boolean => token.states.includes(state);
+export const assignTokenSlots = (state: string, tokens: readonly EditorServerToken[]): Seating => {
+  const isInside = (token: EditorServerToken): boolean => token.states.includes(state);
   const hasLongNames = tokens.some(({ server }) => server.length > 2);
   if (tokens.length <= MAX_SEATS) {
     const seats = tokens.map((each) => (isInside(each) ? each : null));
@@ -60,7 +60,10 @@ export const describeSeating = ({ seats, state, unseated }: Seating): string => 
   return `${formatList(servers)} ${servers.length === 1 ? 'is' : 'are'} in ${state}`;
 };
 
-const drawToken = (view: EditorView, { colour, isActing, leads, server }: Token): HTMLElement => {
+const drawToken = (
+  view: EditorView,
+  { colour, isActing, leads, server }: EditorServerToken,
+): HTMLElement => {
   const token = createSpan(styles['token'], server);
   token.style.setProperty('--colour', colour);
   token.toggleAttribute('data-leads', leads);

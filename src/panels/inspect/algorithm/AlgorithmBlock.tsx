@@ -1,6 +1,10 @@
 import { type ReactNode, useState } from 'react';
 import { isSwitchedOff } from '../../../kit/algorithm/format.ts';
-import { type Block, isShown, type Line } from '../../../kit/algorithm/listing.ts';
+import {
+  isShown,
+  type PseudocodeBlock,
+  type PseudocodeLine,
+} from '../../../kit/algorithm/listing.ts';
 import { formatDecidingStep } from '../../../narration/text.ts';
 import { changedTextOf, hasBlank } from '../../../session/algorithm/changed-listing.ts';
 import { type LineState, lineStatesOf } from '../../../session/algorithm/line-states.ts';
@@ -23,7 +27,7 @@ const LineRules = ({
   line,
   context,
 }: {
-  readonly line: Line;
+  readonly line: PseudocodeLine;
   readonly context: ListingContext;
 }) => {
   const isNeeded =
@@ -58,8 +62,10 @@ const LineRules = ({
   );
 };
 
-const decidingStepAt = (line: Line, { decidingSteps }: ListingContext): DecidingStep | undefined =>
-  decidingSteps.find(({ blank }) => hasBlank(line, [blank]));
+const decidingStepAt = (
+  line: PseudocodeLine,
+  { decidingSteps }: ListingContext,
+): DecidingStep | undefined => decidingSteps.find(({ blank }) => hasBlank(line, [blank]));
 
 /**
  * Shows, beside a line that has just run, the values that decided it, or else the text of the note that it emitted.
@@ -84,7 +90,7 @@ const Values = ({ context, line }: Pick<LineProps, 'context' | 'line'>) => {
 };
 
 interface LineProps {
-  readonly line: Line;
+  readonly line: PseudocodeLine;
   readonly number: number;
   readonly state: LineState;
   readonly canRun: boolean;
@@ -152,7 +158,7 @@ const AlgorithmLine = ({ canRun, context, line, number, part, state }: LineProps
 };
 
 interface BlockProps {
-  readonly block: Block;
+  readonly block: PseudocodeBlock;
   readonly isOpen: boolean;
   readonly onToggle: () => void;
   readonly context: ListingContext;

@@ -1,10 +1,10 @@
 import { type CSSProperties, Fragment, type ReactNode } from 'react';
 import { tokensOf } from '../../../kit/algorithm/format.ts';
-import type { Line } from '../../../kit/algorithm/listing.ts';
+import type { PseudocodeLine } from '../../../kit/algorithm/listing.ts';
 import styles from './Code.module.css';
 
 interface CodeProps {
-  readonly line: Line;
+  readonly line: PseudocodeLine;
   /** Draws a blank in place of its original formula. */
   readonly renderBlank?: (id: string) => ReactNode;
 }

@@ -1,7 +1,7 @@
 import { type MouseEvent, type ReactNode, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { isSwitchedOff } from '../../../kit/algorithm/format.ts';
-import type { Line } from '../../../kit/algorithm/listing.ts';
+import type { PseudocodeLine } from '../../../kit/algorithm/listing.ts';
 import { hasBlank } from '../../../session/algorithm/changed-listing.ts';
 import { setDraft, setEditorOpen } from '../../../session/algorithm/formula-drafts.ts';
 import { changeBlank } from '../../../session/setup/apply-setup.ts';
@@ -18,7 +18,7 @@ import type { ListingContext } from './use-algorithm.ts';
 import { useFormulaEditor } from './use-formula-editor.ts';
 
 interface EditableCodeProps {
-  readonly line: Line;
+  readonly line: PseudocodeLine;
   readonly context: ListingContext;
   /** Lays out the line's code. */
   readonly children: (code: ReactNode) => ReactNode;

@@ -1,11 +1,11 @@
 import { type ComponentProps, useMemo, useState } from 'react';
 import { isSwitchedOff } from '../../../kit/algorithm/format.ts';
 import {
-  type Block,
   findLine,
-  type Line,
   type Listing,
   linesOf,
+  type PseudocodeBlock,
+  type PseudocodeLine,
   partsOf,
 } from '../../../kit/algorithm/listing.ts';
 import { goToLine } from '../../../session/algorithm/actions.ts';
@@ -31,7 +31,7 @@ const foldOfPart = (part: string): string => `part-${slugOf(part)}`;
 /** The state and callbacks shared by all pseudocode blocks in the Algorithm tab. */
 export interface ListingContext {
   readonly step: AlgorithmStep | null;
-  readonly chosen: Line | undefined;
+  readonly chosen: PseudocodeLine | undefined;
   readonly rules: readonly Rule[];
   readonly rulesOff: readonly RuleId[];
   readonly blanks: readonly Blank[];
@@ -43,7 +43,7 @@ export interface ListingContext {
    * retries.
    */
   readonly unfolded: readonly string[];
-  readonly onChoose: (line: Line) => void;
+  readonly onChoose: (line: PseudocodeLine) => void;
   readonly onSwitch: (rule: RuleId, isOn: boolean) => void;
 }
 
@@ -52,8 +52,8 @@ export interface AlgorithmState {
   /** The variant of the pseudocode that the run's parameters select. */
   readonly variant: Listing;
   readonly context: ListingContext;
-  readonly isOpen: (block: Block) => boolean;
-  readonly toggle: (block: Block) => void;
+  readonly isOpen: (block: PseudocodeBlock) => boolean;
+  readonly toggle: (block: PseudocodeBlock) => void;
   /** The names of all optional parts of the pseudocode. */
   readonly parts: readonly string[];
   readonly togglePart: (part: string) => void;
@@ -97,7 +97,7 @@ export const useAlgorithm = (run: Run, listing: Listing): AlgorithmState => {
   const unfolded = parts.filter(
     (part) => folds[foldOfPart(part)] ?? [...needed, ...partsOf(read)].includes(part),
   );
-  const isOpen = (block: Block): boolean =>
+  const isOpen = (block: PseudocodeBlock): boolean =>
     folds[block.heading.id] ??
     ((isAllOpen ?? startsOpen(variant, block, step, unfolded)) ||
       (step?.blocks.includes(block) ?? false) ||

@@ -1,20 +1,20 @@
 import { sentMessage } from '../../../session/history/message-table.ts';
 import type { RunHistory } from '../../../session/history/run-history.ts';
-import { type Selection, useSession } from '../../../session/store.ts';
+import { type StageSelection, useSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { epochColour } from '../../../ui/epoch.ts';
 import { HighlightMarks } from './HighlightMarks.tsx';
 import styles from './Highlights.module.css';
 import type { HighlightMark } from './highlight-marks.ts';
-import { type Line, messageLine } from './message-line.ts';
-import type { Sheet } from './painter.ts';
+import { messageLine, type PixelLine } from './message-line.ts';
+import type { PaintedCanvasRange } from './painter.ts';
 import { xOf } from './time-scale.ts';
 
 interface HighlightsProps {
   readonly run: Run;
   readonly history: RunHistory;
-  readonly sheet: Sheet;
-  readonly selection: Selection | null;
+  readonly sheet: PaintedCanvasRange;
+  readonly selection: StageSelection | null;
   /** The causes or effects of the selection. */
   readonly marks: readonly HighlightMark[];
 }
@@ -40,7 +40,7 @@ const Hovered = (props: Pick<HighlightsProps, 'run' | 'history' | 'sheet'>) => {
 };
 
 /** A message's label, at the middle of its line. */
-const Name = ({ line, text }: { readonly line: Line; readonly text: string }) => (
+const Name = ({ line, text }: { readonly line: PixelLine; readonly text: string }) => (
   <text
     className={styles['name']}
     x={(line.x1 + line.x2) / 2}
@@ -53,7 +53,7 @@ const Name = ({ line, text }: { readonly line: Line; readonly text: string }) =>
 const NAME_HEIGHT = 14;
 
 interface HighlightProps extends Pick<HighlightsProps, 'run' | 'history' | 'sheet'> {
-  readonly target: Selection;
+  readonly target: StageSelection;
   readonly isStrong: boolean;
 }
 

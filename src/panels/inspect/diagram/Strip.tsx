@@ -1,6 +1,6 @@
 import { type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react';
 import type { DiagramAnchor, DiagramView } from './diagram-view.ts';
-import type { Sheet } from './painter.ts';
+import type { PaintedCanvasRange } from './painter.ts';
 import styles from './Strip.module.css';
 
 /** Keeps an element aligned with the diagram as it scrolls. */
@@ -20,7 +20,7 @@ interface StripProps {
   /** Content for the column of node names. */
   readonly names: ReactNode;
   readonly height: number;
-  readonly sheet: Sheet;
+  readonly sheet: PaintedCanvasRange;
   readonly view: RefObject<DiagramView | null>;
   /** Content that does not scroll. */
   readonly above?: ReactNode;

@@ -1,4 +1,4 @@
-import type { Stop } from '../../../narration/index.ts';
+import type { NarrationStop } from '../../../narration/index.ts';
 import { isReplacedChange, sidesOf } from '../../../narration/text.ts';
 import { scriptedWrites } from '../../../scenario/scripted-writes.ts';
 import { bisectLast } from '../../../session/history/lifelines.ts';
@@ -8,21 +8,21 @@ import type { Written } from '../../../sim/clients/operation.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { scriptEntryOf } from '../../../sim/run/record.ts';
 import type { Records } from '../../../sim/run/records.ts';
-import type { Finding } from '../../../sim/run/run.ts';
+import type { MonitorFinding } from '../../../sim/run/run.ts';
 import { effectOf } from '../../../sim/scenario/degradation.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { interventionLabel } from '../../run/interventions/labels.ts';
 import { type Flag, momentLabel } from './flags.ts';
-import type { TimeWindow } from './time-scale.ts';
+import type { DiagramTimeWindow } from './time-scale.ts';
 
 /** The run data from which flags (the labels of events on the space-time diagram) are built. */
 export interface FlagSource {
   readonly protocol: Protocol;
   readonly scenario: Scenario;
   readonly records: Records;
-  readonly broken: readonly Finding[];
+  readonly broken: readonly MonitorFinding[];
   /** For each violation in `broken`, at the same index, whether it was expected and whether it is mild. */
-  readonly violations?: readonly Pick<Stop, 'isExpected' | 'isMild'>[];
+  readonly violations?: readonly Pick<NarrationStop, 'isExpected' | 'isMild'>[];
   readonly history: RunHistory;
 }
 
@@ -32,7 +32,7 @@ const MAX_MOMENTS = 240;
 /** Collects flags for the violations, interventions and key events in a time window. */
 export const collectFlags = (
   { protocol, scenario, records, broken, violations, history }: FlagSource,
-  { startMicros, spanMicros }: TimeWindow,
+  { startMicros, spanMicros }: DiagramTimeWindow,
 ): readonly Flag[] => {
   const isBefore = (micros: number) => (moment: NotableEvent) => moment.atMicros < micros;
   const first = bisectLast(history.keyMoments, isBefore(startMicros)) + 1;
@@ -70,8 +70,8 @@ export const collectFlags = (
 };
 
 const brokenFlag = (
-  { monitor, atEvent, atMicros, violation }: Finding,
-  { isExpected, isMild = false }: Pick<Stop, 'isExpected' | 'isMild'> = {},
+  { monitor, atEvent, atMicros, violation }: MonitorFinding,
+  { isExpected, isMild = false }: Pick<NarrationStop, 'isExpected' | 'isMild'> = {},
 ): Flag => ({
   event: atEvent,
   atMicros,

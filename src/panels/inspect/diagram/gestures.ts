@@ -1,5 +1,5 @@
 import { visibleHistoryOf } from '../../../session/history/recent-history.ts';
-import { pageSession, type Selection } from '../../../session/store.ts';
+import { pageSession, type StageSelection } from '../../../session/store.ts';
 import { messageIdOf } from '../../../sim/run/record.ts';
 import { eventAt } from './annotations/marks.ts';
 import { AXIS_HEIGHT, type DiagramView, FLAGS_HEIGHT } from './diagram-view.ts';
@@ -37,7 +37,7 @@ export const attachGestures = (plot: HTMLElement, view: DiagramView): (() => voi
   let edgeFrame = 0;
   let hoverFrame = 0;
   /** The item that this pointer hovers over. Another component may have changed the hover since. */
-  let hovered: Selection | null = null;
+  let hovered: StageSelection | null = null;
 
   const placeOf = (event: PointerEvent | WheelEvent): Held => {
     const { left, top } = plot.getBoundingClientRect();

@@ -1,7 +1,7 @@
 import type { RunHistory } from '../../../session/history/run-history.ts';
 import type { CausalHighlight } from '../../../session/view/causal-highlight.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import type { Line } from './message-line.ts';
+import type { PixelLine } from './message-line.ts';
 
 /** A highlighted event and the edge from its cause. */
 export interface HighlightMark {
@@ -12,14 +12,14 @@ export interface HighlightMark {
   /** The epoch or tone that determines its colour. */
   readonly hue: ReturnType<RunHistory['hueAt']>;
   /** A message line or lifeline segment from its cause; null for the start of a chain. */
-  readonly way: Line | null;
+  readonly way: PixelLine | null;
 }
 
 /** More marks than this would blur, so only those nearest the selected event are drawn. */
 const MAX_MARKS = 2_000;
 
 /** The run data needed for highlighting. */
-export interface HighlightRun {
+export interface RunDataForHighlights {
   readonly records: Pick<Run['records'], 'at'>;
   readonly events: Pick<Run['events'], 'atMicrosOf' | 'causeOf'>;
 }
@@ -27,7 +27,7 @@ export interface HighlightRun {
 /** Selects the highlighted events that may appear on a sheet, without loading their records. */
 const onSheet = (
   { direction, events: highlight }: CausalHighlight,
-  { events }: HighlightRun,
+  { events }: RunDataForHighlights,
   xOf: (micros: number) => number,
   width: number,
 ): readonly number[] => {
@@ -44,7 +44,7 @@ const onSheet = (
 /** Positions highlighted events and their causal edges on a sheet, in pixels. */
 export const highlightMarks = (
   highlight: CausalHighlight,
-  run: HighlightRun,
+  run: RunDataForHighlights,
   history: RunHistory,
   xOf: (micros: number) => number,
   yOf: (node: string) => number | null,

@@ -1,5 +1,5 @@
 /** A line from one point to another, in pixels. */
-export interface Line {
+export interface PixelLine {
   readonly x1: number;
   readonly y1: number;
   readonly x2: number;
@@ -17,13 +17,13 @@ export const messageLine = (
   sent: number,
   end: number,
   arrives: number,
-): Line => {
+): PixelLine => {
   const share = arrives > sent ? Math.min(1, (end - sent) / (arrives - sent)) : 1;
   return { x1: xOf(sent), y1: fromY, x2: xOf(end), y2: fromY + (toY - fromY) * share };
 };
 
 /** Returns the distance from a point to a line in pixels. */
-export const distanceTo = ({ x1, y1, x2, y2 }: Line, x: number, y: number): number => {
+export const distanceTo = ({ x1, y1, x2, y2 }: PixelLine, x: number, y: number): number => {
   const dx = x2 - x1;
   const dy = y2 - y1;
   const squared = dx * dx + dy * dy;

@@ -1,24 +1,24 @@
 import type { RunHistory } from '../../../session/history/run-history.ts';
 import type { Lanes } from './lanes.ts';
-import type { Palette } from './palette.ts';
+import type { CanvasPalette } from './palette.ts';
 import {
   cross,
   densityGrid,
   isDense,
   lifelineLines,
-  type Mark,
+  type MessageEndMark,
   messageShapes,
-  type Plot,
-  type Stroke,
+  type SpaceTimePlot,
   type StrokedLine,
+  type StrokeStyle,
   trackLines,
 } from './shapes.ts';
 import { axisTicks } from './ticks.ts';
-import { type TimeWindow, xOf } from './time-scale.ts';
+import { type DiagramTimeWindow, xOf } from './time-scale.ts';
 
 /** A time range painted on a canvas wider than the viewport, so that scrolling needs no repaint. */
-export interface Sheet {
-  readonly window: TimeWindow;
+export interface PaintedCanvasRange {
+  readonly window: DiagramTimeWindow;
   /** In CSS pixels. */
   readonly width: number;
   readonly lanes: Lanes;
@@ -53,9 +53,9 @@ const DENSITY_COLUMN = 2;
 /** Repaints a whole sheet up to `untilMicros`. The context is scaled to CSS pixels. */
 export const paintSheet = (
   context: CanvasRenderingContext2D,
-  sheet: Sheet,
+  sheet: PaintedCanvasRange,
   history: RunHistory,
-  palette: Palette,
+  palette: CanvasPalette,
   untilMicros: number,
 ): Painted => {
   const { lanes, width, window } = sheet;
@@ -79,9 +79,9 @@ export const paintSheet = (
 /** Paints the lines added since the last call. Density plots need a full repaint instead. */
 export const paintMore = (
   context: CanvasRenderingContext2D,
-  sheet: Sheet,
+  sheet: PaintedCanvasRange,
   history: RunHistory,
-  palette: Palette,
+  palette: CanvasPalette,
   before: Painted,
   untilMicros: number,
 ): Painted => {
@@ -99,7 +99,7 @@ export const paintMore = (
 const paintPath = (
   context: CanvasRenderingContext2D,
   path: Path2D,
-  { colour, dashes, opacity = 1, width }: Stroke,
+  { colour, dashes, opacity = 1, width }: StrokeStyle,
   dashOffset = 0,
 ): void => {
   context.save();
@@ -129,13 +129,17 @@ const paintAlongLanes = (
   }
 };
 
-const paintMark = (context: CanvasRenderingContext2D, { path, stroke }: Mark): void =>
+const paintMark = (context: CanvasRenderingContext2D, { path, stroke }: MessageEndMark): void =>
   paintPath(context, new Path2D(path), stroke);
 
-const paintMessages = (context: CanvasRenderingContext2D, plot: Plot, firstRow: number): void => {
+const paintMessages = (
+  context: CanvasRenderingContext2D,
+  plot: SpaceTimePlot,
+  firstRow: number,
+): void => {
   const { lines, marks } = messageShapes(plot, firstRow);
   // One path for each stroke is much faster than one for each message.
-  const paths = new Map<Stroke, Path2D>();
+  const paths = new Map<StrokeStyle, Path2D>();
   for (const { stroke, x1, x2, y1, y2 } of lines) {
     const path = paths.get(stroke) ?? new Path2D();
     paths.set(stroke, path);
@@ -153,7 +157,7 @@ const paintMessages = (context: CanvasRenderingContext2D, plot: Plot, firstRow: 
 /** Paints the cross of a message that had been painted as arriving. */
 const paintLateLoss = (
   context: CanvasRenderingContext2D,
-  { colours, history, lanes, width, window }: Plot,
+  { colours, history, lanes, width, window }: SpaceTimePlot,
   index: number,
 ): void => {
   const row = history.messages.row(index);
@@ -162,7 +166,11 @@ const paintLateLoss = (
   paintMark(context, cross(xOf(window, width, row.endMicros), y, colours));
 };
 
-const paintDensity = (context: CanvasRenderingContext2D, plot: Plot, palette: Palette): void => {
+const paintDensity = (
+  context: CanvasRenderingContext2D,
+  plot: SpaceTimePlot,
+  palette: CanvasPalette,
+): void => {
   const { columns, forEachCell, rows, top } = densityGrid(plot, DENSITY_COLUMN);
   if (rows === 0) return;
   const image = new ImageData(columns, rows);
@@ -187,8 +195,8 @@ const TICK_HEIGHT = 4;
 
 const paintAxis = (
   context: CanvasRenderingContext2D,
-  { window, width, lanes, axisHeight }: Sheet,
-  palette: Palette,
+  { window, width, lanes, axisHeight }: PaintedCanvasRange,
+  palette: CanvasPalette,
 ): readonly LabelPlace[] => {
   const labels: LabelPlace[] = [];
   context.font = palette.axisFont;

@@ -2,7 +2,7 @@ import { epochColour, nodeColour } from '../../../ui/epoch.ts';
 import type { PlotColours } from './shapes.ts';
 
 /** The theme's colours with custom properties resolved, for a canvas. */
-export interface Palette extends PlotColours {
+export interface CanvasPalette extends PlotColours {
   readonly line: string;
   /** The font of the axis. */
   readonly axisFont: string;
@@ -11,7 +11,7 @@ export interface Palette extends PlotColours {
 }
 
 /** Reads the colours of the current theme from an element's custom properties. */
-export const readPalette = (element: Element): Palette => {
+export const readPalette = (element: Element): CanvasPalette => {
   const style = getComputedStyle(element);
   const property = (name: string): string => style.getPropertyValue(name).trim();
   const tokens = new Map<string, string>();

@@ -3,11 +3,11 @@ import { RunHistory } from '../../../session/history/run-history.ts';
 import { feedEvents, message, plainProtocol, record } from '../../../session/testing/records.ts';
 import { ListedRecords } from '../../../sim/testing/listed-records.ts';
 import { lanesFor } from './lanes.ts';
-import type { Sheet } from './painter.ts';
+import type { PaintedCanvasRange } from './painter.ts';
 import { messageAt, nodeAt } from './picking.ts';
 
 // A hundred microseconds a pixel; lifelines at 10, 50 and 90 pixels.
-const sheet: Sheet = {
+const sheet: PaintedCanvasRange = {
   window: { startMicros: 0, spanMicros: 100_000 },
   width: 1_000,
   lanes: lanesFor(['n1', 'n2', 'n3'], 100),

@@ -1,13 +1,18 @@
 import type { RunHistory } from '../../../session/history/run-history.ts';
 import { distanceTo, messageLine } from './message-line.ts';
-import type { Sheet } from './painter.ts';
+import type { PaintedCanvasRange } from './painter.ts';
 import { microsAt, xOf } from './time-scale.ts';
 
 /** The maximum distance from the pointer to a line, in pixels. */
 const REACH = 6;
 
 /** Returns the row of the message nearest to a point on the sheet, or -1 if none is in reach. */
-export const messageAt = (history: RunHistory, sheet: Sheet, x: number, y: number): number => {
+export const messageAt = (
+  history: RunHistory,
+  sheet: PaintedCanvasRange,
+  x: number,
+  y: number,
+): number => {
   const { window, width, lanes } = sheet;
   const heights = history.messages.nodes.map(lanes.yOf);
   const toX = (micros: number) => xOf(window, width, micros);
@@ -30,5 +35,5 @@ export const messageAt = (history: RunHistory, sheet: Sheet, x: number, y: numbe
 };
 
 /** Returns the node whose lifeline is at a y position on the sheet, or null. */
-export const nodeAt = ({ lanes }: Sheet, y: number): string | null =>
+export const nodeAt = ({ lanes }: PaintedCanvasRange, y: number): string | null =>
   lanes.ids.find((id) => Math.abs((lanes.yOf(id) ?? Number.NaN) - y) <= REACH) ?? null;

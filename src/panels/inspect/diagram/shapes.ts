@@ -5,8 +5,8 @@ import { isServerId } from '../../../sim/data/identifiers.ts';
 import { densityOpacity, messageDensity } from './density.ts';
 import { type Lanes, lifelineWidths } from './lanes.ts';
 import { lifelinePieces } from './lifeline-pieces.ts';
-import { type Line, messageLine } from './message-line.ts';
-import { type TimeWindow, xOf } from './time-scale.ts';
+import { messageLine, type PixelLine } from './message-line.ts';
+import { type DiagramTimeWindow, xOf } from './time-scale.ts';
 
 /*
  * The shapes of a space-time diagram, in pixels. `painter.ts` paints them on the page's canvas,
@@ -27,8 +27,8 @@ export interface PlotColours {
 }
 
 /** A time range of a run, with its layout and colours. */
-export interface Plot {
-  readonly window: TimeWindow;
+export interface SpaceTimePlot {
+  readonly window: DiagramTimeWindow;
   /** In pixels, without the nodes' names. */
   readonly width: number;
   readonly lanes: Lanes;
@@ -36,21 +36,21 @@ export interface Plot {
   readonly colours: PlotColours;
 }
 
-export interface Stroke {
+export interface StrokeStyle {
   readonly colour: string;
   readonly width: number;
   readonly opacity?: number;
   readonly dashes?: readonly [dash: number, gap: number];
 }
 
-export interface StrokedLine extends Line {
-  readonly stroke: Stroke;
+export interface StrokedLine extends PixelLine {
+  readonly stroke: StrokeStyle;
 }
 
 /** A symbol at the end of a message. `path` is SVG path data, which a canvas reads too. */
-export interface Mark {
+export interface MessageEndMark {
   readonly path: string;
-  readonly stroke: Stroke;
+  readonly stroke: StrokeStyle;
 }
 
 /** The line styles that the legend explains. */
@@ -60,21 +60,21 @@ export const STYLES = {
   duplicate: { width: 1.25, dashes: [5, 3] },
 } as const;
 
-const mark = (x: number, y: number, outline: string, colour: string): Mark => ({
+const mark = (x: number, y: number, outline: string, colour: string): MessageEndMark => ({
   path: `M${x.toFixed(2)} ${y.toFixed(2)}${outline}`,
   stroke: { colour, width: 1.6 },
 });
 
 /** Returns the cross that marks a lost message. */
-export const cross = (x: number, y: number, { bad }: PlotColours): Mark =>
+export const cross = (x: number, y: number, { bad }: PlotColours): MessageEndMark =>
   mark(x, y, 'm-3 -3l6 6m0 -6l-6 6', bad);
 
 /** Returns the ring that marks a rescheduled arrival. */
-export const ring = (x: number, y: number, { ink }: PlotColours): Mark =>
+export const ring = (x: number, y: number, { ink }: PlotColours): MessageEndMark =>
   mark(x, y, 'm4 0a4 4 0 0 0 -8 0a4 4 0 0 0 8 0', ink);
 
 /** Returns the faint line along each lane, which its lifeline covers as time passes. */
-export const trackLines = ({ colours, lanes, width }: Plot): readonly StrokedLine[] =>
+export const trackLines = ({ colours, lanes, width }: SpaceTimePlot): readonly StrokedLine[] =>
   lanes.ids.flatMap((id) => {
     const y = lanes.yOf(id);
     const stroke = { colour: colours.track, width: 2 };
@@ -83,7 +83,7 @@ export const trackLines = ({ colours, lanes, width }: Plot): readonly StrokedLin
 
 /** Returns the lifelines between two times, in drawing order. */
 export const lifelineLines = (
-  { colours, history, lanes, width, window }: Plot,
+  { colours, history, lanes, width, window }: SpaceTimePlot,
   fromMicros: number,
   toMicros: number,
   clientOpacity = 1,
@@ -120,12 +120,15 @@ export const lifelineLines = (
  * marks, which go above. Lines that look alike share one stroke object.
  */
 export const messageShapes = (
-  { colours, history, lanes, width, window }: Plot,
+  { colours, history, lanes, width, window }: SpaceTimePlot,
   firstRow = 0,
-): { readonly lines: readonly StrokedLine[]; readonly marks: readonly Mark[] } => {
+): { readonly lines: readonly StrokedLine[]; readonly marks: readonly MessageEndMark[] } => {
   const heights = history.messages.nodes.map(lanes.yOf);
   const toX = (micros: number) => xOf(window, width, micros);
-  const strokes = new Map<number, { readonly original: Stroke; readonly duplicate: Stroke }>();
+  const strokes = new Map<
+    number,
+    { readonly original: StrokeStyle; readonly duplicate: StrokeStyle }
+  >();
   const strokesOf = (epoch: number) => {
     const colour = colours.epoch(Number.isNaN(epoch) ? null : epoch);
     const original = { colour, width: 1.25, opacity: 0.85 };
@@ -134,7 +137,7 @@ export const messageShapes = (
     return both;
   };
   const lines: StrokedLine[] = [];
-  const marks: Mark[] = [];
+  const marks: MessageEndMark[] = [];
   history.messages.visit(
     window.startMicros,
     window.startMicros + window.spanMicros,
@@ -159,7 +162,7 @@ const MAX_LINES_PER_PIXEL = 2.5;
 /** Whether a plot has too many messages to draw as lines. */
 export const isDense = (
   history: RunHistory,
-  { window, width }: Pick<Plot, 'window' | 'width'>,
+  { window, width }: Pick<SpaceTimePlot, 'window' | 'width'>,
 ): boolean =>
   history.messages.countWithin(window.startMicros, window.startMicros + window.spanMicros) >
   MAX_LINES_PER_PIXEL * width + 256;
@@ -177,7 +180,7 @@ interface DensityGrid {
 
 /** Returns the density of a plot's messages, in columns of about `columnWidth` pixels. */
 export const densityGrid = (
-  { history, lanes, width, window }: Plot,
+  { history, lanes, width, window }: SpaceTimePlot,
   columnWidth: number,
 ): DensityGrid => {
   const indexes = new Map(lanes.ids.map((id, index) => [id, index]));

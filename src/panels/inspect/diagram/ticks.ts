@@ -1,4 +1,4 @@
-import type { TimeWindow } from './time-scale.ts';
+import type { DiagramTimeWindow } from './time-scale.ts';
 
 /** One mark on the time axis; only labelled ones carry text. */
 export interface Tick {
@@ -15,7 +15,11 @@ const steps = [
 /**
  * Returns the smallest step in the 1-2-5 series whose ticks are at least `spacing` pixels apart.
  */
-export const tickStepMicros = (window: TimeWindow, width: number, spacing: number): number => {
+export const tickStepMicros = (
+  window: DiagramTimeWindow,
+  width: number,
+  spacing: number,
+): number => {
   const least = (spacing / width) * window.spanMicros;
   return steps.find((step) => step >= least) ?? steps[steps.length - 1] ?? least;
 };
@@ -24,7 +28,11 @@ export const tickStepMicros = (window: TimeWindow, width: number, spacing: numbe
  * Returns the ticks from just before the window to just after it, at multiples of the step and
  * never before the run starts. Labels have enough decimals to distinguish neighbours.
  */
-export const axisTicks = (window: TimeWindow, width: number, spacing = 72): readonly Tick[] => {
+export const axisTicks = (
+  window: DiagramTimeWindow,
+  width: number,
+  spacing = 72,
+): readonly Tick[] => {
   const step = tickStepMicros(window, width, spacing);
   const minor = step / (step.toString().startsWith('2') ? 4 : 5);
   const from = Math.max(0, Math.ceil(window.startMicros / minor));

@@ -2,7 +2,7 @@ import { clamp } from '../../../sim/data/arithmetic.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 
 /** The range of virtual time that the diagram shows, in possibly fractional microseconds. */
-export interface TimeWindow {
+export interface DiagramTimeWindow {
   readonly startMicros: number;
   readonly spanMicros: number;
 }
@@ -19,21 +19,29 @@ const RETURN_SHARE = 0.3;
 const START_MARGIN = 0.03;
 
 /** Converts a time to an x position in a window `width` pixels wide. */
-export const xOf = (window: TimeWindow, width: number, micros: number): number =>
+export const xOf = (window: DiagramTimeWindow, width: number, micros: number): number =>
   ((micros - window.startMicros) / window.spanMicros) * width;
 
 /** Converts an x position in pixels to a time. */
-export const microsAt = (window: TimeWindow, width: number, x: number): number =>
+export const microsAt = (window: DiagramTimeWindow, width: number, x: number): number =>
   window.startMicros + (x / width) * window.spanMicros;
 
 /** Pans a window by pixels; positive values show later times. */
-export const panWindow = (window: TimeWindow, width: number, pixels: number): TimeWindow => ({
+export const panWindow = (
+  window: DiagramTimeWindow,
+  width: number,
+  pixels: number,
+): DiagramTimeWindow => ({
   startMicros: window.startMicros + (pixels / width) * window.spanMicros,
   spanMicros: window.spanMicros,
 });
 
 /** Multiplies a window's span by `factor`, fixing the time at fraction `share` of its width. */
-export const zoomWindow = (window: TimeWindow, factor: number, share: number): TimeWindow => {
+export const zoomWindow = (
+  window: DiagramTimeWindow,
+  factor: number,
+  share: number,
+): DiagramTimeWindow => {
   const spanMicros = clamp(window.spanMicros * factor, MINIMUM_SPAN_MICROS, MAXIMUM_SPAN_MICROS);
   return {
     startMicros: window.startMicros + share * (window.spanMicros - spanMicros),
@@ -42,14 +50,14 @@ export const zoomWindow = (window: TimeWindow, factor: number, share: number): T
 };
 
 /** Keeps a window within the run, with a margin of a tenth on either side. */
-export const withinRun = (window: TimeWindow, untilMicros: Micros): TimeWindow => {
+export const withinRun = (window: DiagramTimeWindow, untilMicros: Micros): DiagramTimeWindow => {
   const margin = window.spanMicros / 10;
   const latest = Math.max(-margin, untilMicros + margin - window.spanMicros);
   return { ...window, startMicros: clamp(window.startMicros, -margin, latest) };
 };
 
 /** Scrolls the window when the playhead passes `FOLLOW_SHARE` of its width or leaves by the left edge. */
-export const followPlayhead = (window: TimeWindow, nowMicros: number): TimeWindow => {
+export const followPlayhead = (window: DiagramTimeWindow, nowMicros: number): DiagramTimeWindow => {
   const { startMicros, spanMicros } = window;
   const share = (nowMicros - startMicros) / spanMicros;
   const earliest = -START_MARGIN * spanMicros;
@@ -66,7 +74,7 @@ export const followPlayhead = (window: TimeWindow, nowMicros: number): TimeWindo
  * Returns a window covering the simulated time. It grows in steps of an eighth to avoid rescaling every
  * frame.
  */
-export const fitWindow = (knownUntilMicros: Micros): TimeWindow => {
+export const fitWindow = (knownUntilMicros: Micros): DiagramTimeWindow => {
   const needed = clamp(knownUntilMicros * 1.04, MINIMUM_SPAN_MICROS, MAXIMUM_SPAN_MICROS);
   let spanMicros = MINIMUM_SPAN_MICROS;
   while (spanMicros < needed) spanMicros *= 1.125;
@@ -78,7 +86,7 @@ export const followSpanMicros = (speed: number): number =>
   clamp(speed * 8_000_000, 600_000, 30_000_000);
 
 /** Returns a window on a span of time, with margins that leave room for the first action's flag. */
-export const windowAround = ([from, to]: readonly [number, number]): TimeWindow => {
+export const windowAround = ([from, to]: readonly [number, number]): DiagramTimeWindow => {
   const margin = (to - from) / 6;
   return { startMicros: from - margin, spanMicros: to - from + 2 * margin };
 };

@@ -5,7 +5,7 @@ import { replicasOf } from '../../../session/verdicts/replicas-of.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { tipAttributes } from '../../../ui/Button.tsx';
 import type { DiagramView } from '../diagram/diagram-view.ts';
-import type { Sheet } from '../diagram/painter.ts';
+import type { PaintedCanvasRange } from '../diagram/painter.ts';
 import { Strip } from '../diagram/Strip.tsx';
 import { xOf } from '../diagram/time-scale.ts';
 import styles from './DivergenceStrip.module.css';
@@ -13,7 +13,7 @@ import { divergenceSteps, statesText } from './steps.ts';
 
 interface DivergenceStripProps {
   readonly run: Run;
-  readonly sheet: Sheet;
+  readonly sheet: PaintedCanvasRange;
   readonly view: RefObject<DiagramView | null>;
 }
 

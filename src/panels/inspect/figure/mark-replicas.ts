@@ -1,5 +1,5 @@
 import type { ReplicaComparison } from '../../../check/replicas/comparison.ts';
-import type { Conflict } from '../../../check/replicas/difference.ts';
+import type { ReplicaConflict } from '../../../check/replicas/difference.ts';
 import { compareForTags } from '../../../narration/cluster.ts';
 import { hasHappened, outcomesOf } from '../../../narration/index.ts';
 import type { Discard } from '../../../narration/results.ts';
@@ -88,7 +88,10 @@ const legendWithDiscards = (
  * Returns whether a vertex is one side of a conflict. A dashed vertex never is, because it represents a copy that the
  * server does not have.
  */
-const isRival = (conflicts: readonly Conflict[], { id, style, text }: GraphVertex): boolean =>
+const isRival = (
+  conflicts: readonly ReplicaConflict[],
+  { id, style, text }: GraphVertex,
+): boolean =>
   style !== 'dashed' &&
   conflicts.some(({ position, sides }) =>
     sides.some((side) =>

@@ -3,7 +3,7 @@ import { createRoot } from 'react-dom/client';
 import { describeFigure } from '../../../figures/describe.ts';
 import { type FigureLayout, layoutFigure } from '../../../figures/layout.ts';
 import { Sections } from '../../../figures/Sections.tsx';
-import { INK, type Size, SOFT } from '../../../figures/shapes.ts';
+import { type FigureSize, INK, SOFT } from '../../../figures/shapes.ts';
 import { FONT, textWidth } from '../../../figures/text.ts';
 import type { Figure } from '../../../sim/protocol/figure.ts';
 import { fileNameOf, saveFile } from '../../../ui/save-file.ts';
@@ -32,12 +32,12 @@ const resolveColours = (svg: Element): void => {
 };
 
 /** Anything that can be laid out and described like a figure. */
-export interface Picture<Layout = FigureLayout> {
+export interface ExportablePicture<Layout = FigureLayout> {
   readonly title: string;
   readonly subtitle?: string | undefined;
   readonly description: readonly string[];
   /** Returns shapes, or else elements that are already drawn. */
-  readonly layOut: (space: Size) => Layout;
+  readonly layOut: (space: FigureSize) => Layout;
 }
 
 /** Downloads a picture as a self-contained image in the current theme, and returns the file's name. */
@@ -47,7 +47,7 @@ export const exportPicture = async (
     layOut,
     subtitle,
     title,
-  }: Picture<FigureLayout | (Size & { readonly drawing: Element })>,
+  }: ExportablePicture<FigureLayout | (FigureSize & { readonly drawing: Element })>,
   format: PictureFormat,
 ): Promise<string> => {
   const layout = layOut(SPACE);

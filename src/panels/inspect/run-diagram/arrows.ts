@@ -1,4 +1,11 @@
-import { arrow, INK, type Point, path, ringPath, type Shape } from '../../../figures/shapes.ts';
+import {
+  arrow,
+  type FigurePoint,
+  INK,
+  path,
+  ringPath,
+  type Shape,
+} from '../../../figures/shapes.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { ArrowMark } from './model.ts';
 import type { PlacedColumn } from './strip.ts';
@@ -10,9 +17,9 @@ const MAX_BOLD_ARROWS = 8;
 const STROKE_WIDTHS = { thin: 0.9, bold: 1.4 } as const;
 
 /** A message's line in the strip. `y` counts lifelines from 0. */
-export interface Flight extends Pick<ArrowMark, 'colour' | 'isRefusal' | 'kind'> {
-  readonly from: Point;
-  readonly to: Point;
+export interface MessageArrow extends Pick<ArrowMark, 'colour' | 'isRefusal' | 'kind'> {
+  readonly from: FigurePoint;
+  readonly to: FigurePoint;
   readonly strokeWidth: number;
 }
 
@@ -20,7 +27,7 @@ export interface Flight extends Pick<ArrowMark, 'colour' | 'isRefusal' | 'kind'>
 export const listFlights = (
   columns: readonly PlacedColumn[],
   laneOf: (node: NodeId) => number,
-): readonly Flight[] => {
+): readonly MessageArrow[] => {
   const starts = new Map(
     columns.flatMap(({ marks }) => {
       const sends = marks.flatMap(({ left, mark }) =>
@@ -46,7 +53,12 @@ export const listFlights = (
 };
 
 /** Returns an arrow with a hollow head, which differs from the others even in black and white. */
-const hollowArrow = (from: Point, to: Point, colour: string, strokeWidth: number): Shape => {
+const hollowArrow = (
+  from: FigurePoint,
+  to: FigurePoint,
+  colour: string,
+  strokeWidth: number,
+): Shape => {
   const angle = Math.atan2(to.y - from.y, to.x - from.x);
   const behind = (distance: number, turn = 0): string =>
     `${(to.x - distance * Math.cos(angle + turn)).toFixed(1)} ${(to.y - distance * Math.sin(angle + turn)).toFixed(1)}`;
@@ -56,14 +68,14 @@ const hollowArrow = (from: Point, to: Point, colour: string, strokeWidth: number
 
 /** Draws a message along its route. One that continues in the next row has no head, cross or ring. */
 export const drawFlight = (
-  route: readonly Point[],
-  { isRefusal, kind, strokeWidth }: Flight,
+  route: readonly FigurePoint[],
+  { isRefusal, kind, strokeWidth }: MessageArrow,
   colour: string,
   continues: boolean,
 ): readonly Shape[] => {
   const [bend, end] = route.slice(-2);
   if (bend === undefined || end === undefined) return [];
-  const lineAlong = (points: readonly Point[]): Shape =>
+  const lineAlong = (points: readonly FigurePoint[]): Shape =>
     path(
       `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`,
       colour,

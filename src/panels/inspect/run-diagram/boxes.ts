@@ -6,17 +6,24 @@ import { effectsByKind } from '../../../sim/machine/effects-by-kind.ts';
 import type { EventRecord } from '../../../sim/run/record.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { isPlaced } from '../../../sim/scenario/regions.ts';
-import type { Note } from './model.ts';
+import type { LifelineNote } from './model.ts';
 
 /** A box without its position. */
-export type Box = Omit<Note, 'event' | 'node'>;
+export type LifelineBoxContent = Omit<LifelineNote, 'event' | 'node'>;
 
 const SETBACKS: readonly NoteOutcome[] = ['aborted', 'refused', 'blocked', 'diverged', 'suspected'];
 
-const plain = (kind: Note['kind'], text: string): Box => ({ kind, text, colour: 'neutral' });
+const plain = (kind: LifelineNote['kind'], text: string): LifelineBoxContent => ({
+  kind,
+  text,
+  colour: 'neutral',
+});
 
 /** Columns have no time scale, so a run that is about distances says how long each request took. */
-const describeClientStep = (run: Run, { atMicros, effects, index }: EventRecord): Box[] => {
+const describeClientStep = (
+  run: Run,
+  { atMicros, effects, index }: EventRecord,
+): LifelineBoxContent[] => {
   const completion = effects.find((each) => each.kind === 'complete');
   if (completion === undefined) return [];
   if (completion.answeredBy === null) return [plain('setback', 'gives up')];
@@ -46,13 +53,13 @@ const says = (text: string, value: string): boolean =>
     .every((word) => text.includes(word));
 
 /** Returns a step's outcomes and callouts, a role that a request gives it and, without epochs, a value that it stores. */
-const describeServerStep = ({ protocol }: Run, event: EventRecord): Box[] => {
+const describeServerStep = ({ protocol }: Run, event: EventRecord): LifelineBoxContent[] => {
   const { after, before, effects, node } = event;
   if (after === null) return [];
   const { epoch, leads, role, value } = descriptionOf(protocol, after);
   const earlier = descriptionOf(protocol, before ?? after);
   const office = role.toLowerCase() + (epoch === null ? '' : `, ${protocol.epochWord} ${epoch}`);
-  const noted = effectsByKind(effects).notes.flatMap((note): Box[] => {
+  const noted = effectsByKind(effects).notes.flatMap((note): LifelineBoxContent[] => {
     const { callout, important, label, outcome } = note;
     if (outcome === undefined)
       return important && callout ? [{ kind: 'state', text: callout, colour: { epoch } }] : [];
@@ -76,7 +83,7 @@ const describeServerStep = ({ protocol }: Run, event: EventRecord): Box[] => {
 };
 
 /** Lists the boxes that an event could have on its node's lifeline. */
-export const listBoxes = (run: Run, event: EventRecord): readonly Box[] => {
+export const listBoxes = (run: Run, event: EventRecord): readonly LifelineBoxContent[] => {
   if (event.node === null) return [];
   return (isServerId(event.node) ? describeServerStep : describeClientStep)(run, event);
 };

@@ -1,6 +1,6 @@
 import { isServerId } from '../../../sim/data/identifiers.ts';
 import { isSameValue } from '../../../sim/data/same-value.ts';
-import type { Trace, TracedMessage } from './trace.ts';
+import type { MessageTrace, TracedMessage } from './trace.ts';
 
 /** The messages that are not routine. */
 export interface Classes {
@@ -54,7 +54,10 @@ export const isRedundant = ({ sent, step }: TracedMessage, original: TracedMessa
   isSameValue(original.sent.message, sent.message);
 
 /** Finds the new messages and their retries. Heartbeats count only if they have `keptType`, and acknowledgements if their cause does. */
-export const classifyMessages = ({ firstEvent, steps }: Trace, keptType?: string): Classes => {
+export const classifyMessages = (
+  { firstEvent, steps }: MessageTrace,
+  keptType?: string,
+): Classes => {
   const originals = new Set<TracedMessage>();
   const repeats = new Map<TracedMessage, TracedMessage>();
   const byKey = new Map<string, TracedMessage>();

@@ -1,10 +1,10 @@
 import { endsOfMessage } from '../../../sim/data/identifiers.ts';
-import type { Mark, RunDiagram } from './model.ts';
+import type { LifelineMark, RunDiagram } from './model.ts';
 
 /** Returns the footer, which explains the symbols in use and says what is not drawn. */
 export const footerOf = ({ columns, cutOff, folds, omissions }: RunDiagram): string => {
   const marks = columns.flatMap((column) => column.marks);
-  const has = (kind: Mark['kind']): boolean => marks.some((mark) => mark.kind === kind);
+  const has = (kind: LifelineMark['kind']): boolean => marks.some((mark) => mark.kind === kind);
   const isAllowed = marks.some((mark) => mark.kind === 'harm' && mark.colour !== 'bad');
   return [
     has('send') && 'A heading names the arrows that start below it.',
@@ -28,7 +28,7 @@ export const describeRunDiagram = (diagram: RunDiagram): readonly string[] => {
       .flatMap(({ marks }) => marks)
       .flatMap((mark) => ('message' in mark ? [[mark.message, mark.kind] as const] : [])),
   );
-  const describeMark = (mark: Mark): readonly string[] => {
+  const describeMark = (mark: LifelineMark): readonly string[] => {
     if ('text' in mark) return [`${mark.node}: ${mark.text}`];
     if (mark.kind !== 'send') return [];
     const fate = fates.get(mark.message);

@@ -4,7 +4,7 @@ import { isStory } from '../../../session/story/story-state.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { buildInSteps, buildRunDiagram } from './build.ts';
 import { describeRunDiagram } from './describe.ts';
-import type { Limits } from './extent.ts';
+import type { DiagramSizeLimits } from './extent.ts';
 import { buildLatestActions } from './latest.ts';
 import { isLegible, layoutRunDiagram } from './layout.ts';
 import type { RunDiagram } from './model.ts';
@@ -20,7 +20,7 @@ export interface RunDrawing {
 }
 
 /** A story is drawn to its end even if that takes more than a slide. */
-const STORY_LIMITS: Limits = { columns: 400, arrows: 3_000, events: 30_000 };
+const STORY_LIMITS: DiagramSizeLimits = { columns: 400, arrows: 3_000, events: 30_000 };
 
 const draw = (run: Run, diagram: RunDiagram): RunDrawing | null => {
   if (diagram.columns.length === 0) return null;

@@ -2,13 +2,13 @@ import { isFreePlay } from '../../../protocols/free-play.ts';
 import type { Run } from '../../../sim/run/run.ts';
 
 /** The size at which a diagram ends. One round of a large cluster can have thousands of arrows. */
-export interface Limits {
+export interface DiagramSizeLimits {
   readonly columns: number;
   readonly arrows: number;
   readonly events: number;
 }
 
-export const USUAL_LIMITS: Limits = { columns: 48, arrows: 600, events: 10_000 };
+export const USUAL_LIMITS: DiagramSizeLimits = { columns: 48, arrows: 600, events: 10_000 };
 
 /** Lists the events of the actions up to the moment shown. In free play, an action at time 0 is part of the setup. */
 export const listActionEvents = ({ eventCount, interventions, scenario }: Run): readonly number[] =>

@@ -4,7 +4,7 @@ import type { Run } from '../../../sim/run/run.ts';
 import { findFirstEvent, findLastKeyEvent, listActionEvents } from './extent.ts';
 
 /** The facts about a run's position that a diagram needs. They are read first, because the run plays on during a build. */
-export interface Moment extends Pick<Run, 'eventCount' | 'nowMicros'> {
+export interface RunPositionFacts extends Pick<Run, 'eventCount' | 'nowMicros'> {
   readonly run: Run;
   readonly harm: MarkedHarm | null;
   readonly crashed: readonly NodeId[];
@@ -15,7 +15,7 @@ export interface Moment extends Pick<Run, 'eventCount' | 'nowMicros'> {
 }
 
 /** Reads the moment that a run shows. */
-export const readMoment = (run: Run): Moment => ({
+export const readMoment = (run: Run): RunPositionFacts => ({
   run,
   eventCount: run.eventCount,
   nowMicros: run.nowMicros,

@@ -1,20 +1,20 @@
 import type { MarkedHarm } from '../../../narration/violations.ts';
 import { formatHarm } from '../../../narration/violations.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
-import type { Note } from './model.ts';
-import type { Trace } from './trace.ts';
+import type { LifelineNote } from './model.ts';
+import type { MessageTrace } from './trace.ts';
 
 /** The text boxes of a message diagram, keyed by event index. */
-export type Notes = ReadonlyMap<number, readonly Note[]>;
+export type Notes = ReadonlyMap<number, readonly LifelineNote[]>;
 
 /**
  * Returns the box that marks a violation on the diagram, or undefined if the violation lies outside the trace.
  * Divergence of replicas is a lasting state and not an event, so its box goes at the end.
  */
 const locateHarm = (
-  { eventCount, firstEvent, nowMicros, run, steps }: Trace,
+  { eventCount, firstEvent, nowMicros, run, steps }: MessageTrace,
   harm: MarkedHarm,
-): Note | undefined => {
+): LifelineNote | undefined => {
   const finding = run.broken.find(({ monitor }) => monitor.id === harm.id);
   const atMicros = harm.id === 'convergence' && harm.evidence ? nowMicros : harm.atMicros;
   const past = steps.map(({ event }) => event).filter((event) => event.atMicros <= atMicros);
@@ -38,14 +38,14 @@ const locateHarm = (
  * Returns the diagram's text boxes, from the first action on. If a server would repeat its previous box, the repeat is
  * omitted unless an action or a request came in between.
  */
-export const listNotes = (trace: Trace): Notes => {
+export const listNotes = (trace: MessageTrace): Notes => {
   const { harm, messages, steps } = trace;
   // If messages are coloured by value, draw boxes in a neutral colour. A box's own colour represents an epoch (term,
   // view or ballot), and would be misread as a value.
   const isByValue = messages.some(({ value }) => value !== undefined);
   const hasOneRequest = steps.filter(({ event }) => event.kind === 'operation').length === 1;
-  const notes = new Map<number, readonly Note[]>();
-  const add = (note: Note): void => {
+  const notes = new Map<number, readonly LifelineNote[]>();
+  const add = (note: LifelineNote): void => {
     notes.set(note.event, [...(notes.get(note.event) ?? []), note]);
   };
   const lastTexts = new Map<string, string>();

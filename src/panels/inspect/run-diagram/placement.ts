@@ -8,11 +8,11 @@ import {
   messagesEndedBy,
 } from '../../../sim/run/record.ts';
 import type { InterventionKind } from '../../../sim/scenario/intervention.ts';
-import type { Limits } from './extent.ts';
-import type { ArrowMark, Mark, Note, RunColumn, StatusMark } from './model.ts';
+import type { DiagramSizeLimits } from './extent.ts';
+import type { ArrowMark, LifelineMark, LifelineNote, RunColumn, StatusMark } from './model.ts';
 import type { Notes } from './notes.ts';
-import type { Selection } from './select.ts';
-import type { Step, Trace, TracedMessage } from './trace.ts';
+import type { MessagesToDraw } from './select.ts';
+import type { MessageTrace, TracedEvent, TracedMessage } from './trace.ts';
 
 const STATUS_MARKS: Partial<Record<InterventionKind, StatusMark['kind']>> = {
   kill: 'crash',
@@ -35,7 +35,7 @@ export interface ColumnContents {
   readonly kind: RunColumn['kind'];
   /** The event that started the column. */
   readonly event: EventRecord;
-  readonly marks: Mark[];
+  readonly marks: LifelineMark[];
   readonly faults: InterventionRecord[];
   readonly messages: TracedMessage[];
   readonly retries: Retry[];
@@ -74,10 +74,10 @@ export class Placement {
   #lastReply = -1;
 
   constructor(
-    { find, firstEvent, steps }: Trace,
+    { find, firstEvent, steps }: MessageTrace,
     notes: Notes,
-    { drawn, folded }: Selection,
-    limits: Limits,
+    { drawn, folded }: MessagesToDraw,
+    limits: DiagramSizeLimits,
   ) {
     this.#retried = new Set(folded.values());
     this.endEvent = firstEvent;
@@ -149,7 +149,7 @@ export class Placement {
     this.#addArrowMark(column, 'lost', message, event.index);
   }
 
-  #addNotes(notes: readonly Note[], step: Step): void {
+  #addNotes(notes: readonly LifelineNote[], step: TracedEvent): void {
     let column: number | undefined;
     for (const note of notes) {
       // Put a violation's box in the last column, so that it comes after all the events that caused it.
@@ -160,7 +160,7 @@ export class Placement {
     }
   }
 
-  #columnOfNote({ node, text }: Note, { event, trigger }: Step): number {
+  #columnOfNote({ node, text }: LifelineNote, { event, trigger }: TracedEvent): number {
     const last = this.columns.at(-1);
     const followsFault = last?.kind === 'fault' && last.event.atMicros === event.atMicros;
     if (this.#sentIn.has(trigger) || followsFault) return this.#order.advance(node);

@@ -1,7 +1,7 @@
-import type { Point, Size } from '../../../figures/shapes.ts';
+import type { FigurePoint, FigureSize } from '../../../figures/shapes.ts';
 
 /** A rectangle, centred on its position. */
-export type Obstacle = Point & Size;
+export type Obstacle = FigurePoint & FigureSize;
 
 /** A bend costs as much as this length. */
 const BEND_COST = 6;
@@ -11,7 +11,11 @@ const BORDER = 1;
 const SIDE_CLEARANCE = 1.5;
 
 /** Returns whether a line from left to right passes through a rectangle. */
-const crosses = (from: Point, to: Point, { x, y, width, height }: Obstacle): boolean => {
+const crosses = (
+  from: FigurePoint,
+  to: FigurePoint,
+  { x, y, width, height }: Obstacle,
+): boolean => {
   const [left, right] = [
     Math.max(from.x, x - width / 2 - BORDER),
     Math.min(to.x, x + width / 2 + BORDER),
@@ -25,7 +29,7 @@ const crosses = (from: Point, to: Point, { x, y, width, height }: Obstacle): boo
   return Math.min(a, b) < y + height / 2 + BORDER && Math.max(a, b) > y - height / 2 - BORDER;
 };
 
-const cornersOf = ({ x, y, width, height }: Obstacle, clearance: number): readonly Point[] =>
+const cornersOf = ({ x, y, width, height }: Obstacle, clearance: number): readonly FigurePoint[] =>
   [-1, 1].flatMap((side) =>
     [-1, 1].map((level) => ({
       x: x + side * (width / 2 + SIDE_CLEARANCE),
@@ -34,18 +38,18 @@ const cornersOf = ({ x, y, width, height }: Obstacle, clearance: number): readon
   );
 
 const shortestRoute = (
-  from: Point,
-  to: Point,
+  from: FigurePoint,
+  to: FigurePoint,
   obstacles: readonly Obstacle[],
   clearance: number,
-): readonly Point[] => {
+): readonly FigurePoint[] => {
   const corners = obstacles
     .flatMap((each) => cornersOf(each, clearance))
     .filter(({ x }) => from.x <= x && x <= to.x)
     .sort((a, b) => a.x - b.x);
   const reached = [{ end: from, cost: 0, points: [from] }];
   for (const end of [...corners, to]) {
-    let [best, cost]: [readonly Point[] | null, number] = [null, Infinity];
+    let [best, cost]: [readonly FigurePoint[] | null, number] = [null, Infinity];
     for (const each of reached) {
       const total = each.cost + BEND_COST + Math.hypot(end.x - each.end.x, end.y - each.end.y);
       if (total < cost && !obstacles.some((box) => crosses(each.end, end, box)))
@@ -58,13 +62,16 @@ const shortestRoute = (
 
 /** Returns the points of a short line that only goes rightwards, and passes above or below boxes at a clearance. */
 export const routeAround = (
-  from: Point,
-  to: Point,
+  from: FigurePoint,
+  to: FigurePoint,
   boxes: readonly Obstacle[],
   clearance: number,
-): readonly Point[] => {
+): readonly FigurePoint[] => {
   // Most boxes are never in the way, so the search knows only those that an earlier attempt met.
-  const improve = (points: readonly Point[], known: readonly Obstacle[]): readonly Point[] => {
+  const improve = (
+    points: readonly FigurePoint[],
+    known: readonly Obstacle[],
+  ): readonly FigurePoint[] => {
     const met = boxes.filter(
       (box) =>
         points.some((point, index) => crosses(points[index - 1] ?? point, point, box)) &&

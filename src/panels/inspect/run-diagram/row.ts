@@ -1,11 +1,11 @@
 import {
   type BoxShape,
   crossPath,
+  type FigurePoint,
   heading,
   INK,
-  type Layout,
+  type LaidOutDiagram,
   label,
-  type Point,
   path,
   ringPath,
   type Shape,
@@ -16,9 +16,9 @@ import { FONT } from '../../../figures/text.ts';
 import { clamp } from '../../../sim/data/arithmetic.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { BoxStyle } from '../../../sim/protocol/figure.ts';
-import { cssColour, type Palette } from '../../../ui/epoch.ts';
-import { drawFlight, type Flight } from './arrows.ts';
-import type { Note, RunDiagram } from './model.ts';
+import { cssColour, type ValueHues } from '../../../ui/epoch.ts';
+import { drawFlight, type MessageArrow } from './arrows.ts';
+import type { LifelineNote, RunDiagram } from './model.ts';
 import { type Obstacle, routeAround } from './route.ts';
 import type { PlacedColumn, PlacedMark } from './strip.ts';
 
@@ -29,7 +29,7 @@ const TALLEST_BOX = 4 + 2 * FONT.small;
 const TRACKS = 3;
 const MIN_CLEARANCE = 2.5;
 
-const BOX_STYLES: Readonly<Record<Note['kind'], BoxStyle>> = {
+const BOX_STYLES: Readonly<Record<LifelineNote['kind'], BoxStyle>> = {
   harm: 'filled',
   result: 'tinted',
   setback: 'outlined',
@@ -37,11 +37,11 @@ const BOX_STYLES: Readonly<Record<Note['kind'], BoxStyle>> = {
 };
 
 /** What all rows of a diagram share. */
-export interface Sheet extends Pick<RunDiagram, 'cutOff' | 'lifelines'> {
+export interface SharedRowLayout extends Pick<RunDiagram, 'cutOff' | 'lifelines'> {
   readonly strip: readonly PlacedColumn[];
-  readonly flights: readonly Flight[];
+  readonly flights: readonly MessageArrow[];
   readonly laneOf: (node: NodeId) => number;
-  readonly palette: Palette;
+  readonly palette: ValueHues;
   /** The width of the lifelines' names. */
   readonly margin: number;
   /** The distance between two lifelines. */
@@ -49,7 +49,7 @@ export interface Sheet extends Pick<RunDiagram, 'cutOff' | 'lifelines'> {
 }
 
 /** A part of the strip, with the conversions to its row's coordinates. */
-interface Row extends Sheet {
+interface Row extends SharedRowLayout {
   readonly start: number;
   readonly end: number;
   readonly xOf: (x: number) => number;
@@ -143,7 +143,7 @@ const drawFlights = (row: Row, boxes: readonly Obstacle[]): readonly Shape[] => 
     .filter(({ from, to }) => to.x > start && from.x < end)
     .flatMap((flight) => {
       const { colour, from, to } = flight;
-      const pointAt = (x: number): Point => ({
+      const pointAt = (x: number): FigurePoint => ({
         x: xOf(x),
         y: yOf(from.y + ((to.y - from.y) * (clamp(x, start, end) - from.x)) / (to.x - from.x)),
       });
@@ -158,7 +158,10 @@ const drawFlights = (row: Row, boxes: readonly Obstacle[]): readonly Shape[] => 
 };
 
 /** Draws successive columns of the strip as one row of lifelines. */
-export const drawRow = (sheet: Sheet, columns: readonly PlacedColumn[]): Layout => {
+export const drawRow = (
+  sheet: SharedRowLayout,
+  columns: readonly PlacedColumn[],
+): LaidOutDiagram => {
   const [start, end] = [columns[0]?.left ?? 0, columns.at(-1)?.right ?? 0];
   const top = headingsHeight(columns);
   const row: Row = {

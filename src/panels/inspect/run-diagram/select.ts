@@ -1,20 +1,20 @@
 import { originOf } from '../../../kit/figures/columns.ts';
-import type { Task } from '../../../narration/index.ts';
+import type { InterruptibleTask } from '../../../narration/index.ts';
 import { type Classes, classifyMessages, isReceipt, isRedundant } from './classify.ts';
 import type { Notes } from './notes.ts';
-import type { Step, Trace, TracedMessage } from './trace.ts';
+import type { MessageTrace, TracedEvent, TracedMessage } from './trace.ts';
 
 /**
  * The messages that a message diagram draws, and the retries that it folds into a drawn message. The diagram's footer
  * counts all other messages.
  */
-export interface Selection {
+export interface MessagesToDraw {
   readonly drawn: ReadonlySet<TracedMessage>;
   /** Maps a retry to the latest drawn message that it repeats. */
   readonly folded: ReadonlyMap<TracedMessage, TracedMessage>;
 }
 
-interface Context extends Trace, Classes, Pick<Selection, 'drawn'> {
+interface Context extends MessageTrace, Classes, Pick<MessagesToDraw, 'drawn'> {
   readonly notes: Notes;
 }
 
@@ -28,7 +28,7 @@ type Pass = (context: Context) => Iterable<TracedMessage>;
  * Lists the messages that the user dropped, delayed or duplicated. They are always drawn, because they are the point of
  * the example.
  */
-const listTouched = ({ find, steps }: Trace): readonly TracedMessage[] =>
+const listTouched = ({ find, steps }: MessageTrace): readonly TracedMessage[] =>
   steps.flatMap(({ event }) =>
     event.kind === 'intervention' && 'message' in event.entry.intervention
       ? (event.touched ? [event.touched] : event.destroyed).flatMap((sent) => find(sent) ?? [])
@@ -79,7 +79,7 @@ function* wholeRounds({ drawn, messages, originals }: Context) {
 function* campaigns({ drawn, messages, notes, repeats }: Context) {
   const campaignOf = ({ epoch, sent }: TracedMessage): string => `${sent.from} ${epoch}`;
   const shown = new Set([...drawn].map(campaignOf));
-  const starts = new Map<string, Step>(
+  const starts = new Map<string, TracedEvent>(
     messages.toReversed().map((each) => [campaignOf(each), each.step]),
   );
   for (const message of repeats.keys()) {
@@ -117,7 +117,7 @@ function* lostProbes({ drawn, repeats, steps }: Context) {
 
 const PASSES: readonly Pass[] = [causes, wholeRounds, campaigns, answers, lostProbes];
 
-const foldRepeats = ({ drawn, repeats }: Context): Selection['folded'] => {
+const foldRepeats = ({ drawn, repeats }: Context): MessagesToDraw['folded'] => {
   const latest = new Map<TracedMessage, TracedMessage>();
   const folded = new Map<TracedMessage, TracedMessage>();
   for (const [message, original] of repeats) {
@@ -131,7 +131,10 @@ const foldRepeats = ({ drawn, repeats }: Context): Selection['folded'] => {
  * Chooses which of a trace's messages the diagram draws. Routine messages such as heartbeats are normally omitted, but
  * are drawn if the run has nothing else.
  */
-export function* selectMessages(trace: Trace, notes: Notes): Task<Selection> {
+export function* selectMessages(
+  trace: MessageTrace,
+  notes: Notes,
+): InterruptibleTask<MessagesToDraw> {
   const usual = classifyMessages(trace);
   const first = trace.messages.find(
     ({ step }) => step.event.index >= trace.firstEvent && !step.trigger,

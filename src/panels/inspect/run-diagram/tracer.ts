@@ -1,5 +1,5 @@
 import { originOf } from '../../../kit/figures/columns.ts';
-import { Deliveries, proofOf, type Task } from '../../../narration/index.ts';
+import { Deliveries, type InterruptibleTask, proofOf } from '../../../narration/index.ts';
 import type { MessageId } from '../../../sim/data/identifiers.ts';
 import { effectsByKind } from '../../../sim/machine/effects-by-kind.ts';
 import type { MessageDescription } from '../../../sim/protocol/descriptions.ts';
@@ -9,8 +9,8 @@ import type { Run } from '../../../sim/run/run.ts';
 import { listBoxes } from './boxes.ts';
 import { findCutOff, isNamedFault } from './faults.ts';
 import type { CutOff } from './model.ts';
-import type { Moment } from './moment.ts';
-import type { Step, Trace, TracedMessage } from './trace.ts';
+import type { RunPositionFacts } from './moment.ts';
+import type { MessageTrace, TracedEvent, TracedMessage } from './trace.ts';
 
 /** A build can pause after this many events. */
 const BATCH_EVENTS = 64;
@@ -31,7 +31,7 @@ const withFullLabel = (description: MessageDescription): MessageDescription => {
 export class Tracer {
   readonly firstEvent: number;
   readonly #run: Run;
-  readonly #steps: Step[] = [];
+  readonly #steps: TracedEvent[] = [];
   readonly #messages = new Map<MessageId, TracedMessage>();
   readonly #inFlight = new Map<MessageId, OpenMessage>();
   /** By event, the message that it delivered. */
@@ -61,7 +61,7 @@ export class Tracer {
   }
 
   /** Returns whether all that it has read leads to a moment. A later event does not, nor one that an action has replaced. */
-  canExtendTo({ eventCount }: Moment): boolean {
+  canExtendTo({ eventCount }: RunPositionFacts): boolean {
     const keptEvents = this.#run.records.keptSince(this.#revision);
     return Math.max(this.#endEvent, this.firstEvent) <= Math.min(eventCount, keptEvents);
   }
@@ -74,7 +74,7 @@ export class Tracer {
   }
 
   /** Reads on to a moment, or to `maxEvents` after the first event. The trace is valid until the next call. */
-  *extendTo(moment: Moment, maxEvents: number): Task<Trace> {
+  *extendTo(moment: RunPositionFacts, maxEvents: number): InterruptibleTask<MessageTrace> {
     const { records } = this.#run;
     const endEvent = Math.min(moment.eventCount, this.firstEvent + maxEvents);
     this.#revision = records.revision;
@@ -96,7 +96,8 @@ export class Tracer {
     };
   }
 
-  readonly #find: Trace['find'] = (sent) => this.#messages.get(messageIdOf({ ...sent, copy: 0 }));
+  readonly #find: MessageTrace['find'] = (sent) =>
+    this.#messages.get(messageIdOf({ ...sent, copy: 0 }));
 
   #add(event: EventRecord): void {
     this.#endMessages(event);

@@ -1,4 +1,4 @@
-import type { Token } from '../../../narration/index.ts';
+import type { StatechartToken } from '../../../narration/index.ts';
 import { useSession } from '../../../session/store.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { useReducedMotion } from '../../../ui/use-reduced-motion.ts';
@@ -15,7 +15,7 @@ import { lastPath, latestToken, tokensIn } from './chart-view.ts';
 import styles from './States.module.css';
 import { tokenSlotCentre } from './slots.ts';
 import { TokenMark } from './TokenMark.tsx';
-import { type Size, useInView } from './use-in-view.ts';
+import { type CssPixelSize, useInView } from './use-in-view.ts';
 
 interface StateBoxProps {
   readonly state: PlacedState;
@@ -127,9 +127,9 @@ interface ChartDrawingProps {
   readonly layout: ChartLayout;
   readonly scale: number;
   /** The size of the parent, which scrolls if the chart is larger. */
-  readonly space: Size;
+  readonly space: CssPixelSize;
   readonly servers: readonly NodeId[];
-  readonly tokens: readonly Token[];
+  readonly tokens: readonly StatechartToken[];
   readonly colourOf: (node: NodeId) => string;
   /** Returns the action that shows an edge's line of the algorithm, if it has one. */
   readonly openerOf: (edge: ChartEdge) => (() => void) | undefined;

@@ -28,10 +28,10 @@ import {
   describeStates,
   findInstance,
   hiddenEdges,
-  type Instance,
   instanceId,
   instancesAt,
   lastEdge,
+  type StatechartInstance,
   strandedStates,
   tokensOf,
 } from './chart-view.ts';
@@ -89,7 +89,7 @@ const InstanceView = ({
   hasAlgorithm,
   instance,
   children,
-}: StatesViewProps & { readonly instance: Instance; readonly children: ReactNode }) => {
+}: StatesViewProps & { readonly instance: StatechartInstance; readonly children: ReactNode }) => {
   const { chart, title } = instance;
   const [isText, setIsText] = useState(false);
   const [size, observe] = useContentSize();
@@ -196,7 +196,7 @@ export const StatesView = (props: StatesViewProps) => {
   const instances = instancesAt(props.run, props.charts);
   const instance = findInstance(props.charts, instances, chosen);
   if (instance === undefined) return null;
-  const itemOf = (label: string, choice: Instance | null) => ({
+  const itemOf = (label: string, choice: StatechartInstance | null) => ({
     label,
     detail: choice === (chosen && instance) ? '✓' : undefined,
     onSelect: () => store.setState({ chart: choice && instanceId(props.charts, choice) }),

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { Size } from '../../../figures/shapes.ts';
+import type { FigureSize } from '../../../figures/shapes.ts';
 import type { Chart } from '../../../kit/statechart/load-charts.ts';
 import { ChartDrawing } from './ChartDrawing.tsx';
 import { chartGraph, edgeText, withoutEdges } from './chart-graph.ts';
@@ -8,7 +8,13 @@ import { hiddenEdges } from './chart-view.ts';
 import styles from './States.module.css';
 
 /** Shows a state chart that belongs to no run: its usual transitions with their labels, and no tokens. */
-export const StillChart = ({ chart, size }: { readonly chart: Chart; readonly size: Size }) => {
+export const StillChart = ({
+  chart,
+  size,
+}: {
+  readonly chart: Chart;
+  readonly size: FigureSize;
+}) => {
   const layouts = useMemo(() => {
     const graph = chartGraph(chart.machine);
     return layoutChart(withoutEdges(graph, hiddenEdges(graph, [])), 0).filter(

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from 'react';
-import type { Point } from '../../../figures/shapes.ts';
-import type { Token } from '../../../narration/index.ts';
+import type { FigurePoint } from '../../../figures/shapes.ts';
+import type { StatechartToken } from '../../../narration/index.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
 import { translate } from '../../../ui/svg-translate.ts';
 import { pathBetween, stateText } from './chart-graph.ts';
@@ -11,7 +11,7 @@ import styles from './States.module.css';
 const MOVE_MILLIS = 700;
 
 /** Returns keyframes that follow a line at a constant speed. */
-const keyframesAlong = (points: readonly Point[]): Keyframe[] => {
+const keyframesAlong = (points: readonly FigurePoint[]): Keyframe[] => {
   let length = 0;
   const steps = points.map((point, index) => {
     const { x, y } = points[index - 1] ?? point;
@@ -33,7 +33,7 @@ const curveBetween = (
   from: string,
   to: string,
   isRewound: boolean,
-): readonly Point[] =>
+): readonly FigurePoint[] =>
   isRewound
     ? pathBetween(edges, to, from)
         .flatMap(({ points }) => points)
@@ -41,9 +41,9 @@ const curveBetween = (
     : pathBetween(edges, from, to).flatMap(({ points }) => points);
 
 interface TokenMarkProps {
-  readonly token: Token;
+  readonly token: StatechartToken;
   readonly state: string;
-  readonly slot: Point;
+  readonly slot: FigurePoint;
   readonly colour: string;
   readonly layout: ChartLayout;
   readonly isAnimated: boolean;

@@ -1,5 +1,5 @@
 import { Graph, layout } from '@dagrejs/dagre';
-import type { Point, Size } from '../../../figures/shapes.ts';
+import type { FigurePoint, FigureSize } from '../../../figures/shapes.ts';
 import { textWidth, wrapText } from '../../../figures/text.ts';
 import {
   type ChartEdge,
@@ -39,11 +39,11 @@ export interface PlacedState extends ChartState, Rectangle {
 
 /** An edge's curve, and its label if there is room for labels. */
 export interface PlacedEdge extends ChartEdge {
-  readonly points: readonly Point[];
+  readonly points: readonly FigurePoint[];
   readonly label: (Rectangle & { readonly lines: readonly string[] }) | null;
 }
 
-interface Drawing extends Size {
+interface Drawing extends FigureSize {
   readonly states: readonly PlacedState[];
   readonly edges: readonly PlacedEdge[];
 }
@@ -72,7 +72,11 @@ const nameWidth = ({ label }: ChartState): number =>
 export const canHoldTokens = ({ type }: ChartState): boolean =>
   type === 'atomic' || type === 'final';
 
-const leafSize = (state: ChartState, { root }: ChartGraph, { isInline, slots }: Style): Size => {
+const leafSize = (
+  state: ChartState,
+  { root }: ChartGraph,
+  { isInline, slots }: Style,
+): FigureSize => {
   const { count, padding, title } = CHART;
   if (!canHoldTokens(state)) return { width: nameWidth(state), height: title + padding / 2 };
   const heading =
@@ -90,13 +94,13 @@ const leafSize = (state: ChartState, { root }: ChartGraph, { isInline, slots }: 
 export const tokenSlotsCorner = (
   { x, y, width, height }: Rectangle,
   { isInline, slots }: Style,
-): Point => ({
+): FigurePoint => ({
   x: x + (isInline ? width - slots.width - CHART.padding : (width - slots.width) / 2),
   y: y + height - slots.height - CHART.padding,
 });
 
-const translate = (drawing: Drawing, by: Point): Drawing => {
-  const move = <Item extends Point>(item: Item): Item => ({
+const translate = (drawing: Drawing, by: FigurePoint): Drawing => {
+  const move = <Item extends FigurePoint>(item: Item): Item => ({
     ...item,
     x: item.x + by.x,
     y: item.y + by.y,
@@ -234,13 +238,13 @@ const drawChildren = (parent: ChartState, graph: ChartGraph, style: Style): Draw
     const box = boxes[from];
     if (from === to && box) return placeLoop(edge, box, { ...style, direction });
     const { points, ...label } = level.edge(key);
-    const middle: readonly Point[] = points.slice(1, -1);
+    const middle: readonly FigurePoint[] = points.slice(1, -1);
     const bends = [
       ...passRank(boxes, from, middle[0] ?? label, direction),
       ...middle,
       ...passRank(boxes, to, middle.at(-1) ?? label, direction).toReversed(),
     ];
-    const enter = (id: string, index: number, outside: Point): readonly Point[] => {
+    const enter = (id: string, index: number, outside: FigurePoint): readonly FigurePoint[] => {
       const { edges = [], states = [] } = placed[index] ?? {};
       return enterTo(
         id,
@@ -329,7 +333,7 @@ const MIN_SCROLLING_PIXELS = 400;
  */
 export const fitChart = (
   layouts: readonly ChartLayout[],
-  space: Size,
+  space: FigureSize,
   fontPixels = MIN_FONT_PIXELS,
   scrollsForLabels = true,
   minFontPixels = MIN_FONT_PIXELS,
@@ -355,7 +359,7 @@ export const fitChart = (
     labelled.scale >= Math.max(least, Math.min(wanted * MIN_LABEL_SHARE, plain.scale / WORTHWHILE))
       ? labelled
       : plain;
-  const overflowOf = ({ height, width }: Size): number =>
+  const overflowOf = ({ height, width }: FigureSize): number =>
     Math.max(1, (width * least) / space.width) ** 2 * Math.max(1, (height * least) / space.height);
   // If the chart must scroll even without labels, omitting them gains little, so allow any overflow.
   const maxOverflow = plain.scale < least ? Number.POSITIVE_INFINITY : MAX_OVERFLOW;

@@ -1,5 +1,5 @@
 import { executionOf } from '../../../kit/algorithm/follow.ts';
-import { type Line, type Listing, linesOf } from '../../../kit/algorithm/listing.ts';
+import { type Listing, linesOf, type PseudocodeLine } from '../../../kit/algorithm/listing.ts';
 import type { EventRecord } from '../../../sim/run/record.ts';
 import type { ChartEdge } from './chart-graph.ts';
 
@@ -8,7 +8,7 @@ export const lineOfEdge = (
   listing: Listing,
   { events, from }: ChartEdge,
   areNotes: boolean,
-): Line | undefined =>
+): PseudocodeLine | undefined =>
   events.flatMap((type) =>
     areNotes
       ? linesOf(listing).filter(({ notes }) => notes.includes(type))
@@ -23,7 +23,7 @@ export const lineOfEdge = (
   )[0];
 
 /** Returns the last line that a step has marked, or else the heading of its handler. */
-export const lineOfStep = (listing: Listing, record: EventRecord): Line | undefined => {
+export const lineOfStep = (listing: Listing, record: EventRecord): PseudocodeLine | undefined => {
   const execution = executionOf(listing, record);
   return execution?.lines.at(-1)?.line ?? execution?.blocks[0]?.heading;
 };

@@ -1,24 +1,24 @@
-import type { Point, Size } from '../../../figures/shapes.ts';
+import type { FigurePoint, FigureSize } from '../../../figures/shapes.ts';
 import { clamp } from '../../../sim/data/arithmetic.ts';
 import { isWithin } from './chart-graph.ts';
 
 /** A box, by its upper left corner. */
-export type Rectangle = Point & Size;
+export type Rectangle = FigurePoint & FigureSize;
 
 const CORNER = 14;
 /** When an edge is routed around substates, it runs this far inside their parent's border. */
 const INSET = 6;
 const SAMPLES = 24;
 
-const mix = (from: Point, to: Point, share: number): Point => ({
+const mix = (from: FigurePoint, to: FigurePoint, share: number): FigurePoint => ({
   x: from.x + (to.x - from.x) * share,
   y: from.y + (to.y - from.y) * share,
 });
 
-const contains = (box: Rectangle, { x, y }: Point): boolean =>
+const contains = (box: Rectangle, { x, y }: FigurePoint): boolean =>
   x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height;
 
-const crossesAny = (from: Point, to: Point, boxes: readonly Rectangle[]): boolean =>
+const crossesAny = (from: FigurePoint, to: FigurePoint, boxes: readonly Rectangle[]): boolean =>
   Array.from({ length: SAMPLES }, (_, step) => mix(from, to, step / SAMPLES)).some((point) =>
     boxes.some((box) => contains(box, point)),
   );
@@ -27,7 +27,10 @@ const crossesAny = (from: Point, to: Point, boxes: readonly Rectangle[]): boolea
  * Returns the point on a box's border that faces `point`, away from the corners. Different points map to different
  * border points, so that edges do not share an end.
  */
-export const borderTowards = ({ x, y, width, height }: Rectangle, point: Point): Point => {
+export const borderTowards = (
+  { x, y, width, height }: Rectangle,
+  point: FigurePoint,
+): FigurePoint => {
   const along = (value: number, start: number, length: number): number => {
     const [centre, reach] = [start + length / 2, length / 2 - CORNER / 2];
     return centre + reach * Math.tanh(((value - centre) / length) * 1.6);
@@ -48,15 +51,15 @@ export const borderTowards = ({ x, y, width, height }: Rectangle, point: Point):
 export const enterTo = (
   id: string,
   states: readonly (Rectangle & { readonly id: string })[],
-  from: Point,
+  from: FigurePoint,
   labels: readonly Rectangle[],
-): readonly Point[] => {
+): readonly FigurePoint[] => {
   const [outer, goal] = [states[0], states.find((each) => each.id === id)];
   if (outer === undefined || goal === undefined) return [];
   const obstacles = states.filter((each) => !isWithin(id, each.id) && !isWithin(each.id, id));
   const avoids =
     (boxes: readonly Rectangle[]) =>
-    (way: readonly Point[]): boolean =>
+    (way: readonly FigurePoint[]): boolean =>
       way.every((end, index) => !crossesAny(way[index - 1] ?? from, end, boxes));
   const [left, right, top, bottom] = [
     outer.x + INSET,
@@ -88,9 +91,9 @@ export const enterTo = (
 export const passRank = (
   boxes: readonly Rectangle[],
   index: number,
-  next: Point,
+  next: FigurePoint,
   direction: 'TB' | 'LR',
-): readonly Point[] => {
+): readonly FigurePoint[] => {
   const own = boxes[index];
   if (own === undefined) return [];
   const port = borderTowards(own, next);
@@ -117,7 +120,7 @@ export const passRank = (
 };
 
 /** Returns a loop around a box's upper right corner. */
-export const loopOn = ({ x, y, width }: Rectangle): readonly Point[] =>
+export const loopOn = ({ x, y, width }: Rectangle): readonly FigurePoint[] =>
   [
     [-1, 0],
     [-1, -1],
@@ -136,7 +139,7 @@ export const LOOP_REACH = 22;
 export const loopBeside = (
   { x, y, width, height }: Rectangle,
   direction: 'TB' | 'LR',
-): readonly Point[] =>
+): readonly FigurePoint[] =>
   [
     [0, -8],
     [LOOP_REACH, -13],
@@ -152,11 +155,11 @@ const BEND_RADIUS = 28;
 const BEND_SHARES = [0, 0.17, 0.33, 0.5, 0.67, 0.83, 1];
 
 /** Rounds a line's bends. The result is still a list of points, which a token can follow. */
-export const smooth = (points: readonly Point[]): readonly Point[] =>
+export const smooth = (points: readonly FigurePoint[]): readonly FigurePoint[] =>
   points.flatMap((point, index) => {
     const [before, after] = [points[index - 1], points[index + 1]];
     if (before === undefined || after === undefined) return point;
-    const towards = (other: Point): Point =>
+    const towards = (other: FigurePoint): FigurePoint =>
       mix(
         point,
         other,

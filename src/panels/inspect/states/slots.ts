@@ -1,7 +1,7 @@
-import type { Point, Size } from '../../../figures/shapes.ts';
+import type { FigurePoint, FigureSize } from '../../../figures/shapes.ts';
 
 /** The places for tokens in a state. A server has the same slot in every state. */
-export interface TokenSlots extends Size {
+export interface TokenSlots extends FigureSize {
   readonly columns: number;
   readonly pitch: number;
   /** Whether tokens carry names. Otherwise they are dots, and each state shows their number. */
@@ -32,9 +32,9 @@ export const arrangeTokenSlots = (count: number, isBlock: boolean): TokenSlots =
 /** Returns the centre of a slot, given the upper left corner of them all. */
 export const tokenSlotCentre = (
   { columns, pitch }: TokenSlots,
-  corner: Point,
+  corner: FigurePoint,
   index: number,
-): Point => ({
+): FigurePoint => ({
   x: corner.x + ((index % columns) + 0.5) * pitch,
   y: corner.y + (Math.floor(index / columns) + 0.5) * pitch,
 });

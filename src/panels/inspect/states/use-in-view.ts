@@ -1,9 +1,9 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react';
-import type { Point } from '../../../figures/shapes.ts';
+import type { FigurePoint } from '../../../figures/shapes.ts';
 import { clamp } from '../../../sim/data/arithmetic.ts';
 
 /** A width and height in CSS pixels. */
-export interface Size {
+export interface CssPixelSize {
   readonly width: number;
   readonly height: number;
 }
@@ -19,9 +19,9 @@ const offsetShowing = (position: number, margin: number, offset: number, room: n
 
 /** Returns the ref for a chart, whose parent then scrolls to a point of it whenever that point or the space changes. */
 export const useInView = (
-  point: Point | undefined,
+  point: FigurePoint | undefined,
   scale: number,
-  { width, height }: Size,
+  { width, height }: CssPixelSize,
 ): RefObject<SVGSVGElement | null> => {
   const svg = useRef<SVGSVGElement>(null);
   const { x, y } = point ?? {};

@@ -1,5 +1,5 @@
 import { useCallback, useMemo } from 'react';
-import type { Line, Listing } from '../../../kit/algorithm/listing.ts';
+import type { Listing, PseudocodeLine } from '../../../kit/algorithm/listing.ts';
 import { loadListing } from '../../../kit/algorithm/parse.ts';
 import { chooseLine } from '../../../session/algorithm/chosen-line.ts';
 import { listingFor } from '../../../session/algorithm/find-line.ts';
@@ -22,7 +22,7 @@ export const useListing = ({ protocol, scenario }: Run, hasAlgorithm: boolean): 
 };
 
 /** Returns the action that shows a line in the Algorithm tab, if there is a line. */
-export const openerOf = (line: Line | undefined): (() => void) | undefined =>
+export const openerOf = (line: PseudocodeLine | undefined): (() => void) | undefined =>
   line &&
   (() => {
     chooseLine(line.id);

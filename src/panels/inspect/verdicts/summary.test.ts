@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import {
-  type Availability,
+  type AvailabilityFacts,
   arrangeLines,
   availabilityLine,
   linesToShow,
@@ -92,7 +92,7 @@ describe('the summary of safety', () => {
 });
 
 describe('the summary of availability', () => {
-  const line = (changes: Partial<Availability>) =>
+  const line = (changes: Partial<AvailabilityFacts>) =>
     printed(
       availabilityLine({
         isLeaderless: false,
@@ -126,7 +126,7 @@ describe('the summary of availability', () => {
 
   it('does not call a user’s protocol without clients available', () => {
     const idle = { isLeaderless: false, limited: [], timeouts: [], waits: [], vacantRole: null };
-    const shown = (changes: Partial<Availability>) =>
+    const shown = (changes: Partial<AvailabilityFacts>) =>
       linesToShow([availabilityLine({ ...idle, isUnused: true, ...changes })], true);
     expect(shown({})).toEqual([]);
     const stuck = { nodes: ['n2'], text: 'n2 stays in “wanted”.' };

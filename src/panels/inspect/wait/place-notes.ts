@@ -1,11 +1,11 @@
-import type { Point, TextShape } from '../../../figures/shapes.ts';
+import type { FigurePoint, TextShape } from '../../../figures/shapes.ts';
 import { textWidth } from '../../../figures/text.ts';
 import { clamp, sum } from '../../../sim/data/arithmetic.ts';
 
 /** A line that text should avoid, and how much it matters. */
-export interface Stroke {
-  readonly start: Point;
-  readonly end: Point;
+export interface LineToAvoid {
+  readonly start: FigurePoint;
+  readonly end: FigurePoint;
   readonly weight: number;
 }
 
@@ -13,7 +13,7 @@ const SAMPLE_SHARES = Array.from({ length: 25 }, (_, index) => index / 24);
 
 const halfWidthOf = ({ size, text }: TextShape): number => textWidth(text, size) / 2 + 2;
 
-const covers = (note: TextShape, { end, start }: Stroke): boolean => {
+const covers = (note: TextShape, { end, start }: LineToAvoid): boolean => {
   const reach = halfWidthOf(note);
   return SAMPLE_SHARES.some(
     (share) =>
@@ -56,7 +56,7 @@ export const spaceOut = (
 /** Chooses for each note, in order, the first of its alternatives that covers least. A note without room is left out. */
 export const placeNotes = (
   notes: readonly (readonly TextShape[])[],
-  strokes: readonly Stroke[],
+  strokes: readonly LineToAvoid[],
   left: number,
   right: number,
 ): readonly TextShape[] => {

@@ -21,7 +21,7 @@ import {
 import { cssColour } from '../../../ui/epoch.ts';
 import { spaceOut } from './place-notes.ts';
 import { BAR_HEIGHT } from './wait-bar.ts';
-import { type MessageLine, notesAround, type Plot } from './wait-plot.ts';
+import { type MessageLine, notesAround, type WaitPlot } from './wait-plot.ts';
 
 /** Something that is drawn below the arrows, and the places for its note in order of preference. */
 interface Mark {
@@ -46,7 +46,7 @@ const notesAlong = (
 /** Names each round under its part of the bar, where no arrow passes. */
 export const roundMarks = (
   wait: RequestWait,
-  { colour, left, right, xOf }: Plot,
+  { colour, left, right, xOf }: WaitPlot,
 ): readonly Mark[] => {
   const rounds = listRounds(wait).map(({ fromMicros, name, toMicros }) => {
     const [start, end] = [xOf(fromMicros) + 1, xOf(toMicros) - 1];
@@ -68,7 +68,7 @@ export const roundMarks = (
 };
 
 /** Shades a lane while its node is down or paused, with a cross where it crashed. */
-export const outageMarks = (wait: RequestWait, plot: Plot): readonly Mark[] => {
+export const outageMarks = (wait: RequestWait, plot: WaitPlot): readonly Mark[] => {
   const { hasLane, left, right, xOf, yOf } = plot;
   const isSkipped = (node: string): boolean => wait.skips.some(({ server }) => server === node);
   const outages = wait.outages
@@ -111,7 +111,7 @@ export const outageMarks = (wait: RequestWait, plot: Plot): readonly Mark[] => {
 /** Puts a diamond where a server became the leader. */
 export const electionMarks = (
   wait: RequestWait,
-  { hasLane, right, xOf, yOf }: Plot,
+  { hasLane, right, xOf, yOf }: WaitPlot,
 ): readonly Mark[] =>
   wait.elections
     .filter(({ atMicros, node }) => hasLane(node) && xOf(atMicros) <= right)
@@ -127,7 +127,7 @@ export const electionMarks = (
     });
 
 /** Continues the bar for the time in which an acknowledged write is in one region, and marks its arrival in another. */
-export const spreadMarks = (wait: RequestWait, { colour, xOf, yOf }: Plot): readonly Mark[] => {
+export const spreadMarks = (wait: RequestWait, { colour, xOf, yOf }: WaitPlot): readonly Mark[] => {
   const { micros, request, spread } = wait;
   if (spread === null) return [];
   const [start, x, y] = [
@@ -155,7 +155,7 @@ export const spreadMarks = (wait: RequestWait, { colour, xOf, yOf }: Plot): read
 export const arrivalNotes = (
   { nodes, request }: RequestWait,
   lines: readonly MessageLine[],
-  { right, yOf }: Plot,
+  { right, yOf }: WaitPlot,
 ): readonly (readonly TextShape[])[] =>
   nodes.map(({ id }) => {
     const own = lines.filter(({ message }) => message.to === id && message.status === 'delivered');

@@ -1,8 +1,8 @@
 import {
   arrow,
   crossPath,
+  type FigurePoint,
   label,
-  type Point,
   path,
   type Shape,
   type TextShape,
@@ -12,7 +12,7 @@ import { describeWaitMessage, type WaitMessage } from '../../../narration/waits.
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import { cssColour } from '../../../ui/epoch.ts';
-import type { Stroke } from './place-notes.ts';
+import type { LineToAvoid } from './place-notes.ts';
 
 /** The distance from a lane to a note above or below it. */
 export const NOTE_OFFSET = 10;
@@ -20,7 +20,7 @@ export const NOTE_OFFSET = 10;
 export const WEIGHTS = { critical: 2.6, counted: 1.3, late: 0.8, other: 0.6 } as const;
 
 /** The positions of times and nodes. */
-export interface Plot {
+export interface WaitPlot {
   readonly xOf: (atMicros: Micros) => number;
   readonly yOf: (node: NodeId) => number;
   readonly hasLane: (node: NodeId) => boolean;
@@ -30,16 +30,22 @@ export interface Plot {
 }
 
 /** A message's line, cut off where the axis ends. */
-export type MessageLine = Stroke & { readonly message: WaitMessage; readonly isClipped: boolean };
+export type MessageLine = LineToAvoid & {
+  readonly message: WaitMessage;
+  readonly isClipped: boolean;
+};
 
 /** Returns the point at a fraction of a line. */
-export const pointAlong = ({ end, start }: Omit<Stroke, 'weight'>, share: number): Point => ({
+export const pointAlong = (
+  { end, start }: Omit<LineToAvoid, 'weight'>,
+  share: number,
+): FigurePoint => ({
   x: start.x + share * (end.x - start.x),
   y: start.y + share * (end.y - start.y),
 });
 
 /** Returns the line of a message, as far as it has travelled. */
-export const lineOf = (message: WaitMessage, { right, xOf, yOf }: Plot): MessageLine => {
+export const lineOf = (message: WaitMessage, { right, xOf, yOf }: WaitPlot): MessageLine => {
   const start = { x: xOf(message.fromMicros), y: yOf(message.from) };
   const end = {
     x: xOf(message.toMicros),
@@ -56,7 +62,7 @@ export const lineOf = (message: WaitMessage, { right, xOf, yOf }: Plot): Message
 };
 
 /** Returns the width of a lost message's cross as a line that notes avoid. */
-export const crossOf = ({ end, message }: MessageLine): readonly Stroke[] =>
+export const crossOf = ({ end, message }: MessageLine): readonly LineToAvoid[] =>
   message.status === 'lost'
     ? [{ start: { ...end, x: end.x - 5 }, end: { ...end, x: end.x + 5 }, weight: WEIGHTS.critical }]
     : [];
@@ -64,7 +70,7 @@ export const crossOf = ({ end, message }: MessageLine): readonly Stroke[] =>
 /** Draws an arrow, or a line to where the message is or was lost. */
 export const drawMessage = (
   { end, isClipped, message, start, weight }: MessageLine,
-  plot: Plot,
+  plot: WaitPlot,
 ): readonly Shape[] => {
   const { from, id, role, status, to } = message;
   const colour = role === 'critical' || role === 'counted' ? plot.colour : 'var(--link)';
@@ -83,7 +89,7 @@ export const drawMessage = (
 /** Returns the places above and below a point for its note, centred and then to either side. */
 export const notesAround = (
   text: string,
-  { x, y }: Point,
+  { x, y }: FigurePoint,
   style: Partial<TextShape>,
 ): readonly TextShape[] =>
   [0, -1, 1, -1.6].flatMap((side) =>

@@ -13,7 +13,7 @@ export interface FeedLine {
 }
 
 /** The run data that the feed is built from. */
-export interface Feed {
+export interface EventFeedSource {
   readonly records: Records;
   readonly history: Pick<
     RunHistory,
@@ -25,7 +25,7 @@ export interface Feed {
 
 /** Returns the latest feed entries, newest first: narrated events, or all events. */
 export const feedLines = (
-  { records, history, eventCount }: Feed,
+  { records, history, eventCount }: EventFeedSource,
   showsAll: boolean,
   most: number,
 ): readonly FeedLine[] => {

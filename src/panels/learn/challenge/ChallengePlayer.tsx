@@ -4,7 +4,7 @@ import type { LinkedChallenge } from '../../../course/challenges/address.ts';
 import type { Game } from '../../../course/challenges/game.ts';
 import { challengeKey } from '../../../course/work.ts';
 import { isForecasting, isWaitingForNarrator } from '../../../narration/index.ts';
-import { type Attempt, createAttempt } from '../../../session/challenge/attempt.ts';
+import { type ChallengeAttempt, createAttempt } from '../../../session/challenge/attempt.ts';
 import { captionSince } from '../../../session/challenge/caption.ts';
 import { keepMovesInAddress } from '../../../session/challenge/shared-moves.ts';
 import { type AttemptView, createAttemptView } from '../../../session/challenge/view.ts';
@@ -53,7 +53,7 @@ const TABS = [
 
 type Tab = (typeof TABS)[number]['id'];
 
-const resumeAttempt = (challenge: LinkedChallenge): Attempt => {
+const resumeAttempt = (challenge: LinkedChallenge): ChallengeAttempt => {
   const source = challenge.id ?? challenge.scenario;
   // The stored moves are ignored while authoring or when answers are not recorded, so that a class does not see the
   // lecturer's earlier solution.
@@ -70,7 +70,7 @@ const resumeAttempt = (challenge: LinkedChallenge): Attempt => {
  * Returns the challenge's keyboard handlers. In a lecture or a slide deck, the Next and Back keys go to the
  * neighbouring item instead of stepping the challenge.
  */
-const handlersOf = (attempt: Attempt, view: AttemptView): ViewHandlers => ({
+const handlersOf = (attempt: ChallengeAttempt, view: AttemptView): ViewHandlers => ({
   next: () => (viewExit() ?? view.next)('next'),
   back: () => (viewExit() ?? view.undo)('back'),
   toggle: view.toggle,

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { answerOf, type Part } from '../../../course/chapters/chapter.ts';
+import { answerOf, type ChapterPart } from '../../../course/chapters/chapter.ts';
 import type { QuestionPart } from '../../../course/chapters/question.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Status } from '../../../ui/Status.tsx';
@@ -68,7 +68,7 @@ export const Explain = ({
 );
 
 /** The answers to a chapter's questions, which on paper follow its text. */
-export const PrintedAnswers = ({ parts }: { readonly parts: readonly Part[] }) => {
+export const PrintedAnswers = ({ parts }: { readonly parts: readonly ChapterPart[] }) => {
   const questions = parts.filter((part) => 'question' in part);
   return (
     questions.length > 0 && (

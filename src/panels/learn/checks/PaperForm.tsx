@@ -1,7 +1,11 @@
 import { type ReactNode, useId, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { markPaper, type PaperResult } from '../../../course/checks/marks.ts';
-import { listOpenAnswers, problemsOf, type Question } from '../../../course/checks/questions.ts';
+import {
+  listOpenAnswers,
+  type PaperQuestion,
+  problemsOf,
+} from '../../../course/checks/questions.ts';
 import { formatCount } from '../../../kit/presentation/words.ts';
 import type { Sitting } from '../../../session/course/sittings.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -10,7 +14,7 @@ import exercise from '../course/exercises/Exercise.module.css';
 import { QuestionView } from './QuestionView.tsx';
 
 interface PaperFormProps {
-  readonly questions: readonly Question[];
+  readonly questions: readonly PaperQuestion[];
   readonly sitting: Sitting;
   readonly onChange: (sitting: Sitting) => void;
   readonly onMarked: (result: PaperResult) => void;

@@ -3,7 +3,7 @@ import { pointsOf } from '../../../course/checks/marks.ts';
 import type {
   ChoiceQuestion,
   ExerciseQuestion,
-  Question,
+  PaperQuestion,
 } from '../../../course/checks/questions.ts';
 import { workedExampleAddress } from '../../../course/exercises/library.ts';
 import { formatCount } from '../../../kit/presentation/words.ts';
@@ -17,7 +17,7 @@ import frame from '../course/Frame.module.css';
 import styles from './Check.module.css';
 import { loadProofLinks } from './load-paper.ts';
 
-interface QuestionProps<Kind = Question> {
+interface QuestionProps<Kind = PaperQuestion> {
   readonly question: Kind;
   readonly number: number;
   readonly responses: readonly string[];

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { markPaper } from '../../../course/checks/marks.ts';
-import type { Question } from '../../../course/checks/questions.ts';
+import type { PaperQuestion } from '../../../course/checks/questions.ts';
 import { clearCheckMistakes } from '../../../session/course/check-results.ts';
 import {
   listPracticeMistakes,
@@ -26,7 +26,7 @@ const loadMistakes = async () => {
   return { missed, practice };
 };
 
-const MissedQuestions = ({ questions }: { readonly questions: readonly Question[] }) => {
+const MissedQuestions = ({ questions }: { readonly questions: readonly PaperQuestion[] }) => {
   const [marked, setMarked] = useState<Sitting | null>(null);
   const stored = useWork(() => loadSitting(SITTING_KEY));
   const sitting = marked ?? stored ?? BLANK;

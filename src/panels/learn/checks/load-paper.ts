@@ -5,7 +5,7 @@ import { drawPaperOfVersion } from '../../../course/checks/paper-versions.ts';
 import {
   type ChapterLoader,
   findQuestion,
-  type Question,
+  type PaperQuestion,
 } from '../../../course/checks/questions.ts';
 import { readReleasedAddress } from '../../../course/checks/released-paper.ts';
 import { createRandom } from '../../../course/exercises/generator.ts';
@@ -36,7 +36,7 @@ export const loadPaper = async (address: string, seed: number, version: number) 
 };
 
 /** Loads the quiz questions that the student has answered wrongly. */
-export const loadMissedQuestions = async (): Promise<readonly Question[]> => {
+export const loadMissedQuestions = async (): Promise<readonly PaperQuestion[]> => {
   const random = createRandom('review', freshSeed());
   const found = listCheckMistakes().map((id) => findQuestion(id, loadBuiltInChapter, random));
   return (await Promise.all(found)).filter((question) => question !== null);
@@ -47,7 +47,7 @@ export const loadMissedQuestions = async (): Promise<readonly Question[]> => {
  * has none.
  */
 export const loadProofLinks = async (
-  question: Question,
+  question: PaperQuestion,
 ): Promise<readonly (string | undefined)[]> => {
   if (question.kind === 'exercise') return proofAddresses(question.exercise.fields);
   if (question.rule === null) return [];

@@ -1,7 +1,7 @@
 import { type MouseEvent, useEffect, useRef, useState } from 'react';
 import { goTo } from '../../../session/routing/opening.ts';
 import { libraryAddress } from '../../../session/routing/page-links.ts';
-import type { Route } from '../../../session/routing/route.ts';
+import type { AppRoute } from '../../../session/routing/route.ts';
 import { pageSession } from '../../../session/store.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { catalogue } from '../../common/catalogue.ts';
@@ -16,7 +16,7 @@ const ProtocolPage = lazyComponent(
   async () => (await import('../protocol/ProtocolPage.tsx')).ProtocolPage,
 );
 
-type LibraryRoute = Extract<Route, { kind: 'library' }>;
+type LibraryRoute = Extract<AppRoute, { kind: 'library' }>;
 
 const TITLE_ID = 'protocol-title';
 

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { Path } from '../../../session/course/context.ts';
+import type { FollowedCourse } from '../../../session/course/context.ts';
 import { rememberAssignment } from '../../../session/course/last-assignment.ts';
 import { itemAddress, screenKey } from '../../../session/course/position.ts';
 import { useSession } from '../../../session/store.ts';
@@ -7,7 +7,7 @@ import { CrossIcon } from '../../../ui/icons.tsx';
 import styles from './CourseStrip.module.css';
 
 /** Warns that an assigned item is open outside its assignment, as in a new tab. */
-export const AssignmentReminder = ({ path }: { readonly path: Path }) => {
+export const AssignmentReminder = ({ path }: { readonly path: FollowedCourse }) => {
   const screen = useSession((state) => screenKey(state, path));
   const [isDismissed, setDismissed] = useState(false);
   const index = path.steps.findIndex(({ match }) => match === screen);

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { quoted } from '../../../scenario/wording.ts';
-import { type Attempt, useAttempt } from '../../../session/course/scorm-attempt.ts';
+import { type ScormAttempt, useAttempt } from '../../../session/course/scorm-attempt.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import { Status } from '../../../ui/Status.tsx';
@@ -9,7 +9,7 @@ import frame from './Frame.module.css';
 import { Card } from './Frame.tsx';
 
 interface FinishProps {
-  readonly finishing: NonNullable<Attempt['finishing']>;
+  readonly finishing: NonNullable<ScormAttempt['finishing']>;
 }
 
 const FinishButton = ({ finishing: { confirm, explain } }: FinishProps) => {

@@ -5,7 +5,7 @@ import { courseLinksAt } from '../../../session/course/bar-links.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
 import { lastAssignment, rememberAssignment } from '../../../session/course/last-assignment.ts';
 import { guardOpenQuestions } from '../../../session/course/open-question.ts';
-import { findPosition, type Position, screenKey } from '../../../session/course/position.ts';
+import { type CoursePosition, findPosition, screenKey } from '../../../session/course/position.ts';
 import { useWorkStorage } from '../../../session/course/storage.ts';
 import { guardUnsavedWork, storageProblemOf } from '../../../session/course/watch-work.ts';
 import { enterFullScreen } from '../../../session/page/full-screen.ts';
@@ -33,7 +33,7 @@ const leave = (): void => {
  * Keeps the course context's `next` and `opened` in step with what is on screen. Returns the user's position in the
  * course, and the position of the item that was open last.
  */
-const usePositions = (): readonly [now: Position | null, last: Position | null] => {
+const usePositions = (): readonly [now: CoursePosition | null, last: CoursePosition | null] => {
   const context = useCourseContext(
     useShallow(({ course, isDetour = false, lesson, opened, scope }) => ({
       course,

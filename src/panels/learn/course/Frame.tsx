@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect } from 'react';
 import { focusHeading } from '../../../ui/focus-heading.ts';
 import { Status } from '../../../ui/Status.tsx';
-import type { Action } from '../../common/use-async.ts';
+import type { AsyncActionState } from '../../common/use-async.ts';
 import { TopBar } from '../../shell/top-bar/TopBar.tsx';
 import styles from './Frame.module.css';
 
@@ -61,7 +61,7 @@ export const Problem = ({ text }: { readonly text: string | null | undefined }) 
   ) : null;
 
 /** The outcome of the last action. */
-export const ActionStatus = ({ status, error }: Action) => (
+export const ActionStatus = ({ status, error }: AsyncActionState) => (
   <>
     <Status className={status === '' ? 'unseen' : styles['note']}>{status}</Status>
     <Problem text={error} />

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { UnitPath } from '../../../course/unit-path.ts';
-import type { Step } from '../../../course/unit-progress.ts';
+import type { UnitStep } from '../../../course/unit-progress.ts';
 import { stepAddress } from '../../../session/course/position.ts';
 import { ChevronIcon } from '../../../ui/icons.tsx';
 import { ItemLink, StepLink } from './ItemLink.tsx';
@@ -9,7 +9,7 @@ import type { CourseView } from './use-course.ts';
 import { workStatusOfExercises, workStatusOfUnitStep } from './work-status.ts';
 
 interface StepsProps {
-  readonly steps: readonly Step[];
+  readonly steps: readonly UnitStep[];
   readonly view: CourseView;
 }
 
@@ -50,7 +50,7 @@ const Exercises = ({ steps, view }: StepsProps) => {
 export const UnitSteps = ({
   path,
   view,
-}: Pick<StepsProps, 'view'> & { readonly path: UnitPath<Step> }) => (
+}: Pick<StepsProps, 'view'> & { readonly path: UnitPath<UnitStep> }) => (
   <>
     <ol className={styles['path']}>
       {path.steps.map(({ kind, members }) => (

@@ -1,6 +1,6 @@
 import { formatScore } from '../../../course/checks/score.ts';
 import { formatPoints, type ItemProgress } from '../../../course/progress.ts';
-import type { Step } from '../../../course/unit-progress.ts';
+import type { UnitStep } from '../../../course/unit-progress.ts';
 import { formatCount } from '../../../kit/presentation/words.ts';
 
 /**
@@ -12,7 +12,7 @@ export interface WorkStatus {
   readonly standing: string;
 }
 
-const describeWork = ({ item: { kind, questionCount }, points, status }: Step): string => {
+const describeWork = ({ item: { kind, questionCount }, points, status }: UnitStep): string => {
   if (kind === 'check')
     return `${status === 'done' ? 'Passed' : 'Not passed yet'}. Best attempt: ${formatScore(points)}`;
   if (kind === 'chapter' && status === 'done') return 'Read';
@@ -24,16 +24,16 @@ const describeWork = ({ item: { kind, questionCount }, points, status }: Step): 
 };
 
 /** Describes the work on a step, with its points. */
-export const workStatusWithPoints = (step: Step): WorkStatus => ({
+export const workStatusWithPoints = (step: UnitStep): WorkStatus => ({
   status: step.status,
   standing: describeWork(step),
 });
 
-const hadMistakes = ({ item, points, status }: Step): boolean =>
+const hadMistakes = ({ item, points, status }: UnitStep): boolean =>
   item.kind === 'exercise' && status === 'done' && points < item.questionCount;
 
 /** Describes the work on a step of a built-in unit. Only quizzes count there, so practice shows no points. */
-export const workStatusOfUnitStep = (step: Step): WorkStatus => {
+export const workStatusOfUnitStep = (step: UnitStep): WorkStatus => {
   const { item, status } = step;
   if (hadMistakes(step)) return { status: 'tried', standing: 'Tried, with mistakes' };
   const isPractice = item.kind === 'role-play' || (item.kind !== 'check' && item.questionCount > 0);
@@ -42,7 +42,7 @@ export const workStatusOfUnitStep = (step: Step): WorkStatus => {
 };
 
 /** Describes the student's combined status on all the exercises among a unit's main steps. */
-export const workStatusOfExercises = (steps: readonly Step[]): WorkStatus => {
+export const workStatusOfExercises = (steps: readonly UnitStep[]): WorkStatus => {
   const done = steps.filter(({ status }) => status === 'done').length;
   const missed = steps.filter(hadMistakes).length;
   const standing = `${done} of ${steps.length} done${missed > 0 ? `, ${missed} with mistakes` : ''}`;

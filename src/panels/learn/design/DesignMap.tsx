@@ -2,7 +2,7 @@ import { Users } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { DESIGN_OPTIONS } from '../../../course/design/design-options.ts';
 import type { DesignReport } from '../../../course/design/judge-design.ts';
-import { DESIGN_SIZES, type Design } from '../../../course/design/problem.ts';
+import { DESIGN_SIZES, type LearnerDesign } from '../../../course/design/problem.ts';
 import { type FailureCell, formatLatency } from '../../../narration/failures.ts';
 import {
   addServer,
@@ -29,11 +29,11 @@ import { layOutRoute } from './route-geometry.ts';
 import { ServerToken } from './ServerToken.tsx';
 
 interface DesignMapProps {
-  readonly design: Design;
+  readonly design: LearnerDesign;
   readonly servers: readonly PlacedServer[];
   readonly users: readonly WorldRegion[];
   readonly report: DesignReport | undefined;
-  readonly onChange: (design: Design) => void;
+  readonly onChange: (design: LearnerDesign) => void;
 }
 
 const formatTrip = (from: WorldRegion, to: WorldRegion): string =>
@@ -76,7 +76,7 @@ export const DesignMap = ({ design, onChange, report, servers, users }: DesignMa
   const healthy = report?.rows[0]?.cells;
   const { roles } = DESIGN_OPTIONS[design.protocol];
   const isFull = servers.length >= DESIGN_SIZES.maximum;
-  const change = (next: Design, region: WorldRegion): void => {
+  const change = (next: LearnerDesign, region: WorldRegion): void => {
     onChange(next);
     setFocus({ region });
   };

@@ -1,7 +1,11 @@
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { DESIGN_OPTIONS, modesOfDesign, rolesOf } from '../../../course/design/design-options.ts';
-import { DESIGN_PROTOCOLS, DESIGN_SIZES, type Design } from '../../../course/design/problem.ts';
+import {
+  DESIGN_PROTOCOLS,
+  DESIGN_SIZES,
+  type LearnerDesign,
+} from '../../../course/design/problem.ts';
 import {
   changeProtocol,
   reorderServer,
@@ -18,9 +22,9 @@ import { useContentSize } from '../../common/use-content-size.ts';
 import styles from './DesignSetup.module.css';
 
 interface DesignSetupProps {
-  readonly design: Design;
+  readonly design: LearnerDesign;
   readonly servers: readonly PlacedServer[];
-  readonly onChange: (design: Design) => void;
+  readonly onChange: (design: LearnerDesign) => void;
 }
 
 const SIZES = Array.from(
@@ -113,7 +117,7 @@ const ServerOrder = ({ design, onChange, servers }: DesignSetupProps) => (
 export const DesignSetup = (props: DesignSetupProps) => {
   const { design, onChange, servers } = props;
   const [{ title }, roles] = [DESIGN_OPTIONS[design.protocol], rolesOf(design)];
-  const option = (label: string, isChosen: boolean, next: Design) => ({
+  const option = (label: string, isChosen: boolean, next: LearnerDesign) => ({
     label,
     detail: isChosen ? '✓' : undefined,
     onSelect: () => isChosen || onChange(next),

@@ -1,21 +1,21 @@
 import { designAddress, designKey } from '../../../course/design/address.ts';
-import type { Solution } from '../../../course/design/problem.ts';
+import type { DesignSolution } from '../../../course/design/problem.ts';
 import { useCourseContext, useIsHomework } from '../../../session/course/context.ts';
 import { introduce } from '../../../session/design/goal-view.ts';
-import type { Help, Score } from '../../../session/design/score-view.ts';
-import type { Draft } from '../../../session/design/workbench.ts';
+import type { DesignScore, Help } from '../../../session/design/score-view.ts';
+import type { DesignDraft } from '../../../session/design/workbench.ts';
 import { viewExit } from '../../../session/page/step-key.ts';
 import { goTo } from '../../../session/routing/opening.ts';
 import { Button } from '../../../ui/Button.tsx';
 
 interface DesignStepsProps extends Help {
-  readonly draft: Draft;
+  readonly draft: DesignDraft;
   readonly isSolved: boolean;
-  readonly score: Score | undefined;
+  readonly score: DesignScore | undefined;
   /** The next hint to reveal, or undefined once all hints are shown. */
   readonly nextHint: Help['hints'][number] | undefined;
   readonly onHint: () => void;
-  readonly onShowSolution: (solution: Solution) => void;
+  readonly onShowSolution: (solution: DesignSolution) => void;
   /** Opens the Requirements tab, which also describes the solution. Undefined while that tab is already shown. */
   readonly onReview: (() => void) | undefined;
   /** Plays the run that violates the first unmet requirement. Undefined while no requirement is known to be unmet. */

@@ -3,7 +3,7 @@ import { designAddress, designKey } from '../../../course/design/address.ts';
 import { PROBLEMS } from '../../../course/design/problems.ts';
 import { loadResult } from '../../../session/course/results.ts';
 import { introduce } from '../../../session/design/goal-view.ts';
-import type { Draft } from '../../../session/design/workbench.ts';
+import type { DesignDraft } from '../../../session/design/workbench.ts';
 import { goTo } from '../../../session/routing/opening.ts';
 import { Menu } from '../../../ui/Menu.tsx';
 import type { SharedPage } from '../../author/share/SharePage.tsx';
@@ -23,7 +23,7 @@ export const DesignTopBar = ({
   draft,
   pageNow,
 }: {
-  readonly draft: Draft;
+  readonly draft: DesignDraft;
   readonly pageNow: () => SharedPage;
 }) => {
   const { problem } = draft;

@@ -3,8 +3,8 @@ import { designKey } from '../../../course/design/address.ts';
 import { describeCoverage, describeDemand } from '../../../course/design/problem.ts';
 import { useIsHomework } from '../../../session/course/context.ts';
 import { summarise } from '../../../session/design/goal-view.ts';
-import type { Help, Score } from '../../../session/design/score-view.ts';
-import type { Draft, Workbench } from '../../../session/design/workbench.ts';
+import type { DesignScore, Help } from '../../../session/design/score-view.ts';
+import type { DesignDraft, Workbench } from '../../../session/design/workbench.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Goal.module.css';
 import { Dropped, Impossible } from './Impossible.tsx';
@@ -12,20 +12,23 @@ import { ProblemEditor } from './ProblemEditor.tsx';
 import { RequirementList, type RequirementRow } from './RequirementList.tsx';
 import { ScoreCard } from './ScoreCard.tsx';
 import { Solved } from './Solved.tsx';
-import type { Judgement } from './use-judgement.ts';
+import type { DesignJudgingState } from './use-judgement.ts';
 
 interface GoalProps {
   readonly workbench: Workbench;
-  readonly draft: Draft;
-  readonly judgement: Judgement;
-  readonly score: Score | undefined;
+  readonly draft: DesignDraft;
+  readonly judgement: DesignJudgingState;
+  readonly score: DesignScore | undefined;
   readonly hints: Help['hints'];
   readonly watched: number | undefined;
   readonly onWatch: (index: number) => void;
   readonly onHint: () => void;
 }
 
-const listRows = ({ dropped, problem }: Draft, { error, report }: Judgement): RequirementRow[] =>
+const listRows = (
+  { dropped, problem }: DesignDraft,
+  { error, report }: DesignJudgingState,
+): RequirementRow[] =>
   problem.requirements.map((requirement, index) => {
     const verdict = report?.verdicts[index];
     const reason = verdict?.reason ?? '';
@@ -104,7 +107,7 @@ export const Goal = ({
   const { dropped, problem } = draft;
   const { report } = judgement;
   const [chosen, setTask] = useState<'design' | 'conflict' | 'edit'>('design');
-  const [refuted, setRefuted] = useState<{ readonly draft: Draft; readonly text: string }>();
+  const [refuted, setRefuted] = useState<{ readonly draft: DesignDraft; readonly text: string }>();
   const isHomework = useIsHomework(designKey(problem));
   const { isSolved, met } = summarise(draft, report);
   const task = chosen === 'conflict' && (isSolved || score) ? 'design' : chosen;

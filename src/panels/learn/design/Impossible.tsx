@@ -1,15 +1,15 @@
 import { useState } from 'react';
 import { explainDrops, findOpenConflicts } from '../../../course/design/attempt.ts';
-import { type Conflict, findConflict } from '../../../course/design/conflicts.ts';
+import { findConflict, type RequirementConflict } from '../../../course/design/conflicts.ts';
 import { describeRequirement } from '../../../course/design/problem.ts';
 import { refuteConflict } from '../../../session/design/goal-view.ts';
-import type { Draft } from '../../../session/design/workbench.ts';
+import type { DesignDraft } from '../../../session/design/workbench.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { focus } from '../../../ui/focus.ts';
 import styles from './Goal.module.css';
 
 interface ImpossibleProps {
-  readonly draft: Draft;
+  readonly draft: DesignDraft;
   /** The indices of the requirements that the design meets. */
   readonly met: readonly number[];
   /** Called with the requirements' indices when the user has picked a real conflict. */
@@ -39,7 +39,7 @@ export const Impossible = ({
   const texts = problem.requirements.map(describeRequirement);
   const [picked, setPicked] = useState<readonly number[]>([]);
   const [feedback, setFeedback] = useState('');
-  const [conflict, setConflict] = useState<Conflict>();
+  const [conflict, setConflict] = useState<RequirementConflict>();
   const submit = (): void => {
     const found = findConflict(problem.requirements, picked);
     const { offersHint, text } = refuteConflict(problem, picked, met);
@@ -108,7 +108,7 @@ export const Impossible = ({
 };
 
 interface DroppedProps {
-  readonly draft: Draft;
+  readonly draft: DesignDraft;
   readonly onChange: (dropped: readonly number[]) => void;
 }
 

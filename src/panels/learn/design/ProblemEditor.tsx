@@ -9,16 +9,16 @@ import { describeDesign } from '../../../course/design/describe-design.ts';
 import {
   COVERED_FAILURES,
   type CoveredFailure,
+  type DesignRequestKind,
+  type DesignRequirement,
   describeRequirement,
-  type RequestKind,
-  type Requirement,
 } from '../../../course/design/problem.ts';
 import {
   listNewRequirements,
   parseLimitMillis,
   setUsers,
 } from '../../../session/design/edit-problem.ts';
-import type { Draft } from '../../../session/design/workbench.ts';
+import type { DesignDraft } from '../../../session/design/workbench.ts';
 import { formatRegion } from '../../../sim/scenario/regions.ts';
 import { WORLD_REGIONS, type WorldRegion } from '../../../sim/scenario/world-regions.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -28,7 +28,7 @@ import { isComposing } from '../../../ui/is-composing.ts';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
 import styles from './Goal.module.css';
 
-const REQUESTS: readonly RequestKind[] = ['write', 'read'];
+const REQUESTS: readonly DesignRequestKind[] = ['write', 'read'];
 
 const FAILURE_LABELS: Readonly<Record<CoveredFailure, string>> = {
   'server-destroyed': 'a server destroyed',
@@ -122,9 +122,9 @@ const TypedField = <Value,>(props: TypedFieldProps<Value>) => {
 };
 
 interface RequirementFieldsProps {
-  readonly requirement: Requirement;
+  readonly requirement: DesignRequirement;
   readonly users: readonly WorldRegion[];
-  readonly onChange: (requirement: Requirement) => void;
+  readonly onChange: (requirement: DesignRequirement) => void;
 }
 
 const RequirementFields = ({ onChange, requirement, users }: RequirementFieldsProps) => (
@@ -179,7 +179,7 @@ const RequirementFields = ({ onChange, requirement, users }: RequirementFieldsPr
 );
 
 interface ProblemEditorProps {
-  readonly draft: Draft;
+  readonly draft: DesignDraft;
   readonly onChange: (changes: Partial<OwnProblem>) => void;
 }
 

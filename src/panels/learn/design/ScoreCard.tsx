@@ -1,11 +1,11 @@
-import type { Design } from '../../../course/design/problem.ts';
-import type { Score } from '../../../session/design/score-view.ts';
+import type { LearnerDesign } from '../../../course/design/problem.ts';
+import type { DesignScore } from '../../../session/design/score-view.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Goal.module.css';
 
-interface ScoreCardProps extends Score {
+interface ScoreCardProps extends DesignScore {
   readonly onWatch: () => void;
-  readonly onRestore: (design: Design) => void;
+  readonly onRestore: (design: LearnerDesign) => void;
 }
 
 /**

@@ -1,23 +1,23 @@
 import { describeDesign } from '../../../course/design/describe-design.ts';
 import { DESIGN_OPTIONS } from '../../../course/design/design-options.ts';
 import type { DesignReport } from '../../../course/design/judge-design.ts';
-import { describeRequirement, type Solution } from '../../../course/design/problem.ts';
+import { type DesignSolution, describeRequirement } from '../../../course/design/problem.ts';
 import {
   findOtherSolution,
   listCaveats,
   listTradeOffs,
 } from '../../../course/design/trade-offs.ts';
 import { compareSize } from '../../../session/design/goal-view.ts';
-import type { Score } from '../../../session/design/score-view.ts';
-import type { Draft } from '../../../session/design/workbench.ts';
+import type { DesignScore } from '../../../session/design/score-view.ts';
+import type { DesignDraft } from '../../../session/design/workbench.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Goal.module.css';
 
 interface SolvedProps {
-  readonly draft: Draft;
+  readonly draft: DesignDraft;
   readonly report: DesignReport;
-  readonly score: Score | undefined;
-  readonly onShow: (solution: Solution) => void;
+  readonly score: DesignScore | undefined;
+  readonly onShow: (solution: DesignSolution) => void;
 }
 
 const NO_COST = 'Nothing that these runs show, beyond the cost of its servers.';

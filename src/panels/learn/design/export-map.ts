@@ -2,8 +2,8 @@ import { describeDesign } from '../../../course/design/describe-design.ts';
 import { INK, LINE_HEIGHT, label, path, type Shape, SOFT } from '../../../figures/shapes.ts';
 import { FONT, wrapText } from '../../../figures/text.ts';
 import { formatLatency } from '../../../narration/failures.ts';
-import { listRoutes, listServers, type Route } from '../../../session/design/map-view.ts';
-import type { Draft } from '../../../session/design/workbench.ts';
+import { listRoutes, listServers, type RegionRoute } from '../../../session/design/map-view.ts';
+import type { DesignDraft } from '../../../session/design/workbench.ts';
 import { formatRegion } from '../../../sim/scenario/regions.ts';
 import { roundTripMicros, type WorldRegion } from '../../../sim/scenario/world-regions.ts';
 import { cssColour } from '../../../ui/epoch.ts';
@@ -11,7 +11,7 @@ import { fileNameOf } from '../../../ui/save-file.ts';
 import { exportPicture } from '../../inspect/picture/export-figure.tsx';
 import outline from '../../run/setup/outline.json' with { type: 'json' };
 import { layOutRoute } from './route-geometry.ts';
-import type { Judgement } from './use-judgement.ts';
+import type { DesignJudgingState } from './use-judgement.ts';
 
 /** The factor by which the exported map is enlarged, so that the labels of neighbouring regions do not touch. */
 const SCALE = 1.7;
@@ -30,7 +30,7 @@ const drawLand = (): Shape =>
     { strokeWidth: 0, fillOpacity: 0.15 },
   );
 
-const drawRoute = (route: Route): readonly Shape[] => {
+const drawRoute = (route: RegionRoute): readonly Shape[] => {
   const { label: centre, segments } = layOutRoute(route);
   const lines = segments.map(
     ([a, b]) => `M${SCALE * a.x} ${SCALE * a.y}L${SCALE * b.x} ${SCALE * b.y}`,
@@ -54,8 +54,8 @@ const drawSite = (region: WorldRegion, lines: readonly string[]): readonly Shape
 
 /** Downloads the map of a design with its servers, users and round trips, and returns the file's name. */
 export const exportMap = async (
-  draft: Draft,
-  { built, report }: Judgement,
+  draft: DesignDraft,
+  { built, report }: DesignJudgingState,
   format: 'svg' | 'png',
 ): Promise<string> => {
   const { title, users } = draft.problem;

@@ -1,4 +1,4 @@
-import type { Route } from '../../../session/design/map-view.ts';
+import type { RegionRoute } from '../../../session/design/map-view.ts';
 import type { WorldRegion } from '../../../sim/scenario/world-regions.ts';
 import outline from '../../run/setup/outline.json' with { type: 'json' };
 
@@ -46,7 +46,7 @@ interface RouteShape {
 }
 
 /** Lays out a route on the map. One that crosses the Pacific has a segment to each edge. */
-export const layOutRoute = ({ from, to }: Route): RouteShape => {
+export const layOutRoute = ({ from, to }: RegionRoute): RouteShape => {
   const [west, east] = outline.sites[from].x < outline.sites[to].x ? [from, to] : [to, from];
   const [start, end] = [outline.sites[west], outline.sites[east]];
   const edgeY = PACIFIC_Y[`${west},${east}`];

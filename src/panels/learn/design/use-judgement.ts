@@ -4,7 +4,7 @@ import type { DesignReport } from '../../../course/design/judge-design.ts';
 import { listJudged } from '../../../course/design/objective.ts';
 import type { DesignProblemApi, DesignRequest } from '../../../course/design/worker.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
-import type { Draft } from '../../../session/design/workbench.ts';
+import type { DesignDraft } from '../../../session/design/workbench.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { ScenarioError } from '../../../sim/scenario/errors.ts';
 import { createJob } from '../../../workers/job.ts';
@@ -12,7 +12,7 @@ import { useAsync } from '../../common/use-async.ts';
 import { useKeptJob } from '../../common/use-job.ts';
 
 /** The state of testing a draft design against its requirements. It never contains the results of an earlier draft. */
-export interface Judgement {
+export interface DesignJudgingState {
   /** The design, built into a scenario. Undefined while the protocol loads, or if the design cannot run. */
   readonly built?: BuiltDesign & { readonly protocol: Protocol };
   readonly report?: DesignReport | undefined;
@@ -27,11 +27,11 @@ const createJudgingJob = () =>
   );
 
 /** Builds a draft's design, and judges it in a worker. */
-export const useJudgement = ({ design, problem }: Draft): Judgement => {
+export const useJudgement = ({ design, problem }: DesignDraft): DesignJudgingState => {
   const { users } = problem;
   const loaded = useAsync(useCallback(() => loadProtocol(design.protocol), [design.protocol]));
   const protocol = loaded.value;
-  const building = useMemo((): Judgement => {
+  const building = useMemo((): DesignJudgingState => {
     try {
       return protocol ? { built: { ...buildDesign(protocol, { users }, design), protocol } } : {};
     } catch (error) {

@@ -4,7 +4,7 @@ import { useSession } from '../../../session/store.ts';
 import { canOpen } from '../../../standalone/page.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { onPlainClick } from '../../../ui/plain-click.ts';
-import { renderSpans, type Span } from '../../common/spans.tsx';
+import { renderSpans, type WrappedTextSpan } from '../../common/spans.tsx';
 import { useHold } from '../../common/use-hold.ts';
 import { findTerms, indexTerms } from './find-terms.ts';
 import styles from './Glossary.module.css';
@@ -51,7 +51,7 @@ const Term = ({
 /** A text, and optional spans to mark in it besides the glossary terms. */
 export interface MarkedText {
   readonly text: string;
-  readonly spans?: readonly Span[];
+  readonly spans?: readonly WrappedTextSpan[];
 }
 
 /** Text in which the current protocol's glossary terms are underlined and open their definitions. */
@@ -62,7 +62,7 @@ export const TextWithTerms = ({ text, spans = [] }: MarkedText) => {
     [protocol],
   );
   const segments = useMemo(() => findTerms(text, terms), [text, terms]);
-  const termSpans = segments.flatMap(({ entry, start, text: part }): Span[] =>
+  const termSpans = segments.flatMap(({ entry, start, text: part }): WrappedTextSpan[] =>
     entry === null
       ? []
       : [

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { compare } from '../../../compare/compare.ts';
 import { storyOf } from '../../../compare/runs/setup.ts';
-import type { Comparison, ComparisonSpec } from '../../../compare/table/comparison.ts';
+import type { ComparisonSpec, ProtocolComparison } from '../../../compare/table/comparison.ts';
 import { sceneOf } from '../../../compare/table/replication.ts';
 import { ComparisonTable } from '../../analyse/compare/ComparisonTable.tsx';
 import { createMeasuringJob } from '../../common/measuring-job.ts';
@@ -12,7 +12,9 @@ import styles from './Handout.module.css';
 /** The measured table on which a presented comparison ends, and its conclusion. */
 export const ComparisonStill = ({ spec }: { readonly spec: ComparisonSpec }) => {
   const [job] = useState(() =>
-    createMeasuringJob<ComparisonSpec, Comparison>((order, services) => compare(order, services)),
+    createMeasuringJob<ComparisonSpec, ProtocolComparison>((order, services) =>
+      compare(order, services),
+    ),
   );
   const { error, progress, status } = useKeptJob(job, spec);
   const story = storyOf(spec);

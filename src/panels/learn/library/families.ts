@@ -1,7 +1,7 @@
 import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
 
 /** Protocols of one kind. */
-export interface Family {
+export interface ProtocolFamily {
   readonly name: string;
   /** The problem that the family's protocols solve, as a question. It is empty for a family that is not in `LEVELS`. */
   readonly problem: string;
@@ -9,9 +9,9 @@ export interface Family {
 }
 
 /** Families of similar difficulty. */
-export interface Level {
+export interface DifficultyLevel {
   readonly title: string;
-  readonly families: readonly Family[];
+  readonly families: readonly ProtocolFamily[];
 }
 
 /** The families from simple to advanced, each with the problem that it solves. */
@@ -56,7 +56,9 @@ const rankOf = ({ id }: CatalogueProtocol): number =>
   LEARNING_ORDER.includes(id) ? LEARNING_ORDER.indexOf(id) : LEARNING_ORDER.length;
 
 /** Groups protocols by family and families by level. Unknown families, such as a site's own, come first. */
-export const groupByLevel = (catalogue: readonly CatalogueProtocol[]): readonly Level[] => {
+export const groupByLevel = (
+  catalogue: readonly CatalogueProtocol[],
+): readonly DifficultyLevel[] => {
   const known = Object.values(LEVELS).flatMap((problems) => Object.keys(problems));
   const unknown = catalogue.filter(({ family }) => !known.includes(family));
   const levels = {
@@ -80,5 +82,5 @@ export const groupByLevel = (catalogue: readonly CatalogueProtocol[]): readonly 
 };
 
 /** Groups protocols by family, from simple to advanced. */
-export const groupByFamily = (catalogue: readonly CatalogueProtocol[]): readonly Family[] =>
+export const groupByFamily = (catalogue: readonly CatalogueProtocol[]): readonly ProtocolFamily[] =>
   groupByLevel(catalogue).flatMap(({ families }) => families);

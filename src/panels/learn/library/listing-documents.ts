@@ -1,5 +1,5 @@
 import { listings } from 'virtual:listings';
-import type { Block, Line } from '../../../kit/algorithm/listing.ts';
+import type { PseudocodeBlock, PseudocodeLine } from '../../../kit/algorithm/listing.ts';
 import { parseListing } from '../../../kit/algorithm/parse.ts';
 import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
 import { lineAddress } from '../../../session/free-play/preset-address.ts';
@@ -16,12 +16,12 @@ const BLOCK_TITLES: Readonly<Record<string, string>> = {
 /** The score factor for pseudocode. It ranks below prose with the same words, because the prose also explains them. */
 const CODE_WEIGHT = 0.85;
 
-const formatLine = ({ comment, text }: Line): string =>
+const formatLine = ({ comment, text }: PseudocodeLine): string =>
   comment === null ? text : `${text} // ${comment}`;
 
 const blockDocument = (
   { id, title }: CatalogueProtocol,
-  { heading, lines }: Block,
+  { heading, lines }: PseudocodeBlock,
 ): SearchDocument => ({
   href: lineAddress(id, heading.id),
   title: BLOCK_TITLES[heading.text] ?? heading.text,

@@ -1,5 +1,5 @@
 import { sheets } from 'virtual:sheets';
-import { answerOf, type Part, parseChapter } from '../../../course/chapters/chapter.ts';
+import { answerOf, type ChapterPart, parseChapter } from '../../../course/chapters/chapter.ts';
 import { headingAnchor, pageName } from '../help/markdown.ts';
 import { helpPages } from '../help/pages.ts';
 import { chapterTexts } from './activity-documents.ts';
@@ -58,7 +58,7 @@ const passagesOf = (markdown: string, href: string): readonly Passage[] =>
     .filter(({ text }) => text !== '' && !CITATION.test(text) && !INSTRUCTION.test(text));
 
 /** Returns the protocol that a figure runs or a listing shows. */
-const protocolOf = (part: Part): string | undefined => {
+const protocolOf = (part: ChapterPart): string | undefined => {
   if (part.kind === 'algorithm') return part.protocol;
   if (part.kind !== 'figure') return undefined;
   const { source } = part;

@@ -1,6 +1,6 @@
 import { rivalsAddress, summaryAddress } from '../../../course/sheets/address.ts';
 import { RIVALS } from '../../../course/sheets/rivals.ts';
-import { type Statement, textOf } from '../../../course/sheets/sheet.ts';
+import { type SheetStatement, textOf } from '../../../course/sheets/sheet.ts';
 import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
 import { sheetOf } from '../sheet/sheet-of.ts';
 import { namesWith } from './protocol-names.ts';
@@ -32,7 +32,7 @@ const SHEET_WEIGHT = 0.85;
  */
 const RIVALS_WEIGHT = 0.6;
 
-const formatStatement = (statement: Statement): string => {
+const formatStatement = (statement: SheetStatement): string => {
   const { algorithm, label } = statement;
   return `${label}${algorithm === undefined ? '' : ` (${algorithm})`}: ${textOf(statement)}`;
 };

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import type { KeyEvent } from '../../../hunt/role-play/key-events.ts';
+import type { ConsequenceChainEvent } from '../../../hunt/role-play/key-events.ts';
 import { useSession } from '../../../session/store.ts';
 import type { Decision } from '../../../sim/protocol/role-play.ts';
 import { Prose } from '../../common/Prose.tsx';
@@ -16,7 +16,7 @@ export const Recap = ({ decision }: { readonly decision: Decision }) => (
 );
 
 interface EventsProps {
-  readonly events: readonly KeyEvent[];
+  readonly events: readonly ConsequenceChainEvent[];
   readonly isMoving: boolean;
   /** Whether the events form one paragraph, without their times. */
   readonly isRunOn: boolean;

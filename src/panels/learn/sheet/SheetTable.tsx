@@ -1,6 +1,6 @@
 import type { MouseEvent } from 'react';
 import { findLinkedRule } from '../../../course/sheets/address.ts';
-import type { SheetGrid, Span, Statement } from '../../../course/sheets/sheet.ts';
+import type { SheetGrid, SheetStatement, SheetTextSpan } from '../../../course/sheets/sheet.ts';
 import { pageSession } from '../../../session/store.ts';
 import { onPlainClick } from '../../../ui/plain-click.ts';
 import { ErrorMessage } from '../../common/ErrorMessage.tsx';
@@ -17,7 +17,7 @@ interface Following {
   readonly onFollow: (event: MouseEvent, href: string) => void;
 }
 
-const Spans = ({ onFollow, spans }: Following & { readonly spans: readonly Span[] }) =>
+const Spans = ({ onFollow, spans }: Following & { readonly spans: readonly SheetTextSpan[] }) =>
   spans.map(({ href, text }) =>
     href === undefined ? (
       keepSumsWhole(text)
@@ -32,7 +32,7 @@ const Spans = ({ onFollow, spans }: Following & { readonly spans: readonly Span[
     ),
   );
 
-const Statements = ({ cell, onFollow }: Following & { readonly cell: readonly Statement[] }) =>
+const Statements = ({ cell, onFollow }: Following & { readonly cell: readonly SheetStatement[] }) =>
   cell.map(({ algorithm = '', spans }) => (
     <p key={algorithm}>
       {algorithm !== '' && <b>{`${algorithm}: `}</b>}

@@ -3,7 +3,7 @@ import { loadSlidePicture, type RunPicture } from '../../../course/lecture/slide
 import { fitFigure } from '../../../figures/fit.ts';
 import { recolourFigure } from '../../../figures/recolour.ts';
 import { Sections } from '../../../figures/Sections.tsx';
-import type { Size } from '../../../figures/shapes.ts';
+import type { FigureSize } from '../../../figures/shapes.ts';
 import { createFigureSession } from '../../../session/course/chapter-figure.ts';
 import { SessionProvider } from '../../../session/store.ts';
 import { clusterSummaryOf } from '../../../session/view/cluster-summary.ts';
@@ -28,7 +28,13 @@ const StillChart = lazyComponent(
 /** A figure that is at least this many pixels wide uses the larger font of a presentation. */
 const MIN_PRESENTED_PIXELS = 460;
 
-const StillRun = ({ picture, size }: { readonly picture: RunPicture; readonly size: Size }) => {
+const StillRun = ({
+  picture,
+  size,
+}: {
+  readonly picture: RunPicture;
+  readonly size: FigureSize;
+}) => {
   const stage = useContext(StageContext);
   const session = useMemo(
     () => createFigureSession(picture, picture.stops, -1, 'figure'),

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { HistoryFigure } from '../../../course/lecture/figures/history-figure.ts';
 import { Sections } from '../../../figures/Sections.tsx';
-import type { Size } from '../../../figures/shapes.ts';
+import type { FigureSize } from '../../../figures/shapes.ts';
 import { historyPicture } from '../../analyse/recorded/pictures/history-picture.ts';
 import { useContentSize } from '../../common/use-content-size.ts';
 import styles from './Still.module.css';
@@ -13,7 +13,7 @@ const SCALES = [2, 1.75, 1.5, 1.4, 1.3, 1.2, 1.1, 1, 0.9, 0.8] as const;
  */
 const MIN_LAYOUT_WIDTH = 360;
 
-const fitHistory = ({ read, verdict }: HistoryFigure, { height, width }: Size) => {
+const fitHistory = ({ read, verdict }: HistoryFigure, { height, width }: FigureSize) => {
   const { layOut } = historyPicture('', read, verdict);
   const layOutAt = (scale: number) =>
     layOut({ width: Math.max(MIN_LAYOUT_WIDTH, width / scale), height: height / scale });

@@ -1,6 +1,6 @@
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { formatCount } from '../../../kit/presentation/words.ts';
-import type { ActionRow, Cell } from '../../../narration/pairs.ts';
+import type { ActionRow, PairResultCell } from '../../../narration/pairs.ts';
 import { formatWait } from '../../../narration/results.ts';
 import { keysOf } from '../../../sim/clients/operation.ts';
 import { PresentIcon } from '../../../ui/icons.tsx';
@@ -11,14 +11,14 @@ import styles from './ActionTable.module.css';
 const HEADROOM = 1.5;
 
 interface ResultCellProps {
-  readonly cell: Cell | null;
+  readonly cell: PairResultCell | null;
   /** The wait that fills a bar. */
   readonly scaleMicros: number;
   readonly children: ReactNode;
 }
 
 /** Returns the word before a wait, without which a value that was read would run into it. */
-const waitWordOf = ({ answer, request }: Cell): string => {
+const waitWordOf = ({ answer, request }: PairResultCell): string => {
   if (request?.outcome === 'unknown') return 'after ';
   return request && !answer?.values ? '' : 'in ';
 };
@@ -53,12 +53,13 @@ const ResultCell = ({ cell, children, scaleMicros }: ResultCellProps) => {
   );
 };
 
-const isAnswered = ({ answer }: Cell): boolean => answer !== undefined && answer.reply !== 'none';
+const isAnswered = ({ answer }: PairResultCell): boolean =>
+  answer !== undefined && answer.reply !== 'none';
 
 /** Returns the longest wait for a reply. A client that gave up would dwarf the others, so its bar is cut short. */
 const findScale = (rows: readonly ActionRow[]): number => {
   const cells = rows.flatMap((row) => row.cells.flatMap((cell) => (cell?.request ? cell : [])));
-  const longest = (some: readonly Cell[]): number =>
+  const longest = (some: readonly PairResultCell[]): number =>
     Math.max(1, ...some.map(({ waitMicros = 0 }) => waitMicros));
   return Math.min(longest(cells), HEADROOM * longest(cells.filter(isAnswered)));
 };
@@ -88,7 +89,7 @@ interface ActionTableProps {
   /** Shows the waits of a row's request, or goes back to its action. */
   readonly onChoose?: (row: ActionRow) => void;
   /** Opens one cluster alone at a cell's request. */
-  readonly onOpenAlone?: ((side: number, cell: Cell) => void) | undefined;
+  readonly onOpenAlone?: ((side: number, cell: PairResultCell) => void) | undefined;
   /** Follows the last row. */
   readonly children?: ReactNode;
 }

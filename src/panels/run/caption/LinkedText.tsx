@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useMemo, useRef } from 'react';
 import { useContextSession, useSession } from '../../../session/store.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { whenIdle } from '../../../ui/when-idle.ts';
-import { renderSpans, type Span } from '../../common/spans.tsx';
+import { renderSpans, type WrappedTextSpan } from '../../common/spans.tsx';
 import type { MarkedText } from '../../learn/glossary/TextWithTerms.tsx';
 import styles from './LinkedText.module.css';
 import { type ColouredMention, colourMentions } from './mention-colours.ts';
@@ -77,7 +77,7 @@ export const LinkedText = ({ text, isPlain = false }: LinkedTextProps) => {
   const spans = useMemo(() => {
     const mentions = JSON.parse(serialised) as readonly ColouredMention[]; // serialised just above
     return mentions.map(
-      (mention): Span => ({
+      (mention): WrappedTextSpan => ({
         start: mention.start,
         end: mention.start + mention.text.length,
         wrap: (content) =>

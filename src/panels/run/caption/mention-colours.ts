@@ -10,10 +10,10 @@ import {
   epochColour,
   extendPalette,
   nodeColour,
-  type Palette,
+  type ValueHues,
 } from '../../../ui/epoch.ts';
 
-export type ShownRun = Pick<SessionState, 'run' | 'revision' | 'subject' | 'harm'>;
+export type MentionColourInputs = Pick<SessionState, 'run' | 'revision' | 'subject' | 'harm'>;
 
 /**
  * A mention of a node, value or epoch in a caption, with its CSS colour. The colour is null if the stage gives it none.
@@ -21,7 +21,7 @@ export type ShownRun = Pick<SessionState, 'run' | 'revision' | 'subject' | 'harm
 export type ColouredMention = Mention & { readonly colour: string | null };
 
 /** Returns the colours of the values on the stage. */
-export const paletteOf = (state: ShownRun): Palette => {
+export const paletteOf = (state: MentionColourInputs): ValueHues => {
   const summary = clusterSummaryOf(state);
   return state.run && summary
     ? extendPalette(
@@ -34,7 +34,10 @@ export const paletteOf = (state: ShownRun): Palette => {
 /**
  * Finds the nodes, values and epochs (terms, views or ballots) in a text, with the colours that they have on the stage.
  */
-export const colourMentions = (state: ShownRun, text: string): readonly ColouredMention[] => {
+export const colourMentions = (
+  state: MentionColourInputs,
+  text: string,
+): readonly ColouredMention[] => {
   const summary = clusterSummaryOf(state);
   if (state.run === null || summary === null) return [];
   const { protocol, world } = state.run;

@@ -2,10 +2,12 @@ import { scriptedWrites } from '../../../scenario/scripted-writes.ts';
 import { clusterSummaryOf, colourOfValue } from '../../../session/view/cluster-summary.ts';
 import { findMentions } from '../../../session/view/mentions.ts';
 import { cssColour } from '../../../ui/epoch.ts';
-import { paletteOf, type ShownRun } from './mention-colours.ts';
+import { type MentionColourInputs, paletteOf } from './mention-colours.ts';
 
 /** Returns a function that gives the colour of the first value in a label, or null if colours follow epochs. */
-export const createValueColourer = (state: ShownRun): ((label: string) => string | null) => {
+export const createValueColourer = (
+  state: MentionColourInputs,
+): ((label: string) => string | null) => {
   const summary = clusterSummaryOf(state);
   if (summary === null) return () => null;
   const palette = paletteOf(state);

@@ -2,7 +2,7 @@ import {
   checkLimits,
   formatRequest,
   parseWrites,
-  type Refusal,
+  type RequestParseError,
 } from '../../../session/actions/parse-request.ts';
 import { isCustomKind, parseSignature } from '../../../sim/clients/custom-operation.ts';
 import {
@@ -121,7 +121,7 @@ export const parseOperationForm = ({
   value,
   expected,
   source,
-}: OperationForm): Operation | Refusal => {
+}: OperationForm): Operation | RequestParseError => {
   const name = key.trim();
   const text = value.trim();
   if (carriesKey(kind) && name === '') return { wrong: 'Enter a key, such as x.' };

@@ -3,11 +3,11 @@ import { tipAttributes } from '../../../ui/Button.tsx';
 import { Prose } from '../../common/Prose.tsx';
 import { preloadRuler } from '../moments/RulerSlot.tsx';
 import styles from './OutcomeTimeline.module.css';
-import type { Mark } from './timeline.ts';
+import type { TimelineMark } from './timeline.ts';
 import { DRAG_PIXELS } from './use-mark-drag.ts';
 
 interface ActionLabelProps {
-  readonly mark: Mark;
+  readonly mark: TimelineMark;
   readonly colour: string;
   readonly onPickUp: () => void;
 }

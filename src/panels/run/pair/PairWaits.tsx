@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { type ActionRow, type Cell, describeCost } from '../../../narration/pairs.ts';
+import { type ActionRow, describeCost, type PairResultCell } from '../../../narration/pairs.ts';
 import { formatWait } from '../../../narration/results.ts';
 import { traceWait } from '../../../narration/waits.ts';
 import type { Session } from '../../../session/store.ts';
@@ -22,7 +22,7 @@ interface PairWaitsProps {
   /** The largest scale factor. Both diagrams use a smaller one if they would not otherwise fit. */
   readonly zoom: number;
   readonly onGoBack: () => void;
-  readonly onOpenAlone: (side: number, cell: Cell) => void;
+  readonly onOpenAlone: (side: number, cell: PairResultCell) => void;
   readonly onClose: () => void;
 }
 

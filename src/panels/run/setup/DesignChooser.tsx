@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import { type Design, listDesigns } from '../../../narration/pairs.ts';
+import { type ComparableDesign, listDesigns } from '../../../narration/pairs.ts';
 import { pageSession } from '../../../session/store.ts';
 import { compareWith } from '../../../session/two-clusters/choose-second-cluster.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -29,7 +29,7 @@ export const DesignChooser = ({
     anchor.focus();
     onClose();
   };
-  const group = (label: string, all: readonly Design[], className: string) => {
+  const group = (label: string, all: readonly ComparableDesign[], className: string) => {
     const designs = all.filter(({ protocol }) => canOpen(`#/${protocol}`));
     return (
       designs.length > 0 && (

@@ -1,6 +1,6 @@
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Steps.module.css';
-import type { Step } from './step-choices.ts';
+import type { StepButtonSpec } from './step-choices.ts';
 
 /** A longer label takes two lines of smaller type. */
 const MAX_LINE_CHARACTERS = 20;
@@ -10,7 +10,7 @@ const MAX_FULL_SIZE_CHARACTERS = 32;
 const MAX_TWO_LINE_CHARACTERS = 42;
 
 /** A button beside the caption. */
-export const StepButton = ({ label, destination, ...button }: Step) => (
+export const StepButton = ({ label, destination, ...button }: StepButtonSpec) => (
   <Button
     large
     className={styles['step'] ?? ''}

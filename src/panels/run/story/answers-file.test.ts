@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Solution } from '../../../scenario/stories/run-question.ts';
+import type { RunQuestionSolution } from '../../../scenario/stories/run-question.ts';
 import type { AnsweredQuestion } from '../../../session/story/predictions.ts';
 import { answersFile, countRight } from './answers-file.ts';
 
@@ -16,7 +16,7 @@ const predicted = (question: string, chosen: number | null): AnsweredQuestion =>
 });
 
 const all = [predicted('Who?', 0), predicted('Who then?', 1), predicted('And who last?', null)];
-const solutions = new Map<string, Solution>([
+const solutions = new Map<string, RunQuestionSolution>([
   ['Who?', { option: 0, answer: 'n1' }],
   ['Who then?', { option: null, answer: 'nobody' }],
   ['And who last?', { option: 0, answer: 'n1' }],

@@ -1,11 +1,11 @@
-import type { Solution } from '../../../scenario/stories/run-question.ts';
+import type { RunQuestionSolution } from '../../../scenario/stories/run-question.ts';
 import type { AnsweredQuestion } from '../../../session/story/predictions.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 
 /** Counts the correct predictions. */
 export const countRight = (
   all: readonly AnsweredQuestion[],
-  solutions: ReadonlyMap<string, Solution>,
+  solutions: ReadonlyMap<string, RunQuestionSolution>,
 ): number =>
   all.filter(
     ({ ask, chosen, prediction = chosen }) =>
@@ -17,7 +17,7 @@ export const answersFile = (
   { protocol, title }: Scenario,
   link: string,
   all: readonly AnsweredQuestion[],
-  solutions: ReadonlyMap<string, Solution>,
+  solutions: ReadonlyMap<string, RunQuestionSolution>,
 ): string =>
   `${JSON.stringify(
     {

@@ -3,7 +3,7 @@ import { setNoteStatus, watchSharedRun } from '../../../session/routing/shared-r
 import type { LinkNote } from '../../../session/state.ts';
 import { pageSession, useSession } from '../../../session/store.ts';
 import { awaitsUser } from '../../../session/story/story-state.ts';
-import type { Step } from './step-choices.ts';
+import type { StepButtonSpec } from './step-choices.ts';
 
 /** Returns the link's note while it takes the caption's place. It gives way to an answer to Why?, and to a story's question on the way. */
 export const useNote = (): LinkNote | undefined =>
@@ -15,7 +15,7 @@ export const useNote = (): LinkNote | undefined =>
   });
 
 /** Returns the main and the middle button at a note's moment, and none elsewhere. */
-export const useNoteSteps = (): readonly Step[] => {
+export const useNoteSteps = (): readonly StepButtonSpec[] => {
   const shared = useSession((state) => noteAtMoment(state) && state.sharedRun);
   if (!shared) return [];
   const close = { label: 'Show caption', onClick: () => setNoteStatus(pageSession, 'closed') };

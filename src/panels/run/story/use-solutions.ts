@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { runOptions } from '../../../scenario/run-options.ts';
-import type { Solution } from '../../../scenario/stories/run-question.ts';
+import type { RunQuestionSolution } from '../../../scenario/stories/run-question.ts';
 import { useSession } from '../../../session/store.ts';
 import { questionContextOf } from '../../../session/story/question-context.ts';
 import type { Prediction, Scenario } from '../../../sim/scenario/scenario.ts';
@@ -8,14 +8,16 @@ import { useAction } from '../../common/use-async.ts';
 
 interface Solved {
   readonly scenario: Scenario;
-  readonly solutions: ReadonlyMap<string, Solution>;
+  readonly solutions: ReadonlyMap<string, RunQuestionSolution>;
 }
 
 /**
  * Returns the correct answers computed so far, keyed by question text. Each answer needs a simulation, so one is
  * computed per render.
  */
-export const useSolutions = (asks: readonly Prediction[]): ReadonlyMap<string, Solution> => {
+export const useSolutions = (
+  asks: readonly Prediction[],
+): ReadonlyMap<string, RunQuestionSolution> => {
   const protocol = useSession((state) => state.run?.protocol);
   const scenario = useSession((state) => state.run?.scenario);
   const [solved, setSolved] = useState<Solved | null>(null);

@@ -6,12 +6,12 @@ import {
   type WhatIfApi,
 } from '../../../narration/what-if.ts';
 import type { ChosenCase } from '../../../session/free-play/play-case.ts';
-import { createJob, type Work } from '../../../workers/job.ts';
+import { createJob, type LongComputation } from '../../../workers/job.ts';
 import { Prose } from '../../common/Prose.tsx';
 import { useKeptJob } from '../../common/use-job.ts';
 import styles from './Cases.module.css';
 
-const findStep: Work<StepRequest, never, string | null> = (request, { startWorker }) =>
+const findStep: LongComputation<StepRequest, never, string | null> = (request, { startWorker }) =>
   startWorker<WhatIfApi>().call('findDecidingStep', request);
 
 /**

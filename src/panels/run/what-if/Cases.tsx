@@ -10,11 +10,11 @@ import {
   findQuestion,
   loadTables,
   PLACED_CASES,
-  type Question,
   supportedFollowUpsOf,
   supportsFailureTable,
   tableRequestOf,
   WHAT_IF_FOLLOW_UPS,
+  type WhatIfQuestion,
 } from '../../../narration/what-if.ts';
 import type { Tables } from '../../../sim/protocol/tables.ts';
 import { isPlaced } from '../../../sim/scenario/regions.ts';
@@ -29,7 +29,7 @@ import type { TableJob } from './table-job.ts';
 
 interface CasesProps extends Omit<AnswersProps, 'table'> {
   readonly job: TableJob;
-  readonly question: Question;
+  readonly question: WhatIfQuestion;
   /**
    * True while the table is not being looked at. Only its rows and columns are computed, to reserve its space, and no
    * cases are run.
@@ -44,7 +44,7 @@ interface CasesProps extends Omit<AnswersProps, 'table'> {
   readonly children?: (table: CaseTable | null | undefined) => ReactNode;
   /** Renders a map of the regions above a table of failures, for a page that has no stage to show them. */
   readonly renderMap?: (table: CaseTable) => ReactNode;
-  readonly onAsk: (question: Question) => void;
+  readonly onAsk: (question: WhatIfQuestion) => void;
 }
 
 const LoadedCases = ({
@@ -73,7 +73,7 @@ const LoadedCases = ({
   const [latest, setLatest] = useState<CaseTable>();
   if (table !== undefined && table !== latest) setLatest(table);
   const role = table?.question.role ?? question.role ?? latest?.roles[0] ?? 'a server';
-  const ask = (next: Question): void => {
+  const ask = (next: WhatIfQuestion): void => {
     onReveal(revealed && []);
     onAsk(next);
   };

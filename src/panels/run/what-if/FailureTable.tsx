@@ -1,15 +1,15 @@
 import { useState } from 'react';
-import type { Question, Trial } from '../../../narration/what-if.ts';
+import type { WhatIfQuestion, WhatIfTrial } from '../../../narration/what-if.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { Cases } from './Cases.tsx';
 import { createTableJob } from './table-job.ts';
 
 interface FailureTableProps extends Pick<Run, 'protocol' | 'scenario'> {
-  readonly question: Question;
+  readonly question: WhatIfQuestion;
   readonly revealed: readonly number[] | undefined;
-  readonly onAsk: (question: Question) => void;
+  readonly onAsk: (question: WhatIfQuestion) => void;
   readonly onReveal: (revealed: readonly number[] | undefined) => void;
-  readonly onPlay: (trial: Trial) => void;
+  readonly onPlay: (trial: WhatIfTrial) => void;
 }
 
 /** The table of a placed store's failures, without the other questions. It needs no open run. */

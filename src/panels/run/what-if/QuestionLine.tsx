@@ -8,19 +8,19 @@ import {
   findQuestion,
   formatOwnQuestion,
   formatQuestion,
-  type Question,
+  type WhatIfQuestion,
 } from '../../../narration/what-if.ts';
 import type { Tables } from '../../../sim/protocol/tables.ts';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
 import styles from './Cases.module.css';
 
-type Choice = readonly [label: string, question: Question];
+type Choice = readonly [label: string, question: WhatIfQuestion];
 
 interface WordProps {
   readonly children: string;
   readonly tip: string;
   readonly groups: readonly (readonly Choice[])[];
-  readonly onAsk: (question: Question) => void;
+  readonly onAsk: (question: WhatIfQuestion) => void;
 }
 
 /** Blue words whose menu leads to other questions. */
@@ -39,7 +39,7 @@ export const Word = ({ children, groups, onAsk, tip }: WordProps) => {
 };
 
 interface QuestionLineProps extends Pick<WordProps, 'onAsk'> {
-  readonly question: Question;
+  readonly question: WhatIfQuestion;
   readonly tables: Tables;
   readonly role: string;
   readonly roles: readonly string[];

@@ -4,9 +4,9 @@ import {
   encodeQuestion,
   failureQuestion,
   initialWhatIfQuestion,
-  type Question,
   questionOf,
   supportsFailureTable,
+  type WhatIfQuestion,
 } from '../../../narration/what-if.ts';
 import { registerGlobal } from '../../../runtime/stores.ts';
 import { playCase } from '../../../session/free-play/play-case.ts';
@@ -44,7 +44,8 @@ export const WhatIfView = memo(({ protocol, scenario }: Pick<Run, 'protocol' | '
     useSession((state) => state.hiddenCases),
     scenario,
   );
-  const ask = (next: Question): void => session.store.setState({ whatIf: encodeQuestion(next) });
+  const ask = (next: WhatIfQuestion): void =>
+    session.store.setState({ whatIf: encodeQuestion(next) });
   return (
     <section className={styles['view']} aria-label="What if">
       <Cases

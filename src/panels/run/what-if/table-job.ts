@@ -1,7 +1,7 @@
 import type { CaseTable, TableRequest, WhatIfApi } from '../../../narration/what-if.ts';
-import { createJob, type Job } from '../../../workers/job.ts';
+import { createJob, type SingleInputJob } from '../../../workers/job.ts';
 
-export type TableJob = Job<TableRequest, CaseTable, CaseTable>;
+export type TableJob = SingleInputJob<TableRequest, CaseTable, CaseTable>;
 
 /** Creates a job that fills a table in a worker, cell by cell. */
 export const createTableJob = (): TableJob =>

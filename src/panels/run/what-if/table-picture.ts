@@ -5,19 +5,19 @@ import { resultStyleOfSummary } from '../../../narration/results.ts';
 import { placementOf } from '../../../narration/setup.ts';
 import {
   type CaseTable,
-  type Cell,
   cellsOf,
   formatDetail,
   formatMark,
   formatSummary,
   hasColumnHeadings,
+  type WhatIfCell,
 } from '../../../narration/what-if.ts';
 import { inProductWords, withProductSettings } from '../../../session/setup/product-settings.ts';
 import { shownSetupOf } from '../../../session/setup/shown-setup.ts';
 import type { FigureBox } from '../../../sim/protocol/figure.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { formatRegion } from '../../../sim/scenario/regions.ts';
-import type { Picture } from '../../inspect/picture/export-figure.tsx';
+import type { ExportablePicture } from '../../inspect/picture/export-figure.tsx';
 
 const GAP = 6;
 const LINE = 22;
@@ -33,7 +33,7 @@ const HEADING = { size: FONT.normal, isBold: true, colour: INK } as const;
 
 const layOutTable = (
   table: CaseTable,
-  boxesOf: (cell: Cell) => readonly FigureBox[],
+  boxesOf: (cell: WhatIfCell) => readonly FigureBox[],
 ): FigureLayout => {
   const { columns, rows, scene } = table;
   const widest = (headings: readonly { readonly label: string }[]): number =>
@@ -105,10 +105,10 @@ export const tablePicture = (
   table: CaseTable,
   protocol: Protocol,
   revealed: readonly number[] | undefined,
-): Picture => {
+): ExportablePicture => {
   const cells = cellsOf(table);
-  const isHidden = (cell: Cell): boolean => revealed?.includes(cells.indexOf(cell)) === false;
-  const boxesOf = (cell: Cell): readonly FigureBox[] =>
+  const isHidden = (cell: WhatIfCell): boolean => revealed?.includes(cells.indexOf(cell)) === false;
+  const boxesOf = (cell: WhatIfCell): readonly FigureBox[] =>
     isHidden(cell)
       ? [{ text: '?', colour: 'neutral' }]
       : cell.results.map((result) => ({

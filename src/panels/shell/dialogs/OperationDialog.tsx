@@ -3,7 +3,7 @@ import { nextRead } from '../../../narration/cluster.ts';
 import { sendOperation } from '../../../session/actions/commands.ts';
 import { defaultWrite } from '../../../session/actions/default-request.ts';
 import { defaultServerText, routeRequest } from '../../../session/actions/request-routing.ts';
-import { type Draft, useContextSession, useSession } from '../../../session/store.ts';
+import { type OperationDraft, useContextSession, useSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
@@ -55,7 +55,7 @@ const TextField = ({ label, explanation, value, field, onChange }: TextFieldProp
   </Field>
 );
 
-const DraftDialog = ({ run, draft }: { readonly run: Run; readonly draft: Draft }) => {
+const DraftDialog = ({ run, draft }: { readonly run: Run; readonly draft: OperationDraft }) => {
   const session = useContextSession();
   const kinds = choicesFor(draft.kind, run.protocol.operations);
   const [form, setForm] = useState<OperationForm>(() =>

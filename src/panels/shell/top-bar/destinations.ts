@@ -1,8 +1,8 @@
 import { libraryAddress } from '../../../session/routing/page-links.ts';
-import type { Route } from '../../../session/routing/route.ts';
+import type { AppRoute } from '../../../session/routing/route.ts';
 
 /** One of the four parts of the site. */
-export interface Destination {
+export interface SiteSection {
   readonly id: 'simulator' | 'library' | 'course' | 'help';
   readonly label: string;
   readonly tip: string;
@@ -10,7 +10,7 @@ export interface Destination {
 }
 
 /** Lists the parts of the site. Help opens at the given page of the manual. */
-export const destinations = (helpPage?: string): readonly Destination[] => [
+export const destinations = (helpPage?: string): readonly SiteSection[] => [
   { id: 'simulator', label: 'Simulator', tip: 'Run a cluster and break it', hash: '#/' },
   {
     id: 'library',
@@ -32,7 +32,7 @@ export const destinations = (helpPage?: string): readonly Destination[] => [
   },
 ];
 
-const PARTS: Readonly<Record<Route['kind'], Destination['id'] | null>> = {
+const PARTS: Readonly<Record<AppRoute['kind'], SiteSection['id'] | null>> = {
   run: 'simulator',
   library: 'library',
   compare: 'library',
@@ -52,7 +52,7 @@ const PARTS: Readonly<Record<Route['kind'], Destination['id'] | null>> = {
  * Returns the part of the site that a page belongs to. The history, isolation and diagram tools belong to the library,
  * although their addresses are under `#/course`.
  */
-export const destinationOf = (route: Route): Destination['id'] | null =>
+export const destinationOf = (route: AppRoute): SiteSection['id'] | null =>
   route.kind === 'course' && /^#\/course\/(history|isolation|diagram)/.test(route.hash)
     ? 'library'
     : PARTS[route.kind];

@@ -3,7 +3,7 @@ import { type StoreApi, useStore } from 'zustand';
 import { formatShortcut } from '../../../text/shortcut.ts';
 import { CANCEL } from '../../../text/standard-shortcuts.ts';
 import { Button } from '../../../ui/Button.tsx';
-import type { Stall } from './stalls.ts';
+import type { StalledDownload } from './stalls.ts';
 import styles from './UpdateNotice.module.css';
 import type { UpdateStatus } from './updates.ts';
 
@@ -24,7 +24,7 @@ const Note = ({ children, text }: { readonly children: ReactNode; readonly text:
 
 interface UpdateNoticeProps {
   readonly updates: StoreApi<UpdateStatus>;
-  readonly stalls: StoreApi<Stall | null>;
+  readonly stalls: StoreApi<StalledDownload | null>;
 }
 
 /** Reports a new version, or a load that has failed or stalled. It is in the first chunk, since later ones may be missing. */

@@ -1,14 +1,14 @@
 import { createRoot } from 'react-dom/client';
 import { createStore } from 'zustand';
 import { importBundle } from '../../../sandbox/native/register.ts';
-import type { CustomSite, ServerStatus } from '../../../sandbox/native/site.ts';
+import type { CustomSite, ServedProtocolStatus } from '../../../sandbox/native/site.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { CustomProtocolError } from './CustomProtocolError.tsx';
 
 const POLL_INTERVAL_MILLIS = 500;
 
 /** Returns null while the server is stopped. */
-const fetchStatus = (url: string): Promise<ServerStatus | null> =>
+const fetchStatus = (url: string): Promise<ServedProtocolStatus | null> =>
   fetch(url)
     .then((response) => response.json())
     .catch(() => null);

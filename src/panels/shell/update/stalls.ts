@@ -4,7 +4,7 @@ import { pageSession } from '../../../session/store.ts';
 import { countPending } from '../../../ui/pending.ts';
 
 /** A link or a panel that has kept the user waiting. */
-export interface Stall {
+export interface StalledDownload {
   /** Whether giving up returns to the page before. */
   readonly leadsBack: boolean;
   readonly giveUp: () => void;
@@ -33,8 +33,8 @@ const watchDownloads = (): ReadonlySet<Node> => {
 };
 
 /** Reports a link, or a part that waits for a download, after a few seconds. Esc gives it up. */
-export const watchForStalls = (): StoreApi<Stall | null> => {
-  const stall = createStore<Stall | null>(() => null);
+export const watchForStalls = (): StoreApi<StalledDownload | null> => {
+  const stall = createStore<StalledDownload | null>(() => null);
   const downloads = watchDownloads();
   let checks = 0;
   /** The waits that the user has given up, but which go on. */
@@ -42,7 +42,7 @@ export const watchForStalls = (): StoreApi<Stall | null> => {
   /** Whether the wait began with a link. A page opens before its own code has arrived. */
   let isSinceLink = false;
 
-  const report = (leadsBack: boolean): Stall => ({
+  const report = (leadsBack: boolean): StalledDownload => ({
     leadsBack,
     giveUp: () => {
       if (leadsBack) useWayBack.getState()?.goBack();

@@ -1,5 +1,5 @@
 import {
-  type Change,
+  type FactDeriver,
   type FactReading,
   type NodeState,
   stableFacts,
@@ -16,7 +16,7 @@ type Server = Readonly<IndexedLog<CommitRecord>> & {
   readonly self: { readonly incarnation: number };
 };
 
-const newDecisions: Change<Server, LoggedDecision> = (node, before, after, event) =>
+const newDecisions: FactDeriver<Server, LoggedDecision> = (node, before, after, event) =>
   newRecords(before, after)
     .filter(({ kind }) => kind === 'commit' || kind === 'abort')
     .map((record) => {

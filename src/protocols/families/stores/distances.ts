@@ -2,11 +2,11 @@ import {
   formatRegion,
   type NodeId,
   type OperationRecord,
-  type Placement,
+  type RegionPlacement,
 } from '../../../kit/internal.ts';
 
 /** Five servers on three continents. */
-export const AROUND_THE_WORLD: Placement = {
+export const AROUND_THE_WORLD: RegionPlacement = {
   n1: 'virginia',
   n2: 'california',
   n3: 'tokyo',
@@ -17,7 +17,7 @@ export const AROUND_THE_WORLD: Placement = {
 };
 
 /** Names the region of a server: `Tokyo`. */
-export const locate = (placement: Placement, id: NodeId): string =>
+export const locate = (placement: RegionPlacement, id: NodeId): string =>
   formatRegion(placement[id] ?? id);
 
 /** Returns how long a completed request took, in whole milliseconds as on its client's card. */

@@ -1,4 +1,4 @@
-import type { CaseOutcome, Reason, TableLevel } from '../../../kit/internal.ts';
+import type { CaseOutcome, PaperCaseReason, TableLevel } from '../../../kit/internal.ts';
 
 /** Returns a level for each cluster size. */
 export const bySize = (sizes: readonly number[], noun = 'servers'): readonly TableLevel[] =>
@@ -28,7 +28,11 @@ export const BY_HEALING: readonly TableLevel[] = [
 ];
 
 /** States that the paper leaves a case only one outcome. */
-export const must = (outcome: CaseOutcome, text: string, ...steps: readonly string[]): Reason => ({
+export const must = (
+  outcome: CaseOutcome,
+  text: string,
+  ...steps: readonly string[]
+): PaperCaseReason => ({
   must: outcome,
   text,
   steps,
@@ -38,7 +42,7 @@ export const must = (outcome: CaseOutcome, text: string, ...steps: readonly stri
 export const mustIfTimely: typeof must = (...args) => ({ ...must(...args), assumesTiming: true });
 
 /** States that the paper allows a case several outcomes. */
-export const may = (text: string, ...steps: readonly string[]): Reason => ({
+export const may = (text: string, ...steps: readonly string[]): PaperCaseReason => ({
   must: null,
   text,
   steps,

@@ -1,10 +1,10 @@
-import type { Plot, TableLevel, TableQuestion } from '../../../kit/internal.ts';
+import type { TableLevel, TablePlot, TableQuestion } from '../../../kit/internal.ts';
 import { byCount, may, must } from './axes.ts';
 
 /** Servers by liars. `proof` says why 3f + 1 servers are enough, and `step` is the phase that shows it. */
 export const liars = (
   rows: readonly TableLevel[],
-  plot: Omit<Extract<Plot, { kind: 'liars' }>, 'kind'>,
+  plot: Omit<Extract<TablePlot, { kind: 'liars' }>, 'kind'>,
   proof: string,
   step: string,
 ): TableQuestion => ({

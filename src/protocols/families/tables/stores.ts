@@ -1,4 +1,4 @@
-import type { Reason, TableLevel, TableQuestion, Theory } from '../../../kit/internal.ts';
+import type { PaperCaseReason, TableLevel, TableQuestion, Theory } from '../../../kit/internal.ts';
 import { BY_HEALING, must } from './axes.ts';
 
 /** A read straight after a write's reply. A protocol adds the axes. */
@@ -31,7 +31,7 @@ export const bothSides = (rows: readonly TableLevel[], merge?: Theory): TableQue
 });
 
 /** Explains a merge by timestamp, which happens in the given phase. */
-export const lastWriterWins = (step: string): Reason =>
+export const lastWriterWins = (step: string): PaperCaseReason =>
   must(
     'damage',
     'Every replica keeps only the write with the higher timestamp. The replicas converge, but the other write is lost, although it was acknowledged.',
@@ -39,7 +39,7 @@ export const lastWriterWins = (step: string): Reason =>
   );
 
 /** Explains a merge that keeps concurrent versions, which happens in the given phase. */
-export const keepsSiblings = (step: string): Reason =>
+export const keepsSiblings = (step: string): PaperCaseReason =>
   must(
     'both',
     'Neither write had seen the other, so neither replaces it. Every replica keeps both, and the client must reconcile them.',

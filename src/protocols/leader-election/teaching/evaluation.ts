@@ -1,7 +1,7 @@
 import {
   type Evaluation,
   exactFigures,
-  type Level,
+  type FactorLevel,
   type NamedSweep,
   serverLevels,
 } from '../../../kit/internal.ts';
@@ -13,7 +13,7 @@ const suspicionAt = (node: string) => ({
 const leaderCrash = { atMicros: 5_000, intervention: { kind: 'kill', node: 'leader' } };
 const ring = { 'parameters.algorithm': 'ring' };
 
-const cases: readonly (Level & {
+const cases: readonly (FactorLevel & {
   readonly formula: string;
   readonly count: (n: number) => number;
 })[] = [

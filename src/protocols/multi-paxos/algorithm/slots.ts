@@ -1,7 +1,7 @@
 import {
-  type Answer,
   answerFromSession,
   applyToStore,
+  type CommandReply,
   emptyStore,
   isRead,
   isStaleRequest,
@@ -87,7 +87,7 @@ export const applyCommand = (
   machine: StateMachine,
   { command, slot }: Pvalue,
   { delay, once }: Execution,
-): { readonly machine: StateMachine; readonly answer: Answer | null } => {
+): { readonly machine: StateMachine; readonly answer: CommandReply | null } => {
   if (command === null) return { machine, answer: null };
   if (!isReconfiguration(command)) {
     const { answer, store } = applyToStore(machine.store, command, once);

@@ -1,14 +1,14 @@
 import {
   type Evaluation,
   exactFigures,
+  type FactorLevel,
   formatCount,
-  type Level,
   type NamedSweep,
   strongConsistency,
 } from '../../../kit/internal.ts';
 import { REPLICATION_FACTOR } from '../algorithm/ranges.ts';
 
-const groupLevels = (counts: readonly number[]): readonly Level[] =>
+const groupLevels = (counts: readonly number[]): readonly FactorLevel[] =>
   counts.map((groups) => ({
     label: `${groups}`,
     value: groups,

@@ -1,7 +1,7 @@
 import {
-  type Answer,
   answerFromSession,
   applyToStore,
+  type CommandReply,
   type EventOf,
   including,
   isRead,
@@ -301,7 +301,7 @@ export const executeReady = (node: Node): void => {
 };
 
 /** Replies to a client. Tentative replies prove a commit only if 2f+1 come from one view; view 0 is left implicit. */
-const replyInView = (node: Node, { request, result }: Answer, view: number): void => {
+const replyInView = (node: Node, { request, result }: CommandReply, view: number): void => {
   const namesView = node.parameters.tentative && view > 0;
   node.reply(request, namesView ? { kind: 'ok', result, view } : { kind: 'ok', result });
 };

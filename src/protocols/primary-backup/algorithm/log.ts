@@ -1,11 +1,11 @@
 import {
   commandText,
-  type Execution,
   formatList,
   type NodeId,
   type RequestId,
   SharedList,
   SharedMap,
+  type WriteExecution,
   type WriteOperation,
   withChanges,
 } from '../../../kit/internal.ts';
@@ -17,13 +17,13 @@ export interface Command {
 }
 
 /** A log entry and the result of executing it locally. A null command marks the start of an epoch. */
-export interface Entry extends Execution {
+export interface Entry extends WriteExecution {
   readonly epoch: number;
   readonly command: Command | null;
 }
 
 /** The log index and result of a client's latest write, used to deduplicate retries. */
-export interface Session extends Pick<Execution, 'result'> {
+export interface Session extends Pick<WriteExecution, 'result'> {
   readonly sequence: number;
   readonly index: number;
 }

@@ -2,7 +2,7 @@ import {
   consensusClaims,
   type Evaluation,
   exactFigures,
-  type Level,
+  type FactorLevel,
   type NamedSweep,
   type PublishedFigure,
   probabilityFigure,
@@ -15,7 +15,7 @@ import {
 const dissertation = 'Ongaro’s dissertation';
 
 /** Timeouts drawn between two bounds, in milliseconds. */
-const timeouts = (minimum: number, maximum: number): Level => ({
+const timeouts = (minimum: number, maximum: number): FactorLevel => ({
   label: `${minimum} to ${maximum} ms`,
   value: maximum - minimum,
   set: {

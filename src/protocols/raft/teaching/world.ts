@@ -3,7 +3,7 @@ import {
   type FreePlayExperiment,
   formatList,
   type OperationRecord,
-  type Placement,
+  type RegionPlacement,
   say,
 } from '../../../kit/internal.ts';
 import { unlessRuleOff } from '../../families/agreement/narration.ts';
@@ -11,8 +11,8 @@ import { AROUND_THE_WORLD, locate, millisOf } from '../../families/stores/distan
 import type { Server } from '../algorithm/state.ts';
 import { notesIn } from './endings.ts';
 
-const CLIENT_IN_TOKYO: Placement = { ...AROUND_THE_WORLD, c1: 'tokyo', c2: 'virginia' };
-const TWO_REGIONS: Placement = {
+const CLIENT_IN_TOKYO: RegionPlacement = { ...AROUND_THE_WORLD, c1: 'tokyo', c2: 'virginia' };
+const TWO_REGIONS: RegionPlacement = {
   n1: 'virginia',
   n2: 'virginia',
   n3: 'virginia',
@@ -33,7 +33,7 @@ const isDuring =
 /** Says which leader and followers committed a write. */
 const describeQuorum = (
   cluster: ClusterView<Server>,
-  placement: Placement,
+  placement: RegionPlacement,
   write: OperationRecord,
 ): string | undefined => {
   const commit = notesIn(cluster, 'commit').findLast(isDuring(write));
@@ -44,7 +44,7 @@ const describeQuorum = (
 };
 
 const loseVirginia = (
-  placement: Placement,
+  placement: RegionPlacement,
 ): Omit<FreePlayExperiment<Server>, 'title' | 'question' | 'scene'> => {
   const lost = ['n1', 'n2', 'n3'].filter((id) => placement[id] === 'virginia');
   return {

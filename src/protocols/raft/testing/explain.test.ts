@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Reach } from '../../../sim/protocol/descriptions.ts';
+import type { RoundTripState } from '../../../sim/protocol/descriptions.ts';
 import { isKeyEvent } from '../../../sim/run/record.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { libraryRun } from '../../testing/scenario-runs.ts';
@@ -121,7 +121,11 @@ const cluster = (...done: readonly Intervention[]): Run => {
 };
 
 /** Describes a server's waits in one line. */
-const waitOf = (run: Run, id: string, reaches: Readonly<Record<string, Reach>> = {}): string => {
+const waitOf = (
+  run: Run,
+  id: string,
+  reaches: Readonly<Record<string, RoundTripState>> = {},
+): string => {
   const [wait] = whyNot(run.world.node(id).state, {
     id,
     others: ['n1', 'n2', 'n3', 'n4', 'n5'].filter((other) => other !== id),
@@ -214,7 +218,7 @@ describe('an isolated leader explains its pending requests', () => {
     [leading(3).ask(handOver), 'Why is n3 not the leader yet? It needs the whole log first'],
   ])('%#', (server, text) => {
     const { peers: others } = server.readonlyState.self;
-    const reach = (): Reach => 'cut';
+    const reach = (): RoundTripState => 'cut';
     const around = { id: 'n1', others, reach, stateOf: () => null, rulesOff: [] };
     const told = whyNot(server.state, around).map(
       ({ answer, question }) => `${question} ${answer}`,

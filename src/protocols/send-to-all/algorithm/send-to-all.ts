@@ -1,6 +1,5 @@
 import {
   defineNode,
-  type Execution,
   executeRead,
   executeWrite,
   isReadOperation,
@@ -15,6 +14,7 @@ import {
   SharedList,
   type StartInput,
   sampleValue,
+  type WriteExecution,
   type WriteOperation,
   withChanges,
   withEntry,
@@ -34,7 +34,7 @@ export interface Relay extends Write {
   readonly drawn: string | null;
 }
 /** An executed write. `first` is the replica that received it from the client. */
-export interface Executed extends Write, Execution {
+export interface Executed extends Write, WriteExecution {
   readonly first: NodeId;
 }
 

@@ -1,14 +1,14 @@
 import {
   commandText,
   defineNotes,
-  type Execution,
   operationIdOf,
   type RequestId,
+  type WriteExecution,
   type WriteOperation,
 } from '../../../kit/internal.ts';
 
 interface Executed {
-  readonly done: Execution & { readonly operation: WriteOperation; readonly first: string };
+  readonly done: WriteExecution & { readonly operation: WriteOperation; readonly first: string };
 }
 
 const changesText = ({ done }: Executed): string =>

@@ -1,8 +1,8 @@
 import {
-  type Execution,
   type RequestId,
   type SharedList,
   type Store,
+  type WriteExecution,
   type WriteOperation,
   withChanges,
   withEntry,
@@ -15,7 +15,7 @@ export interface Zxid {
 }
 
 /** The state change that the leader computed for a write. Followers apply it without executing the operation. */
-export interface Transaction extends Execution {
+export interface Transaction extends WriteExecution {
   readonly zxid: Zxid;
   readonly request: RequestId;
   readonly operation: WriteOperation;
@@ -51,7 +51,7 @@ export const applyTransaction = (
 export const formatZxid = ({ counter, epoch }: Zxid): string => `⟨${epoch},${counter}⟩`;
 
 /** Formats a state change as `x=7`. */
-export const formatChange = ({ changes }: Execution): string =>
+export const formatChange = ({ changes }: WriteExecution): string =>
   changes.map(({ key, value }) => `${key}=${value ?? 'none'}`).join(' ') || 'no change';
 
 /** Formats a transaction as `⟨2,1⟩ x=7`. */

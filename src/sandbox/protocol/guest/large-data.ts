@@ -3,7 +3,7 @@ import type { LargeData, LazyDraft } from '../../../kit/node/drafts.ts';
 import { isSameList } from '../../../kit/node/values.ts';
 import { isObject } from '../../../sim/data/type-guards.ts';
 import { deepFreeze } from '../../../sim/machine/frozen.ts';
-import type { Change, Revision } from '../wire.ts';
+import type { CollectionChange, Revision } from '../wire.ts';
 import { ABSENT, type Changes, Overlay } from './overlay.ts';
 import { findSharedChanges } from './shared-changes.ts';
 
@@ -93,7 +93,7 @@ export class LargeCollections implements LargeData {
   /** Returns the frozen version of a draft, given its changed keys and their values in turn. */
   #revise(original: object, draft: Overlay, keysAndValues: readonly unknown[]): object {
     const all = new Map(draft.earlier);
-    const changes: Change[] = [];
+    const changes: CollectionChange[] = [];
     for (let index = 0; index < keysAndValues.length; index += 2) {
       const [key, value] = [keysAndValues[index], keysAndValues[index + 1]];
       all.set(key, value);

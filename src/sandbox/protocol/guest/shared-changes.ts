@@ -1,7 +1,7 @@
 /* The versions of a `SharedList` or `SharedMap` share their storage, so two of them differ in few places. */
 import { SharedList } from '../../../sim/data/shared-list.ts';
 import { SharedMap } from '../../../sim/data/shared-map.ts';
-import type { Change, Revision } from '../wire.ts';
+import type { CollectionChange, Revision } from '../wire.ts';
 
 type AnyList = SharedList<unknown>;
 type AnyMap = SharedMap<unknown, unknown>;
@@ -28,15 +28,15 @@ const keyAt = (indexes: Map<unknown, number>, index: number): unknown => {
   return list.keys[index];
 };
 
-const compareLists = (before: AnyList, after: AnyList): readonly Change[] =>
+const compareLists = (before: AnyList, after: AnyList): readonly CollectionChange[] =>
   after.length < before.length
     ? [[after.length]]
     : after.slice(before.length).map((item, index) => [before.length + index, item]);
 
-const compareMaps = (before: AnyMap, after: AnyMap): readonly Change[] => {
+const compareMaps = (before: AnyMap, after: AnyMap): readonly CollectionChange[] => {
   const { chunks, indexes } = partsOf(after);
   const earlierChunks = partsOf(before).chunks;
-  const changes: Change[] = [];
+  const changes: CollectionChange[] = [];
   let start = 0;
   chunks.forEach((chunk, position) => {
     const earlier = earlierChunks[position] ?? [];

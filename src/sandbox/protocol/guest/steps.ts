@@ -1,6 +1,6 @@
 /* A step here is the step that the command takes: the real kit runs the real XState. */
 import { interpret } from '../../../kit/node/interpreter.ts';
-import type { StepResult } from '../../../kit/node/step-context.ts';
+import type { NodeStepResult } from '../../../kit/node/step-context.ts';
 import type { AnyState } from '../../../kit/node/types.ts';
 import { lazy } from '../../../kit/protocol/lazy.ts';
 import {
@@ -18,7 +18,7 @@ import { aliased, describeConstant, idOf, keep, objectOf } from './objects.ts';
 import { withStatements } from './statements.ts';
 
 /** A step's result, and whether it has read neither the time nor the random bits. */
-type Timed = readonly [result: StepResult, isTimeless: boolean];
+type Timed = readonly [result: NodeStepResult, isTimeless: boolean];
 
 /** An encoded result, with what the sandbox keeps of it. */
 interface Report {
@@ -28,7 +28,7 @@ interface Report {
   readonly isTimeless: boolean;
 }
 
-const watchTime = (event: EventBase, step: (event: EventBase) => StepResult): Timed => {
+const watchTime = (event: EventBase, step: (event: EventBase) => NodeStepResult): Timed => {
   // Copying the event reads each of these once. Any further read is the node's.
   let [nowReads, randomReads] = [0, 0];
   const result = step({

@@ -1,4 +1,4 @@
-import { indentOf, type SyntaxProblem, type Token } from './tokens.ts';
+import { indentOf, type SourceToken, type SyntaxProblem } from './tokens.ts';
 
 const PAIRS = ['()', '[]', '{}'] as const;
 const CLOSERS: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
@@ -12,7 +12,7 @@ const MAX_MARKS = 6_000;
 /** Breaks ties against a removal, a bracket at the start of a line, and a block that opens in mid-line. */
 const UNUSUAL = 0.5;
 
-type Mark = Pick<Token, 'bracket' | 'line' | 'indent' | 'startsLine'>;
+type Mark = Pick<SourceToken, 'bracket' | 'line' | 'indent' | 'startsLine'>;
 
 /** An edit of one bracket: the text that it gives, and how well the indentation then fits. */
 interface Repair extends SyntaxProblem {
@@ -46,10 +46,14 @@ const layoutCost = (marks: readonly Mark[]): number => {
   return open.length === 0 ? cost : Infinity;
 };
 
-const isMark = ({ bracket, startsLine }: Token): boolean => bracket !== null || startsLine;
+const isMark = ({ bracket, startsLine }: SourceToken): boolean => bracket !== null || startsLine;
 
 /** Lists the ways to insert a bracket after a token, before the first one of a line, or on a line of its own. */
-function* insertions(source: string, tokens: readonly Token[], bracket: string): Generator<Repair> {
+function* insertions(
+  source: string,
+  tokens: readonly SourceToken[],
+  bracket: string,
+): Generator<Repair> {
   const marks: readonly Mark[] = tokens.filter(isMark);
   const message = `"${bracket}" is missing`;
   const at = (offset: number, cost: number): Repair => ({
@@ -88,7 +92,11 @@ function* insertions(source: string, tokens: readonly Token[], bracket: string):
   }
 }
 
-const removals = (source: string, tokens: readonly Token[], bracket: string): readonly Repair[] => {
+const removals = (
+  source: string,
+  tokens: readonly SourceToken[],
+  bracket: string,
+): readonly Repair[] => {
   const marks = tokens.filter(isMark);
   return marks.flatMap(({ end, start, text }, index) =>
     text === bracket
@@ -108,7 +116,7 @@ const removals = (source: string, tokens: readonly Token[], bracket: string): re
  */
 export const findBracketProblem = (
   source: string,
-  tokens: readonly Token[],
+  tokens: readonly SourceToken[],
   parses: (source: string) => boolean,
 ): SyntaxProblem | null => {
   if (tokens.filter(isMark).length > MAX_MARKS) return null;

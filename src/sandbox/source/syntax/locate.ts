@@ -1,6 +1,6 @@
 import { findBracketProblem } from './brackets.ts';
 import { parseScript, stripTypes } from './parse.ts';
-import { problemOf, type SyntaxProblem, type Token, tokenize } from './tokens.ts';
+import { problemOf, type SourceToken, type SyntaxProblem, tokenize } from './tokens.ts';
 
 /**
  * Records how far a parser reads. After an error inside a generic call or an arrow function, Sucrase
@@ -20,13 +20,13 @@ const lineAt = (source: string, offset: number): number =>
 
 const SHOWN_CHARACTERS = 30;
 
-const unexpected = (source: string, token: Token | undefined): SyntaxProblem =>
+const unexpected = (source: string, token: SourceToken | undefined): SyntaxProblem =>
   token === undefined
     ? { message: 'The code ends too early', offset: source.trimEnd().length }
     : { message: `Unexpected "${token.text.slice(0, SHOWN_CHARACTERS)}"`, offset: token.start };
 
 /** Returns the first place at which the source cannot continue as it does, or null if it parses. */
-const firstProblem = (source: string, tokens: readonly Token[]): SyntaxProblem | null => {
+const firstProblem = (source: string, tokens: readonly SourceToken[]): SyntaxProblem | null => {
   const watched = new WatchedSource(source);
   try {
     stripTypes(watched as unknown as string);
@@ -66,7 +66,7 @@ const parses = (source: string): boolean => {
 /** Moves a problem at the start of a line to the line before, if that one is unfinished. */
 const blameUnfinishedLine = (
   source: string,
-  tokens: readonly Token[],
+  tokens: readonly SourceToken[],
   problem: SyntaxProblem,
 ): SyntaxProblem | null => {
   const index = tokens.findIndex(({ start }) => start === problem.offset);
@@ -87,7 +87,7 @@ const blameUnfinishedLine = (
 };
 
 /** Sucrase takes any token after a dot for a name, even a bracket. */
-const findDanglingDot = (tokens: readonly Token[]): SyntaxProblem | null => {
+const findDanglingDot = (tokens: readonly SourceToken[]): SyntaxProblem | null => {
   const dot = tokens.find(
     ({ text }, index) => text === '.' && /^[()[\]{};,]$/.test(tokens[index + 1]?.text ?? ''),
   );
@@ -104,7 +104,7 @@ const MAX_TOKENS_TRIED = 40;
 
 const findOmission = (
   source: string,
-  tokens: readonly Token[],
+  tokens: readonly SourceToken[],
   line: number,
 ): SyntaxProblem | null => {
   for (const { start } of tokens.filter((token) => token.line === line).slice(0, MAX_TOKENS_TRIED))
@@ -117,10 +117,10 @@ const findOmission = (
 /** Moves a problem to the line of its opening bracket, if an omission there made the parser misread the contents. */
 const blameOpeningLine = (
   source: string,
-  tokens: readonly Token[],
+  tokens: readonly SourceToken[],
   { offset }: SyntaxProblem,
 ): SyntaxProblem | null => {
-  const open: Token[] = [];
+  const open: SourceToken[] = [];
   for (const token of tokens) {
     if (token.start >= offset) break;
     if (token.bracket === null) continue;

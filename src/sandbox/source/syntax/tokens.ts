@@ -1,7 +1,7 @@
 import { tokenizer } from 'acorn';
 
 /** A token of the source. Lines count from 1. */
-export interface Token {
+export interface SourceToken {
   readonly text: string;
   /** The bracket that it is, if it is one. The `${` of a template counts as `{`. */
   readonly bracket: string | null;
@@ -32,8 +32,8 @@ export const indentOf = (line: string): number =>
 /** Splits source into tokens, up to the first text that is none. */
 export const tokenize = (
   source: string,
-): { readonly tokens: readonly Token[]; readonly problem: SyntaxProblem | null } => {
-  const tokens: Token[] = [];
+): { readonly tokens: readonly SourceToken[]; readonly problem: SyntaxProblem | null } => {
+  const tokens: SourceToken[] = [];
   const indents = source.split('\n').map(indentOf);
   let previousLine = 0;
   try {

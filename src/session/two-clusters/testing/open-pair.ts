@@ -1,6 +1,6 @@
 import {
+  type ComparableDesign,
   compareActions,
-  type Design,
   describeRows,
   listActions,
   nameClusters,
@@ -37,7 +37,7 @@ export const openForPair = async (id: string, settings: Partial<Scenario> = {}) 
     rows,
     settle,
     caption: () => describeRows(rows(), nameClusters(...runs()), runs()),
-    async compare(other: string, parameters: Design['parameters'] = {}): Promise<void> {
+    async compare(other: string, parameters: ComparableDesign['parameters'] = {}): Promise<void> {
       await compareWith(first, { protocol: other, parameters, title: other });
       settle();
     },

@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import { isSoak } from '../../../sim/testing/soak.ts';
 import { createDraw, createStretcher, type Draw, linesOf, pick, tokensOf } from './mutate.ts';
-import { isRefusal, type Reader } from './reader.ts';
+import { isRefusal, type ParserWithSamples } from './reader.ts';
 
 const FIRST_SEED = Number(process.env['QUORATE_FIRST_SEED'] ?? 1);
 
@@ -28,7 +28,11 @@ type Outcome =
   | { readonly kind: 'bug'; readonly error: unknown };
 
 /** Reads a text, and unless `onlyReads` is set, uses the result. */
-const tryText = async (reader: Reader, text: string, onlyReads = false): Promise<Outcome> => {
+const tryText = async (
+  reader: ParserWithSamples,
+  text: string,
+  onlyReads = false,
+): Promise<Outcome> => {
   try {
     const use = await reader.read(text);
     if (!onlyReads) await use();
@@ -41,7 +45,9 @@ const tryText = async (reader: Reader, text: string, onlyReads = false): Promise
 };
 
 /** Returns a function that draws one of the samples that the reader accepts. */
-const createSampler = async (reader: Reader): Promise<(draw: Draw) => Promise<string>> => {
+const createSampler = async (
+  reader: ParserWithSamples,
+): Promise<(draw: Draw) => Promise<string>> => {
   const candidates = await reader.samples();
   const outcomes = new Map<string, Outcome>();
   return async (draw) => {
@@ -73,7 +79,7 @@ const shrink = async (text: string, fails: (text: string) => Promise<boolean>): 
 
 /** Returns whether a reader accepts a text. A bug is thrown, with its seed and a shrunk text. */
 const checkText = async (
-  reader: Reader,
+  reader: ParserWithSamples,
   seed: number,
   text: string,
   onlyReads = false,
@@ -89,7 +95,10 @@ const checkText = async (
 };
 
 /** Expects a reader to accept or clearly refuse some damaged texts, and a few stretched ones. */
-export const expectOnlyRefusals = async (reader: Reader, count: number): Promise<void> => {
+export const expectOnlyRefusals = async (
+  reader: ParserWithSamples,
+  count: number,
+): Promise<void> => {
   const drawSample = await createSampler(reader);
   let accepted = 0;
   for (let index = 0; index < count * (isSoak ? SOAK_FACTOR : 1); index++) {

@@ -8,7 +8,7 @@ import {
 import { formatStudentFile, parseStudentFile } from '../../../course/homework/submission.ts';
 import { readLab } from '../../../labs/lab-file.ts';
 import { mutateJson, mutateText } from './mutate.ts';
-import { defineReader, expectReadBack, type Reader, refuse } from './reader.ts';
+import { defineReader, expectReadBack, type ParserWithSamples, refuse } from './reader.ts';
 import { collectSamples, RELEASED } from './samples.ts';
 
 const MOODLE_SHEET = `Identifier,Full name,ID number,Status,Grade,Maximum grade,Grade can be changed,Last modified (grade),Feedback comments
@@ -17,7 +17,7 @@ Participant 2,"B, Student",002,Submitted,7.50,15.00,No,-,
 `;
 
 /** The readers of files that need no protocol. */
-export const fileReaders: readonly Reader[] = [
+export const fileReaders: readonly ParserWithSamples[] = [
   defineReader(
     'chapter',
     () => collectSamples(['docs', 'course/chapters'], /^# chapter/i),

@@ -6,7 +6,13 @@ import { historyText } from '../../../cli/sim/history-text.ts';
 import { runCheck } from '../../../cli/testing/run-check.ts';
 import { readTypedHistory } from '../../../course/lessons/consistency/typed-history.ts';
 import { mutateJson, mutateText } from './mutate.ts';
-import { allProtocols, defineReader, expectReadBack, type Reader, refuse } from './reader.ts';
+import {
+  allProtocols,
+  defineReader,
+  expectReadBack,
+  type ParserWithSamples,
+  refuse,
+} from './reader.ts';
 import { collectSamples } from './samples.ts';
 
 const check = (text: string): void => {
@@ -14,7 +20,7 @@ const check = (text: string): void => {
   if (exitStatus === 2 && error !== '') refuse(error);
 };
 
-const historyReader = (name: string, shape: RegExp, form?: 'edn' | 'json'): Reader =>
+const historyReader = (name: string, shape: RegExp, form?: 'edn' | 'json'): ParserWithSamples =>
   defineReader(
     name,
     async () => [
@@ -48,7 +54,7 @@ const recordings = async (form: 'edn' | 'json'): Promise<readonly string[]> =>
   });
 
 /** The readers of recorded histories and schedules. */
-export const historyReaders: readonly Reader[] = [
+export const historyReaders: readonly ParserWithSamples[] = [
   historyReader('history-edn', /:invoke/, 'edn'),
   historyReader('history-json', /^\s*[[{]\s*\{?\s*"/, 'json'),
   historyReader('history-table', /^(?![\s\S]*invoke)[^{]*[|,\t].*\n.*[|,\t]/),

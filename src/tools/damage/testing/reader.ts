@@ -20,7 +20,7 @@ export const isRefusal = (error: unknown): error is Error =>
   [Refusal, InputError, BadInput, UsageError, ScenarioError].some((kind) => error instanceof kind);
 
 /** A parser of text that users type or receive, with valid samples of that text. */
-export interface Reader {
+export interface ParserWithSamples {
   readonly name: string;
   readonly samples: () => readonly string[] | Promise<readonly string[]>;
   readonly mutate: Mutator;
@@ -31,11 +31,11 @@ export interface Reader {
 /** Creates a reader from a parser and a function that uses its result. */
 export const defineReader = <Value>(
   name: string,
-  samples: Reader['samples'],
+  samples: ParserWithSamples['samples'],
   mutate: Mutator,
   read: (text: string) => Value | Promise<Value>,
   use: (value: Value, text: string) => unknown = () => {},
-): Reader => ({
+): ParserWithSamples => ({
   name,
   samples,
   mutate,

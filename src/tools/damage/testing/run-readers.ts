@@ -28,8 +28,8 @@ import {
   allProtocols,
   defineReader,
   expectReadBack,
+  type ParserWithSamples,
   ReadBackError,
-  type Reader,
   refuse,
 } from './reader.ts';
 import { collectSamples } from './samples.ts';
@@ -119,7 +119,7 @@ const PAGE = /^#\/(?:compare|sweep|experiment|challenge|design|labs|chapter|exer
 const links = (folders: readonly string[]) => collectSamples(['docs', ...folders], /^#\/\S+$/);
 
 /** The readers of scenarios, links and courses, which load protocols and simulate. */
-export const runReaders: readonly Reader[] = [
+export const runReaders: readonly ParserWithSamples[] = [
   defineReader(
     'story',
     async () => [

@@ -3,8 +3,8 @@ import { chmodSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
-import type { Cluster } from '../cluster.ts';
-import type { Host, Program } from '../programs/program.ts';
+import type { ClusterUnderTest } from '../cluster.ts';
+import type { RealSystemProgram, ServerHost } from '../programs/program.ts';
 import { addHost, changeCuts, PRIVATE_FOLDER, signalHost } from './network.ts';
 import { retry } from './shell.ts';
 
@@ -12,12 +12,12 @@ const LOG_CHARACTERS = 1_500;
 
 /** Starts a program's servers in an unused subnet, passes them to `use`, and removes them. */
 export const withRealCluster = async <Result>(
-  program: Program,
+  program: RealSystemProgram,
   { nodes, subnet }: { readonly nodes: number; readonly subnet: number },
-  use: (cluster: Cluster) => Promise<Result>,
+  use: (cluster: ClusterUnderTest) => Promise<Result>,
 ): Promise<Result> => {
   const servers = Array.from({ length: nodes }, (_, index) => `n${index + 1}`);
-  const hostOf = (server: NodeId): Host => {
+  const hostOf = (server: NodeId): ServerHost => {
     const number = servers.indexOf(server) + 1;
     const address = `10.${1 + (subnet >> 8)}.${subnet & 255}.${number}`;
     return { number, address, folder: join(PRIVATE_FOLDER, address) };
@@ -27,7 +27,7 @@ export const withRealCluster = async <Result>(
   const cuts: string[][] = [];
   let log = '';
 
-  const start = (host: Host): void => {
+  const start = (host: ServerHost): void => {
     const running = program.commands(host, hosts).map((command) => {
       const child = spawn('ip', ['netns', 'exec', host.address, ...command], { cwd: host.folder });
       for (const output of [child.stdout, child.stderr])
@@ -38,7 +38,7 @@ export const withRealCluster = async <Result>(
     });
     exits.set(host.number, running);
   };
-  const kill = async ({ address, number }: Host): Promise<void> => {
+  const kill = async ({ address, number }: ServerHost): Promise<void> => {
     const ended = Promise.all(exits.get(number) ?? []);
     // A process can fork while the others are being killed.
     do await signalHost(address, 'SIGKILL');

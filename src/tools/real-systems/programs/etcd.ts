@@ -1,5 +1,5 @@
 import { execute } from '../host/shell.ts';
-import { type Host, type Program, REQUEST_MILLIS } from './program.ts';
+import { REQUEST_MILLIS, type RealSystemProgram, type ServerHost } from './program.ts';
 
 interface Reply {
   readonly header: { readonly member_id: string };
@@ -8,10 +8,10 @@ interface Reply {
   readonly kvs?: readonly { readonly value: string }[];
 }
 
-const clientUrl = ({ address }: Host): string => `http://${address}:2379`;
-const peerUrl = ({ address }: Host): string => `http://${address}:2380`;
+const clientUrl = ({ address }: ServerHost): string => `http://${address}:2379`;
+const peerUrl = ({ address }: ServerHost): string => `http://${address}:2380`;
 
-const post = async (host: Host, path: string, body: object): Promise<Reply> => {
+const post = async (host: ServerHost, path: string, body: object): Promise<Reply> => {
   const response = await fetch(`${clientUrl(host)}/v3/${path}`, {
     method: 'POST',
     body: JSON.stringify(body),
@@ -22,13 +22,13 @@ const post = async (host: Host, path: string, body: object): Promise<Reply> => {
 };
 
 /** Asks the leader to hand over to another member. */
-export const moveLeader = async (leader: Host, to: Host): Promise<void> => {
+export const moveLeader = async (leader: ServerHost, to: ServerHost): Promise<void> => {
   const { header } = await post(to, 'maintenance/status', {});
   await post(leader, 'maintenance/transfer-leadership', { targetID: header.member_id });
 };
 
 /** Returns etcd, whose members reach each other at the given addresses. */
-export const etcdAt = (advertisedUrl: (host: Host) => string): Program => ({
+export const etcdAt = (advertisedUrl: (host: ServerHost) => string): RealSystemProgram => ({
   id: 'etcd',
   needs: ['etcd'],
   settings: '--pre-vote (the default since 3.5), --election-timeout=2000, --heartbeat-interval=200',
@@ -58,4 +58,4 @@ export const etcdAt = (advertisedUrl: (host: Host) => string): Program => ({
 });
 
 /** etcd, through its JSON gateway. */
-export const etcd: Program = etcdAt(peerUrl);
+export const etcd: RealSystemProgram = etcdAt(peerUrl);

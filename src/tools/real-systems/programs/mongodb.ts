@@ -1,6 +1,6 @@
 import { execute, retry } from '../host/shell.ts';
 import { decode, encode, int32 } from './bson.ts';
-import type { Host, Program } from './program.ts';
+import type { RealSystemProgram, ServerHost } from './program.ts';
 import { exchange } from './socket.ts';
 
 const OP_MSG = 2_013;
@@ -17,7 +17,7 @@ interface Reply {
   readonly cursor?: { readonly firstBatch: Readonly<Record<number, { readonly value: string }>> };
 }
 
-const send = async ({ address }: Host, command: object, $db = 'test'): Promise<Reply> => {
+const send = async ({ address }: ServerHost, command: object, $db = 'test'): Promise<Reply> => {
   const body = encode({ ...command, $db });
   const header = [HEADER_BYTES + body.length, 1, 0, OP_MSG, 0].map(int32);
   const bytes = await exchange(
@@ -33,7 +33,7 @@ const send = async ({ address }: Host, command: object, $db = 'test'): Promise<R
 };
 
 /** A MongoDB replica set. */
-export const mongodb: Program = {
+export const mongodb: RealSystemProgram = {
   id: 'mongodb',
   needs: ['mongod'],
   settings:

@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs';
 import { appendFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { execute, findProgram, retry } from '../host/shell.ts';
-import { type Host, type Program, REQUEST_MILLIS } from './program.ts';
+import { REQUEST_MILLIS, type RealSystemProgram, type ServerHost } from './program.ts';
 
 /** Returns the path of a program from the server's own release. */
 const pathOf = (name: string): string => join(dirname(findProgram('postgres') ?? ''), name);
 
 /** PostgreSQL must not run as root, so it runs as the user who started the tool, or else as nobody. */
-const unprivileged = (name: string, { folder }: Host): readonly string[] => {
+const unprivileged = (name: string, { folder }: ServerHost): readonly string[] => {
   const [, user] = readFileSync('/proc/self/uid_map', 'utf8').trim().split(/\s+/);
   const prefix =
     user === '0'
@@ -17,14 +17,14 @@ const unprivileged = (name: string, { folder }: Host): readonly string[] => {
   return [...prefix, pathOf(name), '-D', join(folder, 'data')];
 };
 
-const connectionTo = ({ address }: Host): string =>
+const connectionTo = ({ address }: ServerHost): string =>
   `--dbname=host=${address} port=5432 user=postgres dbname=postgres connect_timeout=${REQUEST_MILLIS / 1_000}`;
 
-const query = (host: Host, statement: string): Promise<string> =>
+const query = (host: ServerHost, statement: string): Promise<string> =>
   execute([pathOf('psql'), '-XAtq', connectionTo(host), '-c', statement]);
 
 /** PostgreSQL with streaming replication. */
-export const postgresql: Program = {
+export const postgresql: RealSystemProgram = {
   id: 'postgresql',
   needs: ['postgres'],
   settings:

@@ -1,14 +1,14 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execute, retry } from '../host/shell.ts';
-import type { Host, Program } from './program.ts';
+import type { RealSystemProgram, ServerHost } from './program.ts';
 import { exchange } from './socket.ts';
 
 const PORT = 6_379;
 const SENTINEL_PORT = 26_379;
 
 /** Returns the lines of a reply, without those that give lengths. A PING marks its end. */
-const send = async ({ address }: Host, command: string, port = PORT): Promise<string[]> => {
+const send = async ({ address }: ServerHost, command: string, port = PORT): Promise<string[]> => {
   const isComplete = (reply: Buffer): boolean => /^-|\+PONG\r\n$/.test(`${reply}`);
   const reply = `${await exchange(address, port, [`${command}\r\nPING\r\n`], isComplete)}`;
   if (reply.startsWith('-')) throw new Error(reply);
@@ -18,13 +18,13 @@ const send = async ({ address }: Host, command: string, port = PORT): Promise<st
     .filter((line) => !/^[$*]/.test(line));
 };
 
-const askSentinel = async (host: Host, field: string): Promise<number> => {
+const askSentinel = async (host: ServerHost, field: string): Promise<number> => {
   const lines = await send(host, 'SENTINEL MASTER main', SENTINEL_PORT);
   return Number(lines[lines.indexOf(field) + 1]);
 };
 
 /** Redis, with a Sentinel on each host that shares its faults. */
-export const redis: Program = {
+export const redis: RealSystemProgram = {
   id: 'redis',
   needs: ['redis-server'],
   settings:

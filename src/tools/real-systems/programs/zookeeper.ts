@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { execute, findProgram, retry } from '../host/shell.ts';
-import type { Host, Program } from './program.ts';
+import type { RealSystemProgram, ServerHost } from './program.ts';
 import { exchange } from './socket.ts';
 
 const PORT = 2_181;
@@ -21,7 +21,11 @@ const encode = (field: number | string | Buffer): Buffer => {
 };
 
 /** Opens a session, applies an operation to the root znode, and returns the reply's body. */
-const send = async ({ address }: Host, operation: number, ...rest: Buffer[]): Promise<Buffer> => {
+const send = async (
+  { address }: ServerHost,
+  operation: number,
+  ...rest: Buffer[]
+): Promise<Buffer> => {
   const session = [0, 0, 0, SESSION_MILLIS, 0, 0, Buffer.alloc(16)].map(encode);
   const request = [...[1, operation, '/'].map(encode), ...rest];
   const reply = await exchange(
@@ -35,7 +39,7 @@ const send = async ({ address }: Host, operation: number, ...rest: Buffer[]): Pr
   return reply.subarray(20);
 };
 
-const read = async (host: Host): Promise<string> => {
+const read = async (host: ServerHost): Promise<string> => {
   const body = await send(host, GET_DATA, Buffer.of(0));
   return body.toString('utf8', 4, 4 + body.readInt32BE());
 };
@@ -49,7 +53,7 @@ const java = (name: string): readonly string[] => {
 };
 
 /** A ZooKeeper ensemble. */
-export const zookeeper: Program = {
+export const zookeeper: RealSystemProgram = {
   id: 'zookeeper',
   needs: ['java', 'zkServer.sh'],
   settings: 'tickTime=800, syncLimit=5, initLimit=10, a new session for each request, no sync',

@@ -1,9 +1,9 @@
 import { Marked } from 'marked';
-import type { Part } from '../../../course/chapters/chapter.ts';
+import type { ChapterPart } from '../../../course/chapters/chapter.ts';
 import { escapeHtml } from '../../../course/export/escape-html.ts';
 import { plainPaths } from '../../../scenario/links/plain-paths.ts';
 import { link, listSection, liveLink, type PlainPage } from './plain-page.ts';
-import type { Sources } from './sources.ts';
+import type { PlainPageSources } from './sources.ts';
 
 /** Only the built-in chapters are written, so their Markdown is trusted. */
 const markdown = new Marked({
@@ -14,7 +14,7 @@ const markdown = new Marked({
 const inline = (text: string): string => markdown.parseInline(text, { async: false });
 
 /** `stills` holds the drawing of each figure and listing, in order. */
-const renderPart = (part: Part, stills: string[], address: string): string => {
+const renderPart = (part: ChapterPart, stills: string[], address: string): string => {
   switch (part.kind) {
     case 'text':
       return markdown.parse(part.token.raw, { async: false });
@@ -34,7 +34,7 @@ const renderPart = (part: Part, stills: string[], address: string): string => {
 };
 
 /** Returns a page for each built-in chapter. */
-export const chapterPages = ({ chapters, protocols }: Sources): readonly PlainPage[] =>
+export const chapterPages = ({ chapters, protocols }: PlainPageSources): readonly PlainPage[] =>
   chapters.map(({ id, parts, stills: [...stills], stories, summary, title }) => {
     const address = `#/chapter/${id}`;
     const storyLinks = protocols.flatMap((protocol) =>

@@ -3,7 +3,7 @@ import { distinctSynonyms, type GlossaryEntry } from '../../../scenario/glossary
 import { plainPaths } from '../../../scenario/links/plain-paths.ts';
 import { slugOf } from '../../../text/slug.ts';
 import { link, type PlainPage } from './plain-page.ts';
-import type { Sources } from './sources.ts';
+import type { PlainPageSources } from './sources.ts';
 
 const TERMS_IN_SUMMARY = 8;
 
@@ -20,7 +20,7 @@ const renderTerm = (entry: GlossaryEntry): string => {
 };
 
 /** Returns a page of the general terms, and one for each protocol that has terms of its own. */
-export const glossaryPages = ({ protocols, terms }: Sources): readonly PlainPage[] => {
+export const glossaryPages = ({ protocols, terms }: PlainPageSources): readonly PlainPage[] => {
   const termsOf = (id?: string): readonly GlossaryEntry[] =>
     terms.filter(({ protocol }) => protocol?.id === id);
   const owners = protocols.filter(({ id }) => termsOf(id).length > 0);

@@ -9,7 +9,7 @@ import { glossaryPages } from './glossary-pages.ts';
 import { formatMissingPage } from './missing-page.ts';
 import { formatPlainPage } from './plain-page.ts';
 import { protocolPages } from './protocol-pages.ts';
-import { readSource, readSources, type Sources } from './sources.ts';
+import { type PlainPageSources, readSource, readSources } from './sources.ts';
 
 /** Returns the address of the site's folder, or null for an empty text. Throws if it is no such address. */
 export const parseSiteAddress = (text = ''): string | null => {
@@ -29,7 +29,7 @@ ${urls.map((url) => `<url><loc>${escapeHtml(url)}</loc></url>`).join('\n')}
 
 /** Returns the text of every plain file by its path. A sitemap needs the site's address. */
 export const formatPlainFiles = (
-  sources: Sources,
+  sources: PlainPageSources,
   site: string | null,
 ): ReadonlyMap<string, string> => {
   const pages = [chapterPages, protocolPages, glossaryPages].flatMap((list) => list(sources));

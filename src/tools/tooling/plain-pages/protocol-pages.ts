@@ -6,7 +6,7 @@ import { slugOf } from '../../../text/slug.ts';
 import { termLink } from './glossary-pages.ts';
 import { link, listSection, liveLink, type PlainPage } from './plain-page.ts';
 import { sheetSection } from './sheet-section.ts';
-import type { ProtocolSource, Sources } from './sources.ts';
+import type { PlainPageSources, ProtocolSource } from './sources.ts';
 
 const storyLink = (protocol: string, { id, title }: CatalogueScenario): string =>
   link(plainPaths.story(protocol, id), title);
@@ -14,7 +14,10 @@ const storyLink = (protocol: string, { id, title }: CatalogueScenario): string =
 const ruleLink = (protocol: string, { id, title }: Rule): string =>
   link(`${plainPaths.rules(protocol)}#${slugOf(id)}`, title);
 
-const chapterSection = ({ chapters }: Sources, isWanted: (story: string) => boolean): string =>
+const chapterSection = (
+  { chapters }: PlainPageSources,
+  isWanted: (story: string) => boolean,
+): string =>
   listSection(
     'In the course',
     chapters
@@ -25,7 +28,7 @@ const chapterSection = ({ chapters }: Sources, isWanted: (story: string) => bool
 const storyNavigation = ({ id, scenarios, title }: ProtocolSource): string =>
   `Stories of ${link(plainPaths.protocol(id), title)}: ${scenarios.map((story) => storyLink(id, story)).join(' · ')}`;
 
-const overviewPage = (protocol: ProtocolSource, sources: Sources): PlainPage => {
+const overviewPage = (protocol: ProtocolSource, sources: PlainPageSources): PlainPage => {
   const { figure, id, listing, rules, scenarios, sheet, summary, title } = protocol;
   const captions = scenarios.find((story) => story.id === 'first-visit')?.captions ?? [];
   const links = sources.protocols.map((each) => link(plainPaths.protocol(each.id), each.title));
@@ -62,7 +65,7 @@ const overviewPage = (protocol: ProtocolSource, sources: Sources): PlainPage => 
 const storyPage = (
   protocol: ProtocolSource,
   story: CatalogueScenario,
-  sources: Sources,
+  sources: PlainPageSources,
 ): PlainPage => {
   const { breaks, captions, id, rulesOff, summary } = story;
   const hash = `#/${protocol.id}/${id}`;
@@ -127,7 +130,7 @@ ${protocol.rules.map((rule) => renderRule(protocol, rule)).join('\n')}`,
 };
 
 /** Returns the pages of every protocol: its overview, its rules and each of its stories. */
-export const protocolPages = (sources: Sources): readonly PlainPage[] =>
+export const protocolPages = (sources: PlainPageSources): readonly PlainPage[] =>
   sources.protocols.flatMap((protocol) => [
     overviewPage(protocol, sources),
     ...(protocol.rules.length > 0 ? [rulesPage(protocol)] : []),

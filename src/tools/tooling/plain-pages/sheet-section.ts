@@ -1,17 +1,21 @@
 import { escapeHtml } from '../../../course/export/escape-html.ts';
 import { rivalsAddress } from '../../../course/sheets/address.ts';
 import { findRivals } from '../../../course/sheets/rivals.ts';
-import { SHEET_LABELS, type Sheet, type Statement } from '../../../course/sheets/sheet.ts';
+import {
+  type RevisionSheet,
+  SHEET_LABELS,
+  type SheetStatement,
+} from '../../../course/sheets/sheet.ts';
 import { link } from './plain-page.ts';
 
-const renderStatement = ({ algorithm, spans }: Statement): string => {
+const renderStatement = ({ algorithm, spans }: SheetStatement): string => {
   const name = algorithm === undefined ? '' : `<i>${escapeHtml(algorithm)}:</i> `;
   const parts = spans.map(({ href, text }) => (href ? link(href, text) : escapeHtml(text)));
   return `<dd>${name}${parts.join('')}</dd>`;
 };
 
 /** Returns a protocol's sheet below a heading, with a link to its rivals. */
-export const sheetSection = (protocol: string, { statements }: Sheet): string => {
+export const sheetSection = (protocol: string, { statements }: RevisionSheet): string => {
   const lines = SHEET_LABELS.flatMap((label) => {
     const line = statements.filter((each) => each.label === label);
     return line.length === 0 ? [] : `<dt>${label}</dt>${line.map(renderStatement).join('')}`;

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseChapter } from '../../../course/chapters/chapter.ts';
 import { textIds } from '../../../course/chapters/library.ts';
-import type { Sheet } from '../../../course/sheets/sheet.ts';
+import type { RevisionSheet } from '../../../course/sheets/sheet.ts';
 import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
 import { type GlossaryEntry, listEntries } from '../../../scenario/glossary-entries.ts';
 import type { Rule } from '../../../sim/protocol/paper.ts';
@@ -14,7 +14,7 @@ import { readSheets } from '../sheets.ts';
 /** A protocol's catalogue entry with only its captioned stories, its rules and sheet, and the HTML of its figure and its listing. */
 export interface ProtocolSource extends CatalogueProtocol {
   readonly rules: readonly Rule[];
-  readonly sheet: Sheet | undefined;
+  readonly sheet: RevisionSheet | undefined;
   readonly figure: string;
   readonly listing: string;
 }
@@ -27,7 +27,7 @@ export interface ChapterSource extends ReturnType<typeof parseChapter> {
 }
 
 /** Everything that the plain pages are made of. */
-export interface Sources {
+export interface PlainPageSources {
   readonly protocols: readonly ProtocolSource[];
   readonly chapters: readonly ChapterSource[];
   readonly terms: readonly GlossaryEntry[];
@@ -47,7 +47,7 @@ const readChapter = (id: string): ChapterSource => {
 };
 
 /** Reads the chapters, and every built-in protocol that has stills. */
-export const readSources = async (): Promise<Sources> => {
+export const readSources = async (): Promise<PlainPageSources> => {
   const listings = await readListings();
   const sheets = readSheets();
   const protocols = readdirSync(join(root, 'src/protocols')).flatMap((id): ProtocolSource[] => {

@@ -3,29 +3,31 @@ import { type Random, serverNames, upTo } from '../../generator.ts';
 export const SERVERS = serverNames(5);
 
 /** An entry of a log. Its counter starts at 1 in each epoch, and its letter is unique. */
-export interface Entry {
+export interface ReconfigurationLogEntry {
   readonly epoch: number;
   readonly counter: number;
   readonly letter: string;
 }
 
 /** A server's log, and the latest epoch or view whose initial log it received. */
-export interface Replica {
+export interface ReconfigurationReplica {
   readonly id: string;
   readonly epoch: number;
-  readonly log: readonly Entry[];
+  readonly log: readonly ReconfigurationLogEntry[];
 }
 
 /** Sorts replicas from the most recent log to the least: by epoch, and then by length. */
-export const byRecency = (replicas: readonly Replica[]): readonly Replica[] =>
+export const byRecency = (
+  replicas: readonly ReconfigurationReplica[],
+): readonly ReconfigurationReplica[] =>
   replicas.toSorted((a, b) => b.epoch - a.epoch || b.log.length - a.log.length);
 
 /** Draws a majority that includes the leader. */
 export const drawQuorum = (
   random: Random,
-  replicas: readonly Replica[],
+  replicas: readonly ReconfigurationReplica[],
   leader: string,
-): readonly Replica[] => {
+): readonly ReconfigurationReplica[] => {
   const others = random.shuffle(SERVERS.filter((id) => id !== leader)).slice(0, 2);
   return replicas.filter(({ id }) => id === leader || others.includes(id));
 };
@@ -37,9 +39,13 @@ export const drawQuorum = (
 export const drawReplicas = (
   random: Random,
   leaders: readonly (readonly [epoch: number, leader: string])[],
-): readonly Replica[] => {
+): readonly ReconfigurationReplica[] => {
   const letters = [...'abcdefghijklmnopqrstuvwxyz'];
-  let replicas: readonly Replica[] = SERVERS.map((id) => ({ id, epoch: 0, log: [] }));
+  let replicas: readonly ReconfigurationReplica[] = SERVERS.map((id) => ({
+    id,
+    epoch: 0,
+    log: [],
+  }));
   for (const [index, [epoch, leader]] of leaders.entries()) {
     const quorum = index === 0 ? replicas : drawQuorum(random, replicas, leader);
     const inherited = byRecency(quorum)[0]?.log ?? [];
@@ -57,11 +63,15 @@ export const drawReplicas = (
 };
 
 /** Returns the replica whose log a quorum adopts, or undefined if two are equally recent. */
-export const onlyMostRecent = (quorum: readonly Replica[]): Replica | undefined => {
+export const onlyMostRecent = (
+  quorum: readonly ReconfigurationReplica[],
+): ReconfigurationReplica | undefined => {
   const [best, next] = byRecency(quorum);
   return best?.epoch === next?.epoch && best?.log.length === next?.log.length ? undefined : best;
 };
 
 /** Returns the entries of one replica's log that another's lacks. */
-export const entriesMissingFrom = (other: Replica, { log }: Replica): readonly Entry[] =>
-  log.filter((entry) => !other.log.includes(entry));
+export const entriesMissingFrom = (
+  other: ReconfigurationReplica,
+  { log }: ReconfigurationReplica,
+): readonly ReconfigurationLogEntry[] => log.filter((entry) => !other.log.includes(entry));

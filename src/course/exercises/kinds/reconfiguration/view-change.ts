@@ -4,23 +4,25 @@ import { type Generator, numeric, upTo } from '../../generator.ts';
 import {
   drawQuorum,
   drawReplicas,
-  type Entry,
   entriesMissingFrom,
   onlyMostRecent,
-  type Replica,
+  type ReconfigurationLogEntry,
+  type ReconfigurationReplica,
   SERVERS,
 } from './histories.ts';
 
 const primaryOf = (view: number): string => SERVERS[view % SERVERS.length] ?? '';
 
-const formatLog = (log: readonly Entry[]): string => log.map(({ letter }) => letter).join(' ');
+const formatLog = (log: readonly ReconfigurationLogEntry[]): string =>
+  log.map(({ letter }) => letter).join(' ');
 
-const namesOf = (replicas: readonly Replica[]): string => formatList(replicas.map(({ id }) => id));
+const namesOf = (replicas: readonly ReconfigurationReplica[]): string =>
+  formatList(replicas.map(({ id }) => id));
 
 /** Starts every replica in the view change, and lets only the quorum communicate. */
 const proofOf = (
-  replicas: readonly Replica[],
-  quorum: readonly Replica[],
+  replicas: readonly ReconfigurationReplica[],
+  quorum: readonly ReconfigurationReplica[],
   view: number,
 ): AnswerProof => {
   const disks = replicas.map(({ epoch, id, log }) => {
@@ -53,7 +55,11 @@ export const viewChange: Generator = async (random) => {
   const [chosen, alternative] = [first, second].map(onlyMostRecent);
   if (chosen === undefined || alternative === undefined || chosen === alternative) return null;
   if (first.every(({ log }) => log.length <= chosen.log.length)) return null;
-  const choiceField = (label: string, quorum: readonly Replica[], { epoch, id, log }: Replica) => ({
+  const choiceField = (
+    label: string,
+    quorum: readonly ReconfigurationReplica[],
+    { epoch, id, log }: ReconfigurationReplica,
+  ) => ({
     label,
     options: SERVERS,
     answer: id,

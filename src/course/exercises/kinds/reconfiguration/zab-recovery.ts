@@ -3,13 +3,13 @@ import { type Generator, numeric } from '../../generator.ts';
 import {
   drawQuorum,
   drawReplicas,
-  type Entry,
   entriesMissingFrom,
   onlyMostRecent,
+  type ReconfigurationLogEntry,
   SERVERS,
 } from './histories.ts';
 
-const formatZxids = (log: readonly Entry[]): string =>
+const formatZxids = (log: readonly ReconfigurationLogEntry[]): string =>
   log.map(({ counter, epoch }) => `⟨${epoch},${counter}⟩`).join(' ');
 
 /** Asks for the result of Zab's discovery and synchronisation. Choosing the longest history gives a wrong answer. */

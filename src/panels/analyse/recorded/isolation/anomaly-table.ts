@@ -1,8 +1,8 @@
 import { METHOD_NAMES, type Method } from '../../../../protocols/concurrency-control/index.ts';
 import {
   ANOMALIES,
-  type Anomaly,
   type AnomalyResult,
+  type AnomalySchedule,
   judgeAnomaly,
   scheduleOf,
 } from '../../../../scenario/schedules/anomalies.ts';
@@ -16,7 +16,7 @@ export const METHODS = Object.entries(METHOD_NAMES).map(([value, label]) => ({
 
 /** An anomaly, and what became of its schedule under each method. */
 export interface AnomalyRow {
-  readonly anomaly: Anomaly;
+  readonly anomaly: AnomalySchedule;
   readonly cells: readonly { readonly method: Method; readonly result: AnomalyResult }[];
 }
 

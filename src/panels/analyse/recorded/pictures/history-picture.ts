@@ -5,7 +5,7 @@ import {
   arrow,
   box,
   INK,
-  type Layout,
+  type LaidOutDiagram,
   label,
   path,
   type Shape,
@@ -15,9 +15,9 @@ import {
 import { FONT, textWidth } from '../../../../figures/text.ts';
 import { clamp } from '../../../../sim/data/arithmetic.ts';
 import { cssColour } from '../../../../ui/epoch.ts';
-import type { Picture } from '../../../inspect/picture/export-figure.tsx';
+import type { ExportablePicture } from '../../../inspect/picture/export-figure.tsx';
 import { counterexampleIn } from '../judge-recorded.ts';
-import { placePoints, type Span, shortenIdleTime, spansOf } from './history-spans.ts';
+import { type OperationTimeSpan, placePoints, shortenIdleTime, spansOf } from './history-spans.ts';
 import { drawLane, namesWidth, withFigureBelow } from './lanes.ts';
 
 const ROW_HEIGHT = 66;
@@ -30,7 +30,7 @@ const GAP = 14;
  */
 const OPEN_SHARE = 0.12;
 
-interface Bar extends Span {
+interface Bar extends OperationTimeSpan {
   readonly id: string;
   readonly client: string;
   readonly text: string;
@@ -128,7 +128,7 @@ const layOutBars = (
   breaks: readonly number[],
   order: readonly string[],
   room: number,
-): Layout => {
+): LaidOutDiagram => {
   const clients = [...new Set(bars.map(({ client }) => client))];
   const left = namesWidth([...clients, 'time']);
   const byClient = clients.map((client) => bars.filter((bar) => bar.client === client));
@@ -183,7 +183,7 @@ export const historyPicture = (
   title: string,
   read: HistoryRead,
   verdict: CriterionVerdict | undefined,
-): Picture => {
+): ExportablePicture => {
   const [{ breaks, spans }, violating] = [
     shortenIdleTime(spansOf(read)),
     counterexampleIn(verdict),

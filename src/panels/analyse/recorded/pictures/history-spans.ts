@@ -3,7 +3,7 @@ import { layOutIntervals } from '../../../../check/notation/format-intervals.ts'
 import type { HistoryRead } from '../../../../check/recorded/read-history.ts';
 
 /** An operation's extent on the time axis. `times` has the labels of its start and end, if the history states them. */
-export interface Span {
+export interface OperationTimeSpan {
   readonly from: number;
   /**
    * The end of the operation. It is infinite if the operation never returned, and so may take effect at any later time.
@@ -12,7 +12,7 @@ export interface Span {
   readonly times?: readonly [start: string, end: string];
 }
 
-const measure = ({ history, implied, isTimed }: HistoryRead): readonly Span[] => {
+const measure = ({ history, implied, isTimed }: HistoryRead): readonly OperationTimeSpan[] => {
   if (implied === undefined)
     return history.map(({ completedAtMicros, invokedAtMicros: from }) => {
       const to = completedAtMicros ?? from;
@@ -35,7 +35,7 @@ const measure = ({ history, implied, isTimed }: HistoryRead): readonly Span[] =>
 };
 
 /** Places each operation by its stated times, or else as it was drawn, or else by its order. */
-export const spansOf = (read: HistoryRead): readonly Span[] =>
+export const spansOf = (read: HistoryRead): readonly OperationTimeSpan[] =>
   measure(read).map((span, index) =>
     read.history[index]?.outcome === 'unknown' ? { ...span, to: Number.POSITIVE_INFINITY } : span,
   );
@@ -44,7 +44,7 @@ export const spansOf = (read: HistoryRead): readonly Span[] =>
  * Chooses a linearization point inside each of these finite spans. The points are in the given order, and are spread as
  * evenly as the spans allow.
  */
-export const placePoints = (ordered: readonly Span[]): readonly number[] => {
+export const placePoints = (ordered: readonly OperationTimeSpan[]): readonly number[] => {
   let previous = Number.NEGATIVE_INFINITY;
   return ordered.map(({ from }, index) => {
     const earliest = Math.max(previous, from);
@@ -64,7 +64,7 @@ const MIN_VISIBLE_SHARE = 0.04;
  * Shortens the long stretches in which no operation starts or ends, if an operation would otherwise be too short to
  * see. The order of all times is preserved. `breaks` has the middle of each shortened stretch.
  */
-export const shortenIdleTime = <Bar extends Span>(
+export const shortenIdleTime = <Bar extends OperationTimeSpan>(
   spans: readonly Bar[],
 ): { readonly spans: readonly Bar[]; readonly breaks: readonly number[] } => {
   const times = [...new Set(spans.flatMap(({ from, to }) => [from, to]))]

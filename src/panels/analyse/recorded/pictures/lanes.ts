@@ -1,5 +1,12 @@
 import { type FigureLayout, layoutFigure } from '../../../../figures/layout.ts';
-import { INK, type Layout, label, path, type Shape, TRACK } from '../../../../figures/shapes.ts';
+import {
+  INK,
+  type LaidOutDiagram,
+  label,
+  path,
+  type Shape,
+  TRACK,
+} from '../../../../figures/shapes.ts';
 import { FONT, textWidth } from '../../../../figures/text.ts';
 import type { Figure } from '../../../../sim/protocol/figure.ts';
 
@@ -21,7 +28,11 @@ export const drawLane = (
 ];
 
 /** Puts a figure, which may consist only of notes, below some lanes. */
-export const withFigureBelow = (lanes: Layout, figure: Figure, width: number): FigureLayout => {
+export const withFigureBelow = (
+  lanes: LaidOutDiagram,
+  figure: Figure,
+  width: number,
+): FigureLayout => {
   const below = layoutFigure(
     figure,
     figure.diagrams.length === 0

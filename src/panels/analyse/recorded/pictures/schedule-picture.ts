@@ -7,10 +7,10 @@ import {
 import type { ScheduleRead } from '../../../../check/schedules/read-schedule.ts';
 import type { GlobalVerdict } from '../../../../check/schedules/sites.ts';
 import { describeFigure } from '../../../../figures/describe.ts';
-import { box, type Layout, path } from '../../../../figures/shapes.ts';
+import { box, type LaidOutDiagram, path } from '../../../../figures/shapes.ts';
 import { FONT, textWidth } from '../../../../figures/text.ts';
 import type { Figure } from '../../../../sim/protocol/figure.ts';
-import type { Picture } from '../../../inspect/picture/export-figure.tsx';
+import type { ExportablePicture } from '../../../inspect/picture/export-figure.tsx';
 import { drawLane, namesWidth, withFigureBelow } from './lanes.ts';
 
 /** A precedence graph with more transactions than this is not drawn, because it would be too dense to read. */
@@ -50,7 +50,7 @@ const layOutSteps = (
   { schedule, steps }: ScheduleRead,
   marked: readonly number[],
   room: number,
-): Layout => {
+): LaidOutDiagram => {
   const drawn = steps.flatMap((typed) => {
     const { transaction = Number.NaN } = typed.step ?? typed.lock ?? {};
     const text = formatTypedStep(typed);
@@ -96,7 +96,7 @@ export const schedulePicture = (
   title: string,
   read: ScheduleRead,
   verdict: ScheduleVerdict | undefined,
-): Picture => {
+): ExportablePicture => {
   const figure =
     (verdict?.cycle ?? verdict?.order) &&
     graphFigure(precedenceGraph(read.schedule), verdict?.cycle);
@@ -112,7 +112,10 @@ export const schedulePicture = (
 };
 
 /** Draws the union of the sites' precedence graphs. Returns null if it is empty or too large. */
-export const sitesPicture = (title: string, { graph, verdict }: GlobalVerdict): Picture | null => {
+export const sitesPicture = (
+  title: string,
+  { graph, verdict }: GlobalVerdict,
+): ExportablePicture | null => {
   const figure = graphFigure(graph, verdict.cycle);
   return (
     figure && {

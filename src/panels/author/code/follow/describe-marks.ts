@@ -1,5 +1,5 @@
 import { uniqBy } from 'es-toolkit/array';
-import type { ShownRun, StepMark } from '../../../editor/run/state.ts';
+import type { RunShownInEditor, StepMark } from '../../../editor/run/state.ts';
 import { assignTokenSlots, describeSeating } from '../../../editor/run/tokens.ts';
 import { lineNumberAt } from './go-to-line.ts';
 
@@ -15,7 +15,7 @@ const MEANINGS: Readonly<Record<StepMark['kind'], string>> = {
  * Describes the editor's highlights and server tokens for a screen reader, such as `Line 40: false guard. n1 is in
  * candidate.` This is needed because the editor renders only the lines that are in view.
  */
-export const describeMarks = ({ marks, program, tokens }: ShownRun): string =>
+export const describeMarks = ({ marks, program, tokens }: RunShownInEditor): string =>
   [
     ...marks.map(({ from, isExact, kind }) => {
       const where = isExact ? 'Line' : 'Within the code at line';

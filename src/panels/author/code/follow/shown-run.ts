@@ -6,15 +6,15 @@ import { stateValueOf } from '../../../../sim/machine/statechart.ts';
 import type { NodeState } from '../../../../sim/run/record.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { nodeColour } from '../../../../ui/epoch.ts';
-import type { CodeMap, Mark } from '../../../editor/places/types.ts';
+import type { CodeMap, StepSourceMark } from '../../../editor/places/types.ts';
 import {
+  type EditorServerToken,
   occupiedStates,
   overlaps,
-  type ShownRun,
+  type RunShownInEditor,
   type SourceRange,
   type StateRange,
   type StepMark,
-  type Token,
 } from '../../../editor/run/state.ts';
 
 /**
@@ -36,7 +36,7 @@ export const stateRangesOf = ({ states }: CodeMap): readonly StateRange[] =>
  * Converts a step's marks to editor ranges, leaving out those that could not be located. A state that ignored an event
  * is marked only at its name.
  */
-export const stepMarksOf = (marks: readonly Mark[]): readonly StepMark[] =>
+export const stepMarksOf = (marks: readonly StepSourceMark[]): readonly StepMark[] =>
   marks.flatMap(({ kind, place }) => {
     if (place === null) return [];
     const { from, isExact, keyTo, to } = place;
@@ -55,7 +55,10 @@ const activeStatesOf = (state: NodeState): readonly string[] =>
   );
 
 /** Returns a token for each server, at the moment shown. `acting` is the server whose step is marked. */
-export const tokensOf = ({ protocol, world }: Run, acting: NodeId | null): readonly Token[] =>
+export const tokensOf = (
+  { protocol, world }: Run,
+  acting: NodeId | null,
+): readonly EditorServerToken[] =>
   membersOf(world).servers.map((server) => {
     const { state, status } = world.node(server);
     const description = descriptionOf(protocol, state);
@@ -75,7 +78,11 @@ const PRIORITIES: readonly StepMark['kind'][] = ['taken', 'false', 'ignored', 'b
  * Lists the ranges to scroll into view, the most important first. Among several transitions, the last comes first,
  * because it decided the result. A step without marks, such as a restart, gets the line of its server's state.
  */
-export const rangesToReveal = ({ marks, program, tokens }: ShownRun): readonly SourceRange[] => {
+export const rangesToReveal = ({
+  marks,
+  program,
+  tokens,
+}: RunShownInEditor): readonly SourceRange[] => {
   if (marks.length === 0) {
     const acting = tokens.filter(({ isActing }) => isActing);
     return occupiedStates(program, acting).map(({ from }) => ({ from, to: from }));

@@ -5,7 +5,7 @@ import { useHasAudience } from '../../../../session/page/layout.ts';
 import { pageSession } from '../../../../session/store.ts';
 import type { CodeMap } from '../../../editor/places/types.ts';
 import { reveal } from '../../../editor/run/reveal.ts';
-import { type Program, type ShownRun, showRun } from '../../../editor/run/state.ts';
+import { type Program, type RunShownInEditor, showRun } from '../../../editor/run/state.ts';
 import { isInUse } from '../../../editor/run/user-activity.ts';
 import { goToLine } from './go-to-line.ts';
 import { rangesToReveal, stateRangesOf, stepMarksOf, tokensOf } from './shown-run.ts';
@@ -28,7 +28,7 @@ export const useRunInEditor = (
   code: CodeMap | null,
   step: FollowedStep | null,
   mayScroll: boolean,
-): ShownRun | null => {
+): RunShownInEditor | null => {
   const record = step?.record ?? null;
   const isRequested = step?.isRequested ?? false;
   const program = useMemo(() => code && programOf(code), [code]);

@@ -17,7 +17,7 @@ import { formatFields } from '../../../../sim/data/format-value.ts';
 import type { AnyEffect } from '../../../../sim/machine/effect.ts';
 import type { EventRecord } from '../../../../sim/run/record.ts';
 import type { Run } from '../../../../sim/run/run.ts';
-import type { CodeMap, Mark, Range } from '../../../editor/places/types.ts';
+import type { CodeMap, Range, StepSourceMark } from '../../../editor/places/types.ts';
 
 const UNTRACED = 'This step cannot be repeated, so no line is marked.';
 const ENCLOSING = 'This code is computed, so the dotted mark only encloses it.';
@@ -53,7 +53,14 @@ const formatCount = ({ have, needed }: QuorumCount): string => `${have} of the $
 
 const nameCount = (count: QuorumCount): string => `${nounOf(count.list)}: ${formatCount(count)}`;
 
-const toFalseGuard = ({ condition, definition, name, place, quorums, read }: Mark): FalseGuard => {
+const toFalseGuard = ({
+  condition,
+  definition,
+  name,
+  place,
+  quorums,
+  read,
+}: StepSourceMark): FalseGuard => {
   const range = definition ?? place;
   if (quorums.length === 0) {
     const values = formatFields(read);
@@ -64,7 +71,7 @@ const toFalseGuard = ({ condition, definition, name, place, quorums, read }: Mar
   return { name: definition || !condition ? name : null, condition, remark, range };
 };
 
-const caveatOf = (marks: readonly Mark[] | null): string | null => {
+const caveatOf = (marks: readonly StepSourceMark[] | null): string | null => {
   if (marks === null) return UNTRACED;
   if (marks.some(({ place }) => place?.isExact === false)) return ENCLOSING;
   return marks.some(({ kind, place }) => kind === 'taken' && place === null) ? UNPLACED : null;

@@ -16,7 +16,7 @@ import { openStill, openStills } from '../../../../session/lecture/open-still.ts
 import { type RunStep, runStepsBackwards } from '../../../../session/lecture/run-steps.ts';
 import { isBefore } from '../../../../session/lecture/span.ts';
 import type { SharedView } from '../../../../session/routing/shared-view.ts';
-import type { Moment } from '../../../../session/state.ts';
+import type { RunMoment } from '../../../../session/state.ts';
 import type { Session } from '../../../../session/store.ts';
 import { addressViewer } from '../../../../session/text/address-viewer.ts';
 import type { Run } from '../../../../sim/run/run.ts';
@@ -48,7 +48,7 @@ const listLatestSteps = async (played: Session, signal: AbortSignal): Promise<Ru
  * Returns a step for a moment that lies between two steps. Its caption is the latest outcome so far, even a routine one
  * such as a busy cluster's tenth commit.
  */
-const describeMoment = ({ playback, store }: Session, moment: Moment): RunStep => {
+const describeMoment = ({ playback, store }: Session, moment: RunMoment): RunStep => {
   const run = playback.theRun();
   const step = { ...moment, subject: undefined, isAction: false };
   const stop = stopsOf(run).findLast((each) => hasHappened(each, run));

@@ -1,4 +1,4 @@
-import type { Sheet } from '../painter.ts';
+import type { PaintedCanvasRange } from '../painter.ts';
 import styles from './Annotations.module.css';
 import { type Annotations, annotationMarks } from './marks.ts';
 
@@ -8,7 +8,7 @@ export const AnnotationLayer = ({
   sheet,
 }: {
   readonly annotations: Annotations;
-  readonly sheet: Sheet;
+  readonly sheet: PaintedCanvasRange;
 }) => (
   <svg
     className={styles['layer']}

@@ -5,7 +5,7 @@ import { CLOCK_KINDS, type ClockKind, pageLayout } from '../../../../session/pag
 import { pageSession } from '../../../../session/store.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { IconButton } from '../../../../ui/IconButton.tsx';
-import type { Sheet } from '../painter.ts';
+import type { PaintedCanvasRange } from '../painter.ts';
 import styles from './Annotations.module.css';
 import { eventsWithin, labelRows, MAX_DRAWN_EVENTS } from './marks.ts';
 import { describeOrder, formatTimestamp } from './timestamp-text.ts';
@@ -14,7 +14,7 @@ import type { AnnotationState } from './use-annotations.ts';
 interface TimestampBarProps {
   readonly state: AnnotationState;
   readonly clock: ClockKind;
-  readonly sheet: Sheet;
+  readonly sheet: PaintedCanvasRange;
   readonly onReveal: (micros: number) => void;
 }
 

@@ -2,14 +2,14 @@ import { happenedBefore, type StampedEvent } from '../../../../check/run/logical
 import { cutPath } from '../../../../figures/shapes.ts';
 import type { ClockKind } from '../../../../session/page/layout.ts';
 import type { Cut, SpaceTimePoint } from '../../../../sim/protocol/figure.ts';
-import type { Sheet } from '../painter.ts';
+import type { PaintedCanvasRange } from '../painter.ts';
 import { xOf } from '../time-scale.ts';
 import { formatTimestamp } from './timestamp-text.ts';
 
-type Area = Pick<Sheet, 'window' | 'width' | 'lanes'>;
+type Area = Pick<PaintedCanvasRange, 'window' | 'width' | 'lanes'>;
 
 /** An SVG element as data, so that the page and exported images draw the same. */
-export interface Mark {
+export interface SvgElementData {
   readonly tag: 'path' | 'circle' | 'text';
   readonly attributes: Readonly<Record<string, string | number>>;
   readonly text?: string;
@@ -42,7 +42,7 @@ const label = (
   y: number,
   colour: string,
   textAnchor = 'middle',
-): Mark => ({
+): SvgElementData => ({
   tag: 'text',
   text,
   attributes: {
@@ -57,7 +57,13 @@ const label = (
   },
 });
 
-const circle = (cx: number, cy: number, r: number, fill: string | null, stroke: string): Mark => ({
+const circle = (
+  cx: number,
+  cy: number,
+  r: number,
+  fill: string | null,
+  stroke: string,
+): SvgElementData => ({
   tag: 'circle',
   attributes: {
     cx,
@@ -69,12 +75,12 @@ const circle = (cx: number, cy: number, r: number, fill: string | null, stroke: 
   },
 });
 
-const path = (d: string, colour: string, strokeDasharray = 'none'): Mark => ({
+const path = (d: string, colour: string, strokeDasharray = 'none'): SvgElementData => ({
   tag: 'path',
   attributes: { d, fill: 'none', stroke: `var(--${colour})`, strokeWidth: 3, strokeDasharray },
 });
 
-const cutMarks = ({ points, crossings }: Cut, area: Area): readonly Mark[] => {
+const cutMarks = ({ points, crossings }: Cut, area: Area): readonly SvgElementData[] => {
   const placed = points.map((point) => ({ ...point, ...positionOf(area, point) }));
   return [
     ...crossings.flatMap((crossing) => {
@@ -128,11 +134,11 @@ const timestampLabels = (
   events: readonly StampedEvent[],
   clock: ClockKind,
   area: Area,
-): readonly Mark[] => {
+): readonly SvgElementData[] => {
   const { ids } = area.lanes;
   const offsets = [-9, 18].slice(0, labelRows(area));
   const rowEnds = new Map<number, number>();
-  return events.flatMap((event): Mark[] => {
+  return events.flatMap((event): SvgElementData[] => {
     const { x, y } = positionOf(area, event);
     const text = formatTimestamp(event, clock, ids);
     const half = (text.length * CHARACTER_WIDTH) / 2 + 2;
@@ -149,7 +155,7 @@ const timestampLabels = (
 const timestampMarks = (
   { clock, events, picked, cursor }: Annotations,
   area: Area,
-): readonly Mark[] => {
+): readonly SvgElementData[] => {
   if (clock === null) return [];
   const within = eventsWithin(events, area);
   const drawn = within.length > MAX_DRAWN_EVENTS ? [] : within;
@@ -163,7 +169,7 @@ const timestampMarks = (
       return circle(x, y, 3.5, isConcurrent ? 'panel' : 'ink', 'ink');
     }),
     ...timestampLabels(drawn, clock, area),
-    ...picked.flatMap((event, order): Mark[] => {
+    ...picked.flatMap((event, order): SvgElementData[] => {
       const { x, y } = positionOf(area, event);
       return [
         circle(x, y, 7, 'accent', 'accent'),
@@ -179,7 +185,10 @@ const timestampMarks = (
 };
 
 /** Lays out cuts and timestamps in an area of the diagram. */
-export const annotationMarks = (annotations: Annotations, area: Area): readonly Mark[] => [
+export const annotationMarks = (
+  annotations: Annotations,
+  area: Area,
+): readonly SvgElementData[] => [
   ...annotations.cuts.flatMap((cut) => cutMarks(cut, area)),
   ...timestampMarks(annotations, area),
 ];

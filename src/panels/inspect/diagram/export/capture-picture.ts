@@ -7,7 +7,7 @@ import { collectFlags } from '../collect-flags.ts';
 import type { DiagramView } from '../diagram-view.ts';
 import { colourSampler, readPalette } from '../palette.ts';
 import { marksToSvg } from './marks-svg.ts';
-import { type Picture, pictureLanes } from './picture.ts';
+import { type DiagramPicture, pictureLanes } from './picture.ts';
 
 const hex = (bytes: readonly number[]): string =>
   `#${bytes.map((byte) => byte.toString(16).padStart(2, '0')).join('')}`;
@@ -26,9 +26,9 @@ const MIN_WIDTH = 888;
 export const pictureOf = (
   run: Run,
   history: RunHistory,
-  area: Pick<Picture, 'window' | 'width' | 'lanes'>,
+  area: Pick<DiagramPicture, 'window' | 'width' | 'lanes'>,
   annotations: Annotations | null,
-): Picture => {
+): DiagramPicture => {
   const root = document.documentElement;
   const { panel, track, soft, ink, bad, epochBytes, node } = readPalette(root);
   const bytesOf = colourSampler();
@@ -70,7 +70,7 @@ export const captureVisibleDiagram = async (
   run: Run,
   view: DiagramView,
   signal: AbortSignal,
-): Promise<Picture> => {
+): Promise<DiagramPicture> => {
   // The diagram has no time range until its first frame.
   while (view.sheet === null) {
     await new Promise(requestAnimationFrame);

@@ -10,7 +10,7 @@ import { collectFlags } from '../collect-flags.ts';
 import type { Flag } from '../flags.ts';
 import { lifelineWidths } from '../lanes.ts';
 import { renderDiagramSvg } from './diagram-svg.ts';
-import { type Picture, pictureLanes } from './picture.ts';
+import { type DiagramPicture, pictureLanes } from './picture.ts';
 
 const epochColour = (epoch: number | null): string =>
   epoch === null ? '#666666' : `#0000${(epoch * 16 + 15).toString(16)}`;
@@ -23,7 +23,10 @@ const roleAfterIn =
     return after === null ? null : protocol.describeNode(after).role;
   };
 
-const pictureOf = (script: readonly ScriptEntry[], change: Partial<Picture> = {}): Picture => {
+const pictureOf = (
+  script: readonly ScriptEntry[],
+  change: Partial<DiagramPicture> = {},
+): DiagramPicture => {
   const run = Run.start(raft, {
     protocol: 'raft',
     seed: 2,
@@ -66,7 +69,7 @@ const pictureOf = (script: readonly ScriptEntry[], change: Partial<Picture> = {}
   };
 };
 
-const svgOf = (picture: Picture): string => renderDiagramSvg(picture).svg;
+const svgOf = (picture: DiagramPicture): string => renderDiagramSvg(picture).svg;
 
 const cut: ScriptEntry = {
   atMicros: 900_000,

@@ -4,7 +4,13 @@ import { labelledLanes } from '../lanes.ts';
 import { densityGrid, lifelineLines, messageShapes, trackLines } from '../shapes.ts';
 import { axisTicks } from '../ticks.ts';
 import { isNowWithin, legend } from './legend.ts';
-import { isDensityPlot, type Picture, type PictureColours, textWidth, toXOf } from './picture.ts';
+import {
+  type DiagramPicture,
+  isDensityPlot,
+  type PictureColours,
+  textWidth,
+  toXOf,
+} from './picture.ts';
 import {
   element,
   line,
@@ -26,7 +32,7 @@ const AXIS_HEIGHT = 28;
 const CLIENT_OPACITY = 0.5;
 const DENSITY_COLUMN = 4;
 
-const density = (picture: Picture): readonly string[] => {
+const density = (picture: DiagramPicture): readonly string[] => {
   const { width, lanes, colours } = picture;
   const { columns, forEachCell, top } = densityGrid(picture, DENSITY_COLUMN);
   const cells: string[] = [];
@@ -46,7 +52,7 @@ const density = (picture: Picture): readonly string[] => {
 };
 
 /** Returns the elements of the messages and lifelines, in drawing order. */
-const shapes = (picture: Picture): readonly string[] => {
+const shapes = (picture: DiagramPicture): readonly string[] => {
   const { window, untilMicros } = picture;
   const lifelines = [
     ...trackLines(picture),
@@ -73,7 +79,7 @@ const flagColour = ({ tone, epoch, isMild }: Flag, colours: PictureColours): str
   }
 };
 
-const flagMarks = (picture: Picture): string => {
+const flagMarks = (picture: DiagramPicture): string => {
   const { width, lanes, flags, colours } = picture;
   const widthOf = (label: string) => textWidth(label) + 16;
   const placed = placeFlags(flags, toXOf(picture), widthOf, 1, width - 1);
@@ -105,7 +111,7 @@ const flagMarks = (picture: Picture): string => {
     .join('\n');
 };
 
-const axis = (picture: Picture): string => {
+const axis = (picture: DiagramPicture): string => {
   const { window, width, lanes, colours } = picture;
   const toX = toXOf(picture);
   return axisTicks(window, width, 84)
@@ -124,7 +130,7 @@ const axis = (picture: Picture): string => {
 };
 
 /** Draws the playhead and dims the future. Empty if nothing later is known. */
-const nowLine = (picture: Picture): string => {
+const nowLine = (picture: DiagramPicture): string => {
   if (!isNowWithin(picture)) return '';
   const { width, lanes, colours, nowMicros } = picture;
   const x = toXOf(picture)(nowMicros);
@@ -161,7 +167,7 @@ export interface Drawing {
 }
 
 /** Renders a time range as an SVG document with title, axis and legend. */
-export const renderDiagramSvg = (picture: Picture): Drawing => {
+export const renderDiagramSvg = (picture: DiagramPicture): Drawing => {
   const { title, lanes, colours } = picture;
   const explained = legend(picture);
   const plotHeight = FLAGS_HEIGHT + lanes.height;

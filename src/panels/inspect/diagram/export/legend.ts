@@ -2,8 +2,8 @@ import { IS_COPY, IS_TOUCHED } from '../../../../session/history/message-table.t
 import { densityOpacity } from '../density.ts';
 import { lifelineWidths } from '../lanes.ts';
 import { lifelinePieces } from '../lifeline-pieces.ts';
-import { cross, ring, STYLES, type Stroke } from '../shapes.ts';
-import { isDensityPlot, type Picture, textWidth } from './picture.ts';
+import { cross, ring, STYLES, type StrokeStyle } from '../shapes.ts';
+import { type DiagramPicture, isDensityPlot, textWidth } from './picture.ts';
 import {
   type Attributes,
   element,
@@ -26,7 +26,7 @@ interface Occurring {
   readonly touched: boolean;
 }
 
-const occurringIn = (picture: Picture): Occurring => {
+const occurringIn = (picture: DiagramPicture): Occurring => {
   const { window, lanes, history, untilMicros } = picture;
   const end = Math.min(untilMicros, window.startMicros + window.spanMicros);
   const epochs = new Set<number>();
@@ -71,10 +71,10 @@ interface LegendEntry {
 
 const MAX_EPOCHS = 6;
 
-const bar = (stroke: Stroke): string => strokedLine({ x1: 0, y1: 6, x2: 22, y2: 6, stroke });
+const bar = (stroke: StrokeStyle): string => strokedLine({ x1: 0, y1: 6, x2: 22, y2: 6, stroke });
 
 const epochEntries = (
-  { colours, epochWord, lanes }: Picture,
+  { colours, epochWord, lanes }: DiagramPicture,
   { epochs: all }: Occurring,
 ): readonly LegendEntry[] => {
   const { lives } = lifelineWidths(lanes.gap);
@@ -88,7 +88,7 @@ const epochEntries = (
 };
 
 /** Explains the colours of servers without epochs. Empty if they all have the default colour. */
-const toneEntries = (picture: Picture): readonly LegendEntry[] => {
+const toneEntries = (picture: DiagramPicture): readonly LegendEntry[] => {
   const tones = tonesIn(picture);
   if (tones.every(({ tone }) => tone === undefined)) return [];
   const { lives } = lifelineWidths(picture.lanes.gap);
@@ -99,7 +99,7 @@ const toneEntries = (picture: Picture): readonly LegendEntry[] => {
   }));
 };
 
-const legendEntries = (picture: Picture): readonly LegendEntry[] => {
+const legendEntries = (picture: DiagramPicture): readonly LegendEntry[] => {
   const { colours, lanes, flags } = picture;
   const widths = lifelineWidths(lanes.gap);
   const found = occurringIn(picture);
@@ -141,7 +141,7 @@ const legendEntries = (picture: Picture): readonly LegendEntry[] => {
 };
 
 /** Whether the picture extends past the current time. */
-export const isNowWithin = ({ window, nowMicros, untilMicros }: Picture): boolean =>
+export const isNowWithin = ({ window, nowMicros, untilMicros }: DiagramPicture): boolean =>
   nowMicros < untilMicros &&
   nowMicros >= window.startMicros &&
   nowMicros < window.startMicros + window.spanMicros;
@@ -167,7 +167,9 @@ const GAP = 18;
 const ROW_HEIGHT = 20;
 
 /** Returns an image's legend, in as many rows as it needs, and its height in pixels. */
-export const legend = (picture: Picture): { readonly svg: string; readonly height: number } => {
+export const legend = (
+  picture: DiagramPicture,
+): { readonly svg: string; readonly height: number } => {
   let x = 0;
   let row = 0;
   const parts = legendEntries(picture).map(({ sign, text }) => {

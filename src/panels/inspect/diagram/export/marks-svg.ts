@@ -1,9 +1,12 @@
 import { escapeHtml } from '../../../../course/export/escape-html.ts';
-import type { Mark } from '../annotations/marks.ts';
+import type { SvgElementData } from '../annotations/marks.ts';
 import { element } from './svg.ts';
 
 /** Renders marks as SVG markup. `resolve` returns the colour of a CSS custom property. */
-export const marksToSvg = (marks: readonly Mark[], resolve: (property: string) => string): string =>
+export const marksToSvg = (
+  marks: readonly SvgElementData[],
+  resolve: (property: string) => string,
+): string =>
   marks
     .map(({ tag, attributes, text = '' }) => {
       const entries = Object.entries(attributes).map(([name, value]) => [

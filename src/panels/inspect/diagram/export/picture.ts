@@ -2,7 +2,7 @@ import type { NodeId } from '../../../../sim/data/identifiers.ts';
 import { type FontMetrics, measureText } from '../../../../text/text-width.ts';
 import type { Flag } from '../flags.ts';
 import { type Lanes, lanesFor } from '../lanes.ts';
-import { isDense, type Plot, type PlotColours } from '../shapes.ts';
+import { isDense, type PlotColours, type SpaceTimePlot } from '../shapes.ts';
 import { xOf } from '../time-scale.ts';
 
 /** The theme's colours, each as `#rrggbb`, so that every program can read the picture. */
@@ -12,7 +12,7 @@ export interface PictureColours extends PlotColours {
 }
 
 /** The time range and run data of an exported image. */
-export interface Picture extends Plot {
+export interface DiagramPicture extends SpaceTimePlot {
   readonly title: string;
   /** The current time. Later events are dimmed. */
   readonly nowMicros: number;
@@ -51,10 +51,10 @@ export const textWidth = (text: string, size = 12, isBold = false): number =>
 
 /** Returns the picture's mapping from time to x in pixels. */
 export const toXOf =
-  ({ window, width }: Pick<Picture, 'window' | 'width'>) =>
+  ({ window, width }: Pick<DiagramPicture, 'window' | 'width'>) =>
   (micros: number): number =>
     xOf(window, width, micros);
 
 /** Whether there are too many messages to draw individually. */
-export const isDensityPlot = ({ history, window, width }: Picture): boolean =>
+export const isDensityPlot = ({ history, window, width }: DiagramPicture): boolean =>
   isDense(history, { window, width });

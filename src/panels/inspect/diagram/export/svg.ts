@@ -1,5 +1,5 @@
 import { escapeHtml } from '../../../../course/export/escape-html.ts';
-import type { Mark, Stroke, StrokedLine } from '../shapes.ts';
+import type { MessageEndMark, StrokedLine, StrokeStyle } from '../shapes.ts';
 
 /** The attributes of an element; numbers are rounded to hundredths. */
 export type Attributes = Readonly<Record<string, string | number>>;
@@ -29,7 +29,7 @@ export const textElement = (text: string, all: Attributes): string =>
 export const line = (x1: number, y1: number, x2: number, y2: number, more: Attributes): string =>
   element('line', { x1, y1, x2, y2, ...more });
 
-const strokeAttributes = ({ colour, dashes, opacity = 1, width }: Stroke): Attributes => ({
+const strokeAttributes = ({ colour, dashes, opacity = 1, width }: StrokeStyle): Attributes => ({
   stroke: colour,
   'stroke-width': width,
   ...(opacity < 1 && { 'stroke-opacity': opacity }),
@@ -41,7 +41,7 @@ export const strokedLine = ({ stroke, x1, x2, y1, y2 }: StrokedLine): string =>
   line(x1, y1, x2, y2, strokeAttributes(stroke));
 
 /** Returns the element of a cross or ring. */
-export const markElement = ({ path, stroke }: Mark): string =>
+export const markElement = ({ path, stroke }: MessageEndMark): string =>
   element('path', { d: path, ...strokeAttributes(stroke), fill: 'none' });
 
 /** Wraps elements in a translated group. */

@@ -1,7 +1,7 @@
 import type { LifelineAppearance } from '../../../../session/history/lifelines.ts';
 import { isServerId } from '../../../../sim/data/identifiers.ts';
 import { lifelinePieces } from '../lifeline-pieces.ts';
-import type { Picture } from './picture.ts';
+import type { DiagramPicture } from './picture.ts';
 
 /** A colour used for servers without an epoch, and the roles it represents. */
 export interface OccurringTone {
@@ -19,7 +19,7 @@ export const tonesIn = ({
   untilMicros,
   roleAfter,
 }: Pick<
-  Picture,
+  DiagramPicture,
   'window' | 'lanes' | 'history' | 'untilMicros' | 'roleAfter'
 >): readonly OccurringTone[] => {
   const end = Math.min(untilMicros, window.startMicros + window.spanMicros);

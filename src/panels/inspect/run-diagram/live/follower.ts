@@ -1,4 +1,4 @@
-import type { Task } from '../../../../narration/index.ts';
+import type { InterruptibleTask } from '../../../../narration/index.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { buildUpTo, type GrowingDiagram } from '../latest.ts';
 import type { RunDiagram } from '../model.ts';
@@ -16,7 +16,7 @@ export class DiagramFollower {
   readonly #keepsFuture: boolean;
   #built: (Position & GrowingDiagram & { readonly isWhole: boolean }) | undefined;
   #building:
-    | (Position & { readonly task: Task<GrowingDiagram>; readonly startEvent: number })
+    | (Position & { readonly task: InterruptibleTask<GrowingDiagram>; readonly startEvent: number })
     | undefined;
 
   /** If it `keepsFuture`, going back keeps the later columns, so that a click can return to them. */

@@ -1,12 +1,12 @@
 /** Checks of diagrams against a run's records. Each returns the problems that it finds. */
 import type { FigureLayout } from '../../../../figures/layout.ts';
-import type { Point } from '../../../../figures/shapes.ts';
+import type { FigurePoint } from '../../../../figures/shapes.ts';
 import { Deliveries, proofOf } from '../../../../narration/index.ts';
 import { effectsByKind } from '../../../../sim/machine/effects-by-kind.ts';
 import type { SequenceDiagram } from '../../../../sim/protocol/figure.ts';
 import { type EventRecord, messageIdOf } from '../../../../sim/run/record.ts';
 import type { Run } from '../../../../sim/run/run.ts';
-import type { Mark, RunDiagram } from '../model.ts';
+import type { LifelineMark, RunDiagram } from '../model.ts';
 import { layoutStrip } from '../strip.ts';
 
 /** The position of an event on its lifeline. */
@@ -18,7 +18,8 @@ interface DrawnEvent {
 
 const eventsOf = (run: Run): readonly EventRecord[] => [...run.records.between(0, run.eventCount)];
 
-const marksOf = ({ columns }: RunDiagram): readonly Mark[] => columns.flatMap(({ marks }) => marks);
+const marksOf = ({ columns }: RunDiagram): readonly LifelineMark[] =>
+  columns.flatMap(({ marks }) => marks);
 
 const findInversions = (drawn: readonly DrawnEvent[]): readonly string[] => {
   const last = new Map<string, DrawnEvent>();
@@ -171,7 +172,7 @@ export const listQuorumGaps = (run: Run, diagram: RunDiagram): readonly (readonl
 const SAMPLES = Array.from({ length: 21 }, (_, index) => index / 20);
 
 /** Returns points along the straight parts of a path's first stroke. */
-const pointsAlong = (d: string): readonly Point[] => {
+const pointsAlong = (d: string): readonly FigurePoint[] => {
   const stroke = /^M[\d. ]+(L[\d. ]+)+/.exec(d)?.[0].slice(1).split('L') ?? [];
   const corners = stroke.map((pair) => pair.split(' ').map(Number));
   return corners.slice(1).flatMap(([x = 0, y = 0], index) => {

@@ -1,5 +1,5 @@
 import { type RefObject, useId, useRef } from 'react';
-import type { Finding } from '../../../../course/lessons/consistency/findings.ts';
+import type { ConsistencyFinding } from '../../../../course/lessons/consistency/findings.ts';
 import { type Bar, CLIENTS, TICKS } from '../../../../course/lessons/consistency/timeline.ts';
 import { OperationBar, OperationChart } from '../../../../figures/operations/OperationChart.tsx';
 import { useEditor } from './editor-store.ts';
@@ -36,7 +36,7 @@ const arrowBetween = (from: Bar, to: Bar, isReadsFrom: boolean) => {
   return line(from.end - 0.7, from.lane + leaves, to.start + 0.7, to.lane + enters);
 };
 
-const Lines = ({ finding: { edges, order } }: { readonly finding: Finding }) => {
+const Lines = ({ finding: { edges, order } }: { readonly finding: ConsistencyFinding }) => {
   const head = useId();
   const bars = useEditor((state) => state.bars);
   return (
@@ -105,7 +105,7 @@ const EditableBar = ({ bar, conflicts, track }: EditableBarProps) => {
 };
 
 /** The editable operations, with a model's valid order or conflict drawn over them. */
-export const Timeline = ({ finding }: { readonly finding: Finding }) => {
+export const Timeline = ({ finding }: { readonly finding: ConsistencyFinding }) => {
   const track = useRef<HTMLDivElement>(null);
   const bars = useEditor((state) => state.bars);
   const badges = [

@@ -4,14 +4,14 @@ import type { Bar } from '../../../../course/lessons/consistency/timeline.ts';
 import { createGlobalStore } from '../../../../runtime/stores.ts';
 
 /** The history being edited. */
-export interface EditorState {
+export interface HistoryEditorState {
   readonly example: Example;
   readonly bars: readonly Bar[];
   /** The consistency model whose valid order or conflict is drawn on the timeline. */
   readonly model: ModelId;
   readonly selectedId: string | undefined;
   /** The state that Undo restores. */
-  readonly previous: EditorState | null;
+  readonly previous: HistoryEditorState | null;
 }
 
 const opening = (example: Example) => ({
@@ -22,7 +22,7 @@ const opening = (example: Example) => ({
 });
 
 /** The editor's state. It is stored outside the widget, so that edits survive opening a story in the simulator. */
-export const useEditor = createGlobalStore<EditorState>(() => ({
+export const useEditor = createGlobalStore<HistoryEditorState>(() => ({
   ...opening(examples[0]),
   previous: null,
 }));
@@ -34,7 +34,7 @@ export const editor = {
   select: (selectedId: string): void => useEditor.setState({ selectedId }),
   explain: (model: ModelId): void => useEditor.setState({ model }),
   /** Replaces the bars. A drag passes the state in which it began, so that it is undone in one step. */
-  edit: (bars: readonly Bar[], before: EditorState = useEditor.getState()): void => {
+  edit: (bars: readonly Bar[], before: HistoryEditorState = useEditor.getState()): void => {
     const isUnchanged = JSON.stringify(bars) === JSON.stringify(before.bars);
     useEditor.setState(isUnchanged ? before : { bars, previous: before });
   },

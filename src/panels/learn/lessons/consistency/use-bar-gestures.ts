@@ -7,14 +7,14 @@ import {
   nudgeBar,
   TICKS,
 } from '../../../../course/lessons/consistency/timeline.ts';
-import { type EditorState, editor, useEditor } from './editor-store.ts';
+import { editor, type HistoryEditorState, useEditor } from './editor-store.ts';
 
 interface Drag {
   readonly x: number;
   readonly y: number;
   readonly grip: Grip;
   readonly bar: Bar;
-  readonly before: EditorState;
+  readonly before: HistoryEditorState;
 }
 
 const gripAt = (target: EventTarget): Grip => {

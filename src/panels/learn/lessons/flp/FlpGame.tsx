@@ -1,13 +1,13 @@
 import { useRef } from 'react';
 import {
   adversaryMove,
-  type Delivery,
   explainMark,
+  type FlpDelivery,
+  type FlpGamePosition,
   GOAL_ROUNDS,
   MAX_SEARCH_STATES,
-  type Mark,
-  type Position,
   type ServerView,
+  type ValencyVerdict,
 } from '../../../../course/lessons/flp/position.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { Status } from '../../../../ui/Status.tsx';
@@ -18,7 +18,7 @@ import { useGame } from './use-game.ts';
 
 type Game = ReturnType<typeof useGame>;
 
-const MarkLabel = ({ mark }: { readonly mark: Mark }) => (
+const MarkLabel = ({ mark }: { readonly mark: ValencyVerdict }) => (
   <b className={styles['mark']} data-mark={mark}>
     {mark}
   </b>
@@ -72,8 +72,14 @@ const Inbox = ({ server, game }: { readonly server: ServerView; readonly game: G
   );
 };
 
-const Controls = ({ game, position }: { readonly game: Game; readonly position: Position }) => {
-  const delivering = (move: Delivery | undefined) => ({
+const Controls = ({
+  game,
+  position,
+}: {
+  readonly game: Game;
+  readonly position: FlpGamePosition;
+}) => {
+  const delivering = (move: FlpDelivery | undefined) => ({
     disabled: move === undefined,
     'aria-disabled': game.isSearching,
     'aria-busy': game.isSearching,

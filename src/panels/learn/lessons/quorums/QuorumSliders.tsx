@@ -1,9 +1,9 @@
 import { useCallback, useId } from 'react';
 import {
-  type Cluster,
   clampCluster,
   faultModels,
   MAX_SERVERS,
+  type QuorumLessonCluster,
   worstCase,
 } from '../../../../course/lessons/quorums/fault-models.ts';
 import { createGlobalStore } from '../../../../runtime/stores.ts';
@@ -18,8 +18,8 @@ import { WatchStory } from '../WatchStory.tsx';
 import styles from './Quorums.module.css';
 
 /** The sliders' values. They are stored outside the widget, so that they survive opening a run in the simulator. */
-const useCluster = createGlobalStore<Cluster>(() => ({ model: 'crash', n: 5, f: 2 }));
-const change = (changes: Partial<Cluster>): void =>
+const useCluster = createGlobalStore<QuorumLessonCluster>(() => ({ model: 'crash', n: 5, f: 2 }));
+const change = (changes: Partial<QuorumLessonCluster>): void =>
   useCluster.setState((cluster) => clampCluster({ ...cluster, ...changes }));
 
 const SYMBOLS = { correct: '', shared: '✓', crashed: '✗', byzantine: '!' } as const;
@@ -34,7 +34,7 @@ const LEGENDS = {
  * Draws the worst case for the chosen n and f. It is hidden from screen readers, because the text below it says the
  * same.
  */
-const Overlap = (cluster: Cluster) => {
+const Overlap = (cluster: QuorumLessonCluster) => {
   const { model, n, f } = cluster;
   const size = n - f;
   return (
@@ -55,7 +55,7 @@ const Overlap = (cluster: Cluster) => {
   );
 };
 
-const Trials = ({ model, n, f }: Cluster) => {
+const Trials = ({ model, n, f }: QuorumLessonCluster) => {
   const { latest, isStale, error } = useAsync(
     useCallback(() => Promise.all(faultModels[model].trials(n, f)), [model, n, f]),
   );

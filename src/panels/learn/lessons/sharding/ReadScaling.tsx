@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
 import {
   measureScaling,
-  type Workload,
+  type ReadScalingWorkload,
   workloads,
 } from '../../../../course/lessons/sharding/read-scaling.ts';
 import { formatCount } from '../../../../kit/presentation/words.ts';
@@ -16,7 +16,7 @@ import styles from './Sharding.module.css';
 /** The throughput at which a bar is full. It is the same for all workloads, so that their bars can be compared. */
 const AXIS_REQUESTS_PER_SECOND = 700;
 
-const useWorkload = createGlobalStore<Workload>(() => workloads[0]);
+const useWorkload = createGlobalStore<ReadScalingWorkload>(() => workloads[0]);
 
 /** Measured throughput by number of replicas. */
 export const ReadScaling = () => {

@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
 import {
-  type Placement,
   placements,
+  type ReplicasPerRegion,
   runOutages,
 } from '../../../../course/lessons/sharding/placement.ts';
 import { createGlobalStore } from '../../../../runtime/stores.ts';
@@ -14,7 +14,7 @@ import layout from '../Layout.module.css';
 import { WatchStory } from '../WatchStory.tsx';
 import styles from './Sharding.module.css';
 
-const usePlacement = createGlobalStore<Placement>(() => placements[1]);
+const usePlacement = createGlobalStore<ReplicasPerRegion>(() => placements[1]);
 
 /** The write latency of a placement, and the regions whose loss it survives. */
 export const ReplicaPlacement = () => {
