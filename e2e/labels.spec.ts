@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { holdingsAt } from '../src/narration/cluster/copies.ts';
-import { outcomesOf } from '../src/narration/outcomes/run-outcomes.ts';
+import { storedCopiesAt } from '../src/narration/cluster/copies.ts';
+import { narratedOutcomesOf } from '../src/narration/outcomes/run-outcomes.ts';
 import { loadProtocol, protocols } from '../src/protocols/index.ts';
 import { encodeLink } from '../src/scenario/links/encode-link.ts';
 import { EXPERIMENTS, performExperiment } from '../src/session/testing/standard-experiments.ts';
@@ -23,7 +23,7 @@ const linksOf = async (id: string) => {
   const protocol = await loadProtocol(id);
   return EXPERIMENTS.map((experiment) => {
     const { run, pausesMicros } = performExperiment(protocol, experiment);
-    const outcomes = outcomesOf(run);
+    const outcomes = narratedOutcomesOf(run);
     const outcome = outcomes.findLast(({ proof }) => proof) ?? outcomes.at(-1);
     const atMicros = experiment === 'write' ? (outcome?.atMicros ?? 0) : pausesMicros[1] - 1_000;
     const { revision } = protocol;
@@ -118,7 +118,7 @@ for (const id of isSoak ? VARIED : ['raft', 'dynamo'])
       await expect(stageOf(page).locator('[data-node^="n"]')).toHaveCount(scenario.nodes);
       await expect(stageOf(page).locator('[data-playing]').first()).toBeAttached();
       const holders = run.world.nodeIds.filter(
-        (node) => isServerId(node) && holdingsAt(run, node).copies.length > 0,
+        (node) => isServerId(node) && storedCopiesAt(run, node).copies.length > 0,
       );
       expect(holders.length).toBeGreaterThan(0);
       for (const size of SIZES.slice(0, 2)) {

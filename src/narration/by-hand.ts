@@ -3,6 +3,11 @@
  * user can do next.
  */
 
-export { listMessagesShown, type MessageShown } from './by-hand/messages-shown.ts';
-export { deliveryOf, listTimers, nextMoveOf, stopTime } from './by-hand/moves.ts';
-export { listWaiting } from './by-hand/waiting.ts';
+export { type ByHandMessage, listByHandMessages } from './by-hand/messages-shown.ts';
+export {
+  actionsToStopTime,
+  deliveryActionOf,
+  listTimerMoves,
+  nextByHandMoveOf,
+} from './by-hand/moves.ts';
+export { listWaitingMessages } from './by-hand/waiting.ts';

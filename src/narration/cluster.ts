@@ -3,58 +3,68 @@
  * the data.
  */
 
-export { broadcastName, dropOutgoing, outgoingMessages, receiversOf } from './cluster/broadcast.ts';
 export {
-  copiesIn,
+  dropOutgoingMessages,
+  latestMessageName,
+  outgoingMessages,
+  receiversOf,
+} from './cluster/broadcast.ts';
+export {
   copiesInFlight,
-  holdingsAt,
-  holdingsOf,
-  isCopyOf,
-  requestCopies,
+  copiesInMessage,
+  copiesWrittenByRequest,
+  isCopyFromRequest,
+  storedCopiesAt,
+  storedCopiesOf,
 } from './cluster/copies.ts';
-export { delayOf } from './cluster/delay.ts';
-export { descriptionOf } from './cluster/descriptions.ts';
-export { keysInPlay } from './cluster/keys-in-play.ts';
-export { currentLeader, currentReader, type LeadingNode } from './cluster/leader.ts';
-export { linksAcross, planLinkChanges, withLinks, withoutLinks } from './cluster/link-changes.ts';
+export { usualMessageDelayOf } from './cluster/delay.ts';
+export { nodeDescriptionOf } from './cluster/descriptions.ts';
+export { keysToShow } from './cluster/keys-in-play.ts';
+export { currentLeader, currentReadServer, type LeadingNode } from './cluster/leader.ts';
 export {
-  arrangeOperations,
+  linksBetweenComponents,
+  planLinkChanges,
+  withLinksCut,
+  withLinksHealed,
+} from './cluster/link-changes.ts';
+export {
+  lastEditedObject,
   namedOperationsOf,
-  objectInUse,
-  operationFor,
-  operationsOn,
+  operationForButton,
+  operationsOnObject,
+  splitToolbarAndMenuOperations,
 } from './cluster/named-operations.ts';
 export {
-  byHand,
-  nextOperation,
-  nextRead,
-  nextWrite,
+  nextDefaultOperation,
+  nextDefaultRead,
+  nextDefaultWrite,
+  scriptedOperationsSoFar,
   usualWorkloads,
   withUnusedValue,
 } from './cluster/next-operation.ts';
-export { type LifelineStatus, statusAfter } from './cluster/node-status.ts';
+export { type LifelineStatus, nodeStatusAfterEvent } from './cluster/node-status.ts';
 export {
   type ClusterMembers,
-  type Cuts,
+  type CutLinks,
+  clusterMembersOf,
   connectedComponents,
-  cutsOf,
-  hasInnerCut,
+  cutLinksOf,
+  fullMeshLinkCount,
+  hasCutLinkAmong,
   type LinkKey,
-  linkCount,
   linkKey,
-  linksOf,
-  membersOf,
   type NetworkComponent,
-  PARTLY_CONNECTED,
+  PARTLY_CONNECTED_TEXT,
+  undirectedLinksOf,
 } from './cluster/partitions.ts';
-export { copiesAt, logOf, placeName } from './cluster/places.ts';
-export { quietCutsOf } from './cluster/quiet-cuts.ts';
+export { copiesAtLocation, serverLogOf, storageLocationName } from './cluster/places.ts';
+export { hiddenSetupCutsOf } from './cluster/quiet-cuts.ts';
 export {
-  compareForTags,
-  MAX_TAGGED_SERVERS,
-  withoutMergeable,
+  compareReplicasForTags,
+  MAX_SERVERS_WITH_REPLICA_TAGS,
+  withoutMergeableConflicts,
 } from './cluster/replica-statuses.ts';
 export { roleIdOf } from './cluster/role-id.ts';
 export { stateOnDisk } from './cluster/state-on-disk.ts';
-export { lastEntries, logsOf, valuesOf } from './cluster/stored-data.ts';
-export { cachedLinks, existingLinks, type ServerLink } from './cluster/topology.ts';
+export { copiesOutsideLogsOf, lastLogEntries, serverLogsOf } from './cluster/stored-data.ts';
+export { cachedTopologyLinks, listTopologyLinks, type ServerLink } from './cluster/topology.ts';

@@ -19,13 +19,13 @@ import { requestRowsOf } from '../session/view/request-rows.ts';
 import { messageIdOf } from '../sim/run/record.ts';
 import { storyName } from '../sim/scenario/origin.ts';
 import { roleIdOf } from './cluster/role-id.ts';
-import { finalStateOf } from './endings/final-state.ts';
-import { summarise } from './endings/summary.ts';
+import { finalClaimsOf } from './endings/final-state.ts';
+import { summariseEnding } from './endings/summary.ts';
 import { loadNarrator } from './episodes/load-narrator.ts';
-import { harmOf } from './model/harm.ts';
-import { stepOf } from './model/stop.ts';
-import { rolesOf } from './replay/roles.ts';
-import { manualValuesOf } from './setup/timeouts.ts';
+import { harmOfClaim } from './model/harm.ts';
+import { lastStepOfStop } from './model/stop.ts';
+import { serverRolesOf } from './replay/roles.ts';
+import { manualTimeoutValuesOf } from './setup/timeouts.ts';
 
 const REGRESSION_SEEDS = { 'primary-backup': [591_946_198] };
 
@@ -33,17 +33,17 @@ export const appliesTo = isRegistered;
 
 /** Returns everything that the page derives at a stop, except its words. */
 const meaningOf = (stop, run) => ({
-  stop: [stop.atMicros, stop.type, stop.kind, stepOf(stop).phase?.id, stop.turn?.action],
+  stop: [stop.atMicros, stop.type, stop.kind, lastStepOfStop(stop).phase?.id, stop.turn?.action],
   emphasis: [stop.subject.nodes, stop.subject.keys, stop.subject.messages.map(messageIdOf)],
   quorums: stop.proof?.meters.map(({ have }) => have),
-  claims: stop.ending?.claims.map((claim) => [claim.kind, harmOf(claim)]),
+  claims: stop.ending?.claims.map((claim) => [claim.kind, harmOfClaim(claim)]),
   rows: requestRowsOf(run).map(({ result, tone }) => ({
     ...result,
     label: '',
     lostIf: Boolean(result.lostIf),
     tone,
   })),
-  roles: rolesOf(run.protocol, run.world).map(({ name }) => [
+  roles: serverRolesOf(run.protocol, run.world).map(({ name }) => [
     roleIdOf(run.protocol, name),
     isOrdinaryRole(run.protocol, name),
   ]),
@@ -88,7 +88,7 @@ const record = async (protocol, walk) => {
     if (stop.ending) meanings.push(tabsOf(figures, shown));
     texts.push(stop.text);
   });
-  const { tone } = summarise(finalStateOf(run(), (await loadNarrator(protocol)).phases));
+  const { tone } = summariseEnding(finalClaimsOf(run(), (await loadNarrator(protocol)).phases));
   return { texts, meanings: [...meanings, tone] };
 };
 
@@ -97,7 +97,7 @@ export const tests: SharedTests = (protocol) => {
 
   it('declares its roles and timeouts', () => {
     expect(protocol.roles).toBeDefined();
-    expect(manualValuesOf(garbled)).toEqual(manualValuesOf(protocol));
+    expect(manualTimeoutValuesOf(garbled)).toEqual(manualTimeoutValuesOf(protocol));
   });
 
   it('recognises stories that were shared before their titles became nonsense', () => {

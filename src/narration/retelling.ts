@@ -3,13 +3,17 @@
  * repeating its later actions and updating the captions.
  */
 
-export { divideAtAction, divideAtEdit, repeatLaterInSteps } from './replay/repeat-later.ts';
+export {
+  replayLaterActionsIncrementally,
+  splitScriptAtAction,
+  splitScriptAtEdit,
+} from './replay/repeat-later.ts';
 export { mergeCaptions } from './retelling/merge.ts';
 export {
   asFreePlay,
   type ComputedNarration,
+  computeNarration,
   isSameRun,
-  narrate,
   playToEnding,
 } from './retelling/narrate.ts';
-export { findToldSteps, isEditedRun } from './retelling/recognise.ts';
+export { findStepOfEachCaption, isStoryMadeFromFreePlay } from './retelling/recognise.ts';

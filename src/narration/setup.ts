@@ -1,80 +1,83 @@
 /** The entry point for a run's settings, and for repeating its actions or an experiment in another setup. */
 
 export {
-  askAgainInSteps,
   type ReplayInOtherSetup,
-  withAllActions,
+  replayInOtherSetupIncrementally,
+  runPastAllActions,
 } from './experiments/ask-again.ts';
-export { findExperiment, loadExperiments, parseActions } from './experiments/experiment.ts';
-export { withLetteredSetup } from './experiments/lettered.ts';
-export { loadNamedSetup, type NamedSetup } from './experiments/named-setup.ts';
-export { planExperiment } from './experiments/plan.ts';
-export { isAskedAtOnce } from './experiments/turns.ts';
-export { readActions } from './replay/actions.ts';
-export { resolve } from './replay/resolve.ts';
+export { findExperiment, loadExperiments, parseStoryActions } from './experiments/experiment.ts';
+export { withLettersAsSetupValues } from './experiments/lettered.ts';
 export {
-  changePlacedSetup,
-  NO_REGIONS,
+  type ExperimentOrRealSystemSetup,
+  loadExperimentOrRealSystemSetup,
+} from './experiments/named-setup.ts';
+export { planExperiment } from './experiments/plan.ts';
+export { promptsFirstTurnAtOnce } from './experiments/turns.ts';
+export { readReplayableActions } from './replay/actions.ts';
+export { replayActionsByRole } from './replay/resolve.ts';
+export {
+  changeSetupWithRegions,
+  NO_REGIONS_SETTING,
   supportsRegionPlacement,
 } from './setup/change-placement.ts';
 export {
-  differencesOf,
+  type DescribedSetting,
+  describedSettingsOf,
   formatTimeoutScale,
-  type Setting,
   type SettingDifference,
-  settingsOf,
+  settingDifferencesOf,
 } from './setup/differences.ts';
-export { evenRegions, MAX_REGIONS } from './setup/even-regions.ts';
+export { divideIntoEqualRegions, MAX_REGIONS } from './setup/even-regions.ts';
 export { firstLeaderOf } from './setup/first-leader.ts';
 export {
   applicableRulesOf,
-  distinctValuesOf,
-  mainModesOf,
-  modesOf,
-  sizesOf,
-  variantsOf,
+  distinctParameterValuesOf,
+  mainModeParametersOf,
+  modeParametersOf,
+  setupVariantsOf,
+  validClusterSizesOf,
 } from './setup/modes.ts';
 export { formatParameter, formatParameterValue } from './setup/parameter-text.ts';
 export {
-  changeKeepingLeader,
+  changeSetupKeepingLeaderRegion,
   leaderRegionOf,
-  moveNode,
-  placeScenario,
-  withLeaderIn,
+  moveNodeToRegion,
+  scenarioForRegionPlacement,
+  withLeaderInRegion,
 } from './setup/place-scenario.ts';
 export {
+  applyPresetPlacement,
+  changesPlacement,
   countReplicas,
   findLeaderRegion,
-  findReadyPlacement,
-  isNewPlacement,
-  isRenamedPlacement,
-  layOut,
-  placementOf,
-  placeReady,
-  READY_PLACEMENTS,
+  findPresetPlacement,
+  isEquivalentPlacement,
+  PRESET_PLACEMENTS,
+  regionPlacementOf,
   serverRegionsOf,
-  THREE_REGIONS,
+  spreadNodesOverRegions,
+  THREE_REGION_PLACEMENT,
 } from './setup/placement.ts';
-export { rebaseScenario, type ScenarioChanges } from './setup/rebase.ts';
+export { applySettingsToScenario, type ScenarioChanges } from './setup/rebase.ts';
 export {
-  canChange,
   changeSetup,
-  DEFAULT_FAR_MICROS,
+  DEFAULT_INTERCONTINENTAL_MICROS,
   findSetupProblem,
-  setFormula,
-  setParameters,
-  setRule,
-  setupOf,
-  spreadClients,
+  formulaChange,
+  isSetupChangeValid,
+  parametersChange,
+  ruleSwitchChange,
+  scenarioWithoutActions,
+  spreadClientsOverDataCentres,
 } from './setup/setup.ts';
-export { isSetupEntry } from './setup/setup-entry.ts';
-export { explainThreeRegions, sizeOnThreeRegions } from './setup/three-regions.ts';
+export { isSetupScriptEntry } from './setup/setup-entry.ts';
+export { clusterSizeForThreeRegions, explainThreeRegionAdjustment } from './setup/three-regions.ts';
 export {
   freePlayStartMicrosOf,
   hasManualTimeouts,
-  manualValuesOf,
-  needsScaling,
-  scaleTimeouts,
-  setManualTimeouts,
+  manualTimeoutsChange,
+  manualTimeoutValuesOf,
+  needsLongerTimeouts,
+  scaledTimeoutsChange,
   timeoutScaleOf,
 } from './setup/timeouts.ts';

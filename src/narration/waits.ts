@@ -6,24 +6,28 @@
 export {
   describeElection,
   describeOutage,
-  describeSkips,
-  describeSpread,
-  electionName,
+  describeSingleRegionWindow,
+  describeSkippedServers,
+  electionShortName,
 } from './waits/describe-lanes.ts';
 export {
+  describeClientWait,
+  describeCriticalPathStep,
   describeLatency,
-  describeParts,
   describeQuorum,
-  describeStep,
-  describeWait,
+  describeWaitBreakdown,
   describeWaitMessage,
-  formatQuorum,
-  listWaitSteps,
-  stepName,
+  formatQuorumSize,
+  listWaitStepsAsText,
   summarizeWait,
+  waitStepName,
 } from './waits/describe-wait.ts';
-export type { RequestWait, WaitKind, WaitMessage } from './waits/request-wait.ts';
-export { type RoundedStep, roundSteps } from './waits/round-steps.ts';
-export { listRounds } from './waits/rounds.ts';
-export { timerName, timerWords } from './waits/timer-names.ts';
-export { traceWait } from './waits/trace-wait.ts';
+export type {
+  MessageDuringWait,
+  RequestWaitBreakdown,
+  WaitCategory,
+} from './waits/request-wait.ts';
+export { roundStepDurations, type StepWithRoundedDuration } from './waits/round-steps.ts';
+export { listCriticalPathRounds } from './waits/rounds.ts';
+export { timerName, timerNameInWords } from './waits/timer-names.ts';
+export { traceRequestWait } from './waits/trace-wait.ts';

@@ -1,5 +1,5 @@
-import { currentLeader, namedOperationsOf, operationFor } from '../narration/cluster.ts';
-import { currentOutcome, loadNarrator } from '../narration/index.ts';
+import { currentLeader, namedOperationsOf, operationForButton } from '../narration/cluster.ts';
+import { currentCaptionStop, loadNarrator } from '../narration/index.ts';
 import { freePlayOf } from '../protocols/free-play.ts';
 import { seconds } from '../sim/data/time.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
@@ -40,10 +40,10 @@ export const countPlayMillis = async (
     session.intervene({ kind: 'kill', node: currentLeader(run())?.id ?? 'n1' });
     while (millis < MILLIS_AFTER_CRASH) playFrame();
   }
-  const operation = operationFor(run(), tool, null);
+  const operation = operationForButton(run(), tool, null);
   sendOperation(run(), operation, { client: null, server: null }, 'stage', session);
   do playFrame();
-  while (!currentOutcome(run())?.ending && millis < MAX_MILLIS);
+  while (!currentCaptionStop(run())?.ending && millis < MAX_MILLIS);
   return millis;
 };
 
@@ -82,6 +82,6 @@ export const prepareWrite = async (
       const { eventCount } = run();
       session.playback.advanceFrame(FRAME_MILLIS, () => 0);
       if (run().eventCount !== eventCount) historyEntriesOf(run());
-    } while (!currentOutcome(run())?.ending && session.store.getState().mode === 'playing');
+    } while (!currentCaptionStop(run())?.ending && session.store.getState().mode === 'playing');
   };
 };

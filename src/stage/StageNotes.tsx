@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { formatList } from '../kit/presentation/words.ts';
-import { awaitsCaptions } from '../narration/index.ts';
+import { isWaitingForCaptions } from '../narration/index.ts';
 import { parseServerNumbers, withTheirClients } from '../session/network/create-partition.ts';
 import {
   type Session,
@@ -52,7 +52,7 @@ const usePassingNote = (): string | null => {
  */
 const useLacksMarks = (): boolean => {
   const lacksScreen = useIsScreenLoading();
-  const lacksCaptions = useSession(({ run }) => run !== null && awaitsCaptions(run));
+  const lacksCaptions = useSession(({ run }) => run !== null && isWaitingForCaptions(run));
   const isUntouchedHome = useSession(({ greeting, touched }) => greeting === 'site' && !touched);
   return !isUntouchedHome && (lacksScreen || lacksCaptions);
 };

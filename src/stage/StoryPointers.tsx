@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { type Cuts, linkKey } from '../narration/cluster.ts';
+import { type CutLinks, linkKey } from '../narration/cluster.ts';
 import { useSession } from '../session/store.ts';
 import { pointersAt } from '../session/story/pointers.ts';
 import { endsOfMessage } from '../sim/data/identifiers.ts';
@@ -15,7 +15,7 @@ const AROUND_PIXELS = 7;
 
 interface StoryPointersProps {
   readonly layout: StageLayout;
-  readonly cuts: Cuts;
+  readonly cuts: CutLinks;
 }
 
 /** Outlines the nodes, links and messages that the caption highlights. */

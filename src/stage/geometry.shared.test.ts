@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { withLinks } from '../narration/cluster/link-changes.ts';
+import { withLinksCut } from '../narration/cluster/link-changes.ts';
 import {
   connectedComponents,
-  linksOf,
   type NetworkComponent,
+  undirectedLinksOf,
 } from '../narration/cluster/partitions.ts';
 import { freePlayOf } from '../protocols/free-play.ts';
 import { isRegistered } from '../protocols/testing/every-folder/selected.ts';
@@ -94,7 +94,7 @@ const partitionFaults = (
       ...[...part.servers, ...part.clients]
         .filter((id) => !isInZone(id))
         .map((id) => `${id} is outside its zone`),
-      ...linksOf(part)
+      ...undirectedLinksOf(part)
         .flatMap(([one, other]) => [[one, other] as const, [other, one] as const])
         .filter((ends) => boundaryFraction(laneBetween(routed, ...ends), zones.boundaries) !== null)
         .map(([from, to]) => `${from}>${to} crosses a boundary`),
@@ -114,10 +114,10 @@ const partitionFaults = (
 const partsAfter = ({ members }: Picture, groups: readonly (readonly NodeId[])[]) => {
   const groupOf = (id: NodeId): number => groups.findIndex((group) => group.includes(id));
   const isBound = (id: NodeId): boolean => members.servers.includes(id) || groupOf(id) >= 0;
-  const across = linksOf(members).filter(
+  const across = undirectedLinksOf(members).filter(
     ([from, to]) => isBound(from) && groupOf(from) !== groupOf(to),
   );
-  return connectedComponents(members, withLinks(new Set(), across));
+  return connectedComponents(members, withLinksCut(new Set(), across));
 };
 
 /** Returns the two sides that the toolbar makes: these servers with their clients, and the rest. */

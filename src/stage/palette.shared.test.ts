@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { copiesInFlight, nextWrite, requestCopies } from '../narration/cluster.ts';
+import { copiesInFlight, copiesWrittenByRequest, nextDefaultWrite } from '../narration/cluster.ts';
 import { freePlayOf } from '../protocols/free-play.ts';
 import type { SharedTests } from '../protocols/testing/every-folder/shared-runs.ts';
 import { colouredValue, colourOfCopy } from '../session/view/cluster-summary.ts';
@@ -59,13 +59,13 @@ export const tests: SharedTests = (protocol) => {
     run.advanceTo(opensAtMicros);
     const appearance = watchColours(run);
     const clients = scenario.clients.map((_, index) => `c${index + 1}`);
-    const first = nextWrite(run);
+    const first = nextDefaultWrite(run);
     let colouredCount = 0;
     for (const [index, value] of WORDS.entries()) {
       if (index === 9)
         run.intervene({ kind: 'partition', groups: [['n1', ...clients.slice(0, 1)]] });
       if (index === 12) run.intervene({ kind: 'heal' });
-      const usual = nextWrite(run);
+      const usual = nextDefaultWrite(run);
       const operation =
         usual?.kind === 'put' && !protocol.defaultWrite ? { ...usual, value } : usual;
       if (operation && clients.length > 0)
@@ -75,7 +75,7 @@ export const tests: SharedTests = (protocol) => {
         colouredCount += appearance().size;
       }
     }
-    if (protocol.colours !== 'epoch' && first && requestCopies(protocol, first).length > 0)
+    if (protocol.colours !== 'epoch' && first && copiesWrittenByRequest(protocol, first).length > 0)
       expect(colouredCount).toBeGreaterThan(0);
     run.seekTo(run.nowMicros - 5 * FRAMES_PER_WRITE * FRAME_MICROS);
     const linked = Run.start(protocol, run.scenario, { monitors: false });

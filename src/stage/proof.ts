@@ -1,4 +1,8 @@
-import { currentOutcome, type NarrationStop, type Proof } from '../narration/index.ts';
+import {
+  currentCaptionStop,
+  type DecidingQuorumProof,
+  type NarrationStop,
+} from '../narration/index.ts';
 import type { SessionState } from '../session/state.ts';
 import { borrowedStepOf } from '../session/story/story-state.ts';
 import { isSameValue } from '../sim/data/same-value.ts';
@@ -14,7 +18,7 @@ export const describedOutcome = ({
 }: SessionState): NarrationStop | null => {
   if (run === null || pendingSeek !== null) return null;
   const step = borrowedStepOf(run);
-  const outcome = step && isSameValue(subject, step.subject) ? step : currentOutcome(run);
+  const outcome = step && isSameValue(subject, step.subject) ? step : currentCaptionStop(run);
   if (outcome === null) return null;
   const isNamed = outcome.node !== null && subject.nodes.includes(outcome.node);
   const isStop = outcome.proof !== undefined && outcome.atMicros === run.nowMicros && isNamed;
@@ -36,7 +40,7 @@ export const isAtNarratedStop = (state: SessionState): boolean => {
  * Returns the proof (the replies that formed a deciding quorum) whose messages the stage draws as arrows, or null. They
  * are drawn only at the instant of the decision.
  */
-export const drawnProof = (state: SessionState): Proof | null => {
+export const drawnProof = (state: SessionState): DecidingQuorumProof | null => {
   const outcome = describedOutcome(state);
   // A selection draws its own arrows, unless it is a node. A server stays selected for as long as its panel is open,
   // and must not hide the proof.

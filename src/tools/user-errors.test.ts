@@ -5,15 +5,15 @@ import { explain } from '../hunt/why/explain.ts';
 import { listResults } from '../hunt/why/results.ts';
 import { closingSentences } from '../hunt/why/sentences.ts';
 import { defineProtocol, done, found, invariant } from '../kit/index.ts';
-import { fillDial } from '../narration/dial-band/trial.ts';
-import { zonesOf } from '../narration/dial-band/zones.ts';
-import { captionOf, endingOf } from '../narration/index.ts';
-import { foreseeMessage } from '../narration/messages/foresee.ts';
-import { listMovable } from '../narration/moments/actions.ts';
-import { fillRuler } from '../narration/moments/fill-ruler.ts';
-import { fillTable } from '../narration/what-if/fill-table.ts';
-import { DEFAULT_QUESTION } from '../narration/what-if/question.ts';
-import { tableRequestOf } from '../narration/what-if/table.ts';
+import { runAllDialTrials } from '../narration/dial-band/trial.ts';
+import { dialResultZonesOf } from '../narration/dial-band/zones.ts';
+import { captionOfStop, endingOfLastAction } from '../narration/index.ts';
+import { predictMessageOutcome } from '../narration/messages/foresee.ts';
+import { listMovableActions } from '../narration/moments/actions.ts';
+import { simulateActionAtEachMoment } from '../narration/moments/fill-ruler.ts';
+import { fillWhatIfTable } from '../narration/what-if/fill-table.ts';
+import { DEFAULT_WHAT_IF_QUESTION } from '../narration/what-if/question.ts';
+import { whatIfTableRequestOf } from '../narration/what-if/table.ts';
 import { freePlayOf } from '../protocols/free-play.ts';
 import { openFreePlay } from '../session/testing/open-free-play.ts';
 import { captionOfPair } from '../session/two-clusters/pair-view.ts';
@@ -97,7 +97,7 @@ describe.each([
     if (button === 'Next') follow();
     else session.skipToEnding();
     settle();
-    expect(captionOf(stop(), run())).toMatch(ERROR);
+    expect(captionOfStop(stop(), run())).toMatch(ERROR);
     expect(session.store.getState().actionError).toMatchObject({
       place: 'transport',
       text: expect.stringMatching(ERROR),
@@ -109,7 +109,7 @@ describe.each([
 
   it('is the first result that Why? explains', async () => {
     const { protocol, run, scenario } = await open(site, actions);
-    const ending = await endingOf(run());
+    const ending = await endingOfLastAction(run());
     run().advanceTo(ending.atMicros);
     const [{ result, title }] = listResults(run(), { blocked: [], ending, violations: [] });
     expect(title).toMatch(ERROR);
@@ -121,22 +121,28 @@ describe.each([
 describe.each(['ack', 'retry', 'invariant'])('an exception in “%s”', (site) => {
   it('is the answer of What if', async () => {
     const protocol = storeFailingAt(site);
-    const question = { ...DEFAULT_QUESTION, fault: 'isolate' };
-    const request = tableRequestOf(protocol, freePlayOf(protocol).scenario, question);
-    await expect(fillTable(protocol, request)).rejects.toThrow('planted');
+    const question = { ...DEFAULT_WHAT_IF_QUESTION, fault: 'isolate' };
+    const request = whatIfTableRequestOf(protocol, freePlayOf(protocol).scenario, question);
+    await expect(fillWhatIfTable(protocol, request)).rejects.toThrow('planted');
   });
 
   it('is reported when a crash is tried at other moments', async () => {
     const { protocol, scenario } = await open(site, `${WRITE}\n1010 ms crash n2`);
-    const actionIndex = listMovable(protocol, scenario).at(-1).index;
-    await expect(fillRuler(protocol, { scenario, actionIndex })).rejects.toThrow('planted');
+    const actionIndex = listMovableActions(protocol, scenario).at(-1).index;
+    await expect(simulateActionAtEachMoment(protocol, { scenario, actionIndex })).rejects.toThrow(
+      'planted',
+    );
   });
 
   it('has a zone on the dial of loss', async () => {
     const protocol = storeFailingAt(site);
     const { scenario: setup } = freePlayOf(protocol);
     const request = { setup, dial: { axis: 'loss', ends: [] }, down: [], otherChanges: [] };
-    const zones = zonesOf(protocol, request, await fillDial(protocol, request, () => {}));
+    const zones = dialResultZonesOf(
+      protocol,
+      request,
+      await runAllDialTrials(protocol, request, () => {}),
+    );
     expect(zones.at(-1)).toMatchObject({
       label: 'Error',
       tone: 'bad',
@@ -165,7 +171,7 @@ it('is foreseen for a message in flight', async () => {
       .world.messages()
       .find(({ message }) => message.type === 'store');
   while (!inFlight()) run().advanceTo(run().nowMicros + 1_000);
-  expect(foreseeMessage(run(), messageIdOf(inFlight())).text).toContain('planted');
+  expect(predictMessageOutcome(run(), messageIdOf(inFlight())).text).toContain('planted');
 });
 
 it('is reported by Why? if only a replay reaches it', async () => {

@@ -6,13 +6,13 @@ import { lostWritesOf } from '../check/durability/run-lost-writes.ts';
 import { loadCustomProtocols } from '../cli/custom/load.ts';
 import { quorateCommand } from '../cli/main.ts';
 import { temporaryFolder } from '../cli/testing/temporary-folder.ts';
-import { listMovable } from '../narration/moments/actions.ts';
-import { bandOf } from '../narration/moments/band.ts';
-import { fillRuler } from '../narration/moments/fill-ruler.ts';
-import { beginningOfEnding } from '../narration/results.ts';
-import { fillTable } from '../narration/what-if/fill-table.ts';
-import { DEFAULT_QUESTION } from '../narration/what-if/question.ts';
-import { cellsOf, tableRequestOf } from '../narration/what-if/table.ts';
+import { listMovableActions } from '../narration/moments/actions.ts';
+import { momentBandOf } from '../narration/moments/band.ts';
+import { simulateActionAtEachMoment } from '../narration/moments/fill-ruler.ts';
+import { startOfStepsToEnding } from '../narration/results.ts';
+import { fillWhatIfTable } from '../narration/what-if/fill-table.ts';
+import { DEFAULT_WHAT_IF_QUESTION } from '../narration/what-if/question.ts';
+import { whatIfCellsOf, whatIfTableRequestOf } from '../narration/what-if/table.ts';
 import { protocols } from '../protocols/index.ts';
 import { stepThroughEnding } from '../session/free-play/actions.ts';
 import { openFreePlay } from '../session/testing/open-free-play.ts';
@@ -157,8 +157,10 @@ describe('a write that a user’s new primary lacks', () => {
   it('leaves the partition’s band to the violation', async () => {
     const actions = '1 s c1 put x=1 to n1\n1500 ms partition n1 c1 | n2 n3 c2';
     const { protocol, scenario } = await open(storeOf('lower'), actions);
-    const actionIndex = listMovable(protocol, scenario).at(-1).index;
-    const band = bandOf(await fillRuler(protocol, { scenario, actionIndex }));
+    const actionIndex = listMovableActions(protocol, scenario).at(-1).index;
+    const band = momentBandOf(
+      await simulateActionAtEachMoment(protocol, { scenario, actionIndex }),
+    );
     expect(band.map(({ detail, label }) => [label, detail])).toEqual([['Two primaries', '']]);
   });
 
@@ -290,9 +292,12 @@ describe('a violation in a user’s protocol', () => {
       "$& ({ context: { node, values } }) => node.broadcast({ type: 'sync', values }),",
     );
     const { protocol, scenario } = await open(source, '1 s c1 put x=1 to n1');
-    const question = { ...DEFAULT_QUESTION, fault: 'isolate' };
-    const table = await fillTable(protocol, tableRequestOf(protocol, scenario, question));
-    const labels = cellsOf(table).map(({ results }) => results[0].label);
+    const question = { ...DEFAULT_WHAT_IF_QUESTION, fault: 'isolate' };
+    const table = await fillWhatIfTable(
+      protocol,
+      whatIfTableRequestOf(protocol, scenario, question),
+    );
+    const labels = whatIfCellsOf(table).map(({ results }) => results[0].label);
     expect(new Set(labels)).toEqual(new Set(['Two primaries']));
   });
 
@@ -327,7 +332,7 @@ describe('a partition in a user’s protocol', () => {
       'row: Partition, cut off n1',
       'row: Two primaries, violates “One primary”',
     ]);
-    expect(beginningOfEnding(run(), stop())).toBe(0);
+    expect(startOfStepsToEnding(run(), stop())).toBe(0);
     stepThroughEnding(session);
     expect(follow()).toEqual(captions);
   });

@@ -1,28 +1,28 @@
 import { findFailure } from '../../check/changed/failure.ts';
 import {
-  episodeAt,
-  followsPhases,
-  hasAccount,
+  episodeOfLastActionAt,
   hasWorkload,
-  loadedPhases,
+  isNarratedAsWholeScript,
+  isSteppedByPhase,
+  lastStepOfStop,
+  loadedPhasesOf,
   loadNarrator,
   type NarrationStop,
-  stepOf,
   stopsInOrder,
   stopsSince,
-  withQuestion,
+  stopTextWithQuestion,
 } from '../../narration/index.ts';
 import {
-  ALLOWS_NOTHING,
-  fatesAt,
-  findLosses,
-  formatRow,
-  harmOf,
+  ALLOWS_NO_VIOLATION,
+  findWriteLossEvents,
+  formatRequestResultRow,
+  harmOfClaim,
   headlineOf,
-  judge,
-  toRow,
+  judgeRequestResult,
+  requestFatesAtEnding,
+  toRequestResultRow,
 } from '../../narration/results.ts';
-import { formatFailure } from '../../narration/text.ts';
+import { formatChangedAlgorithmFailure } from '../../narration/text.ts';
 import { findOriginalStory } from '../../scenario/stories/original-story.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import { isChanged } from '../../sim/changes/changes.ts';
@@ -53,20 +53,22 @@ const kindOf = ({ kind, type }: NarrationStop): string =>
 const toCaption = ({ protocol }: RunRequest, stop: NarrationStop) => ({
   atMicros: stop.atMicros,
   kind: kindOf(stop),
-  text: withQuestion(stop),
-  phase: stepOf(stop).phase?.id,
-  nodes: stepOf(stop).phase?.step.nodes ?? stepOf(stop).recovery?.nodes,
+  text: stopTextWithQuestion(stop),
+  phase: lastStepOfStop(stop).phase?.id,
+  nodes: lastStepOfStop(stop).phase?.step.nodes ?? lastStepOfStop(stop).recovery?.nodes,
   claims: (stop.ending?.claims ?? (stop.claim && [stop.claim]))?.map((claim) => ({
     kind: claim.kind,
     nodes: claim.nodes,
     request: claim.request?.id,
-    harm: harmOf(claim),
-    result: claim.result && { ...claim.result, tone: judge(claim.result).tone },
+    harm: harmOfClaim(claim),
+    result: claim.result && { ...claim.result, tone: judgeRequestResult(claim.result).tone },
   })),
   ...(stop.decidingEvent !== undefined && { isDivergence: true }),
   ...(stop.type === 'ending' && {
-    headline: withQuestion({ question: stop.question, text: headlineOf(stop) }),
-    rows: fatesAt(stop).map((fate) => formatRow(toRow(protocol, fate, ALLOWS_NOTHING))),
+    headline: stopTextWithQuestion({ question: stop.question, text: headlineOf(stop) }),
+    rows: requestFatesAtEnding(stop).map((fate) =>
+      formatRequestResultRow(toRequestResultRow(protocol, fate, ALLOWS_NO_VIOLATION)),
+    ),
   }),
 });
 
@@ -95,8 +97,8 @@ const retell = (request: RunRequest, written: readonly Caption[]): readonly Capt
 /** Returns the losses of acknowledged writes in a user's protocol. Without an ending, no other stop tells them. */
 const listLosses = (run: Run): readonly NarrationStop[] =>
   isUserProtocol(run.protocol)
-    ? findLosses(run, loadedPhases(run.protocol) ?? {}, 0).flatMap(({ fates, stop }) =>
-        fates.some(harmOf) ? stop : [],
+    ? findWriteLossEvents(run, loadedPhasesOf(run.protocol) ?? {}, 0).flatMap(({ fates, stop }) =>
+        fates.some(harmOfClaim) ? stop : [],
       )
     : [];
 
@@ -111,13 +113,16 @@ function* listCaptions(request: RunRequest): Generator<Caption, void> {
     yield* isChanged(scenario) ? retell(request, told) : told;
     return;
   }
-  if (followsPhases(run) && !hasWorkload(run)) {
+  if (isSteppedByPhase(run) && !hasWorkload(run)) {
     // Free play lasts an hour, but has nothing to tell after its last ending.
     run.advanceTo(
       Math.min(untilMicros, Math.max(0, ...scenario.script.map(({ atMicros }) => atMicros))),
     );
     run.advanceTo(
-      Math.min(untilMicros, Math.max(run.nowMicros, episodeAt(run)?.stops.at(-1)?.atMicros ?? 0)),
+      Math.min(
+        untilMicros,
+        Math.max(run.nowMicros, episodeOfLastActionAt(run)?.stops.at(-1)?.atMicros ?? 0),
+      ),
     );
     for (const stop of stopsInOrder(run)) yield toCaption(request, stop);
     return;
@@ -137,9 +142,9 @@ function* listCaptions(request: RunRequest): Generator<Caption, void> {
     ).map((stop) => toCaption(request, stop));
     start = { eventCount: run.eventCount, nowMicros: run.nowMicros };
   }
-  const failure = isChanged(scenario) && !hasAccount(run) ? findFailure(run) : null;
+  const failure = isChanged(scenario) && !isNarratedAsWholeScript(run) ? findFailure(run) : null;
   if (failure) {
-    const text = formatFailure(failure);
+    const text = formatChangedAlgorithmFailure(failure);
     yield { atMicros: run.nowMicros, kind: 'ending', text, headline: text };
   }
 }

@@ -147,8 +147,8 @@ const loadLink = async (link: string, warn: Warn): Promise<LoadedScenario> => {
     case 'problem':
       return problem(resolved.problem.sentence);
     case 'scenario': {
-      const { loadNamedSetup } = await import('../../narration/setup.ts');
-      const named = await loadNamedSetup(resolved.protocol, hash);
+      const { loadExperimentOrRealSystemSetup } = await import('../../narration/setup.ts');
+      const named = await loadExperimentOrRealSystemSetup(resolved.protocol, hash);
       if (typeof named === 'string') return problem(named);
       if (named) return { ...resolved, scenario: named.scenario, saved: { view } };
       for (const notice of linkNotices(link, decoded, resolved)) warn(`${notice}\n`);

@@ -1,26 +1,31 @@
 import { formatTime } from '../../kit/presentation/words.ts';
-import { taskText } from '../../narration/text.ts';
-import { describeWait, listWaitSteps, type RequestWait, traceWait } from '../../narration/waits.ts';
+import { formatOperationAsTask } from '../../narration/text.ts';
+import {
+  describeClientWait,
+  listWaitStepsAsText,
+  type RequestWaitBreakdown,
+  traceRequestWait,
+} from '../../narration/waits.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import { UsageError } from '../command.ts';
 import { playTo } from './report.ts';
 import { type RunRequest, startRun } from './start-run.ts';
 
-const formatText = (wait: RequestWait): string => {
+const formatText = (wait: RequestWaitBreakdown): string => {
   const { id, invokedAtMicros, operation } = wait.request;
-  const { division, remarks, title } = describeWait(wait);
+  const { division, remarks, title } = describeClientWait(wait);
   const lines = [
     `${title}.`,
     division,
     ...remarks,
-    ...listWaitSteps(wait).map((step) => `- ${step}`),
+    ...listWaitStepsAsText(wait).map((step) => `- ${step}`),
   ];
-  return `${formatTime(invokedAtMicros)}  ${id}, ${taskText(operation)}\n  ${lines.filter(Boolean).join('\n  ')}\n`;
+  return `${formatTime(invokedAtMicros)}  ${id}, ${formatOperationAsTask(operation)}\n  ${lines.filter(Boolean).join('\n  ')}\n`;
 };
 
-const formatJson = (wait: RequestWait): string => {
+const formatJson = (wait: RequestWaitBreakdown): string => {
   const { messageDelays, messages, micros, origin, parts, quorums, request, status, steps } = wait;
-  const { division, remarks, title } = describeWait(wait);
+  const { division, remarks, title } = describeClientWait(wait);
   return JSON.stringify({
     request: request.id,
     operation: request.operation,
@@ -47,7 +52,7 @@ export const writeWaits = (
     const run = startRun(request, { monitors: false });
     const stopped = playTo(run, request.untilMicros);
     for (const { id } of run.operations) {
-      const wait = traceWait(run, id);
+      const wait = traceRequestWait(run, id);
       if (wait) write(`${asJson ? formatJson(wait) : formatText(wait)}\n`);
     }
     if (stopped !== null) throw new UsageError(stopped);

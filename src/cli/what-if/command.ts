@@ -1,28 +1,28 @@
 import { Option } from 'commander';
 import { formatAlternatives } from '../../kit/presentation/words.ts';
-import { fillTable } from '../../narration/run-cases.ts';
-import { changePlacedSetup, setupOf } from '../../narration/setup.ts';
+import { fillWhatIfTable } from '../../narration/run-cases.ts';
+import { changeSetupWithRegions, scenarioWithoutActions } from '../../narration/setup.ts';
 import {
-  type CaseTable,
-  cellsOf,
-  DEFAULT_QUESTION,
+  DEFAULT_WHAT_IF_QUESTION,
   FAILURE_SCOPES,
   FAULT_IDS,
   FOLLOW_UP_IDS,
-  failureQuestion,
   failureScopeOf,
-  findRole,
-  formatOwnQuestion,
-  formatQuestion,
-  loadTables,
-  placedSetupOf,
-  questionOf,
+  failureTableSetupOf,
+  findRoleByName,
+  formatProtocolQuestion,
+  formatWhatIfQuestion,
+  loadWhatIfTables,
+  regionOrServerFailureQuestion,
   supportedFollowUpsOf,
   supportsFailureTable,
-  tableRequestOf,
   type WhatIfFault,
   type WhatIfFollowUp,
   type WhatIfQuestion,
+  type WhatIfTable,
+  whatIfCellsOf,
+  whatIfQuestionOf,
+  whatIfTableRequestOf,
 } from '../../narration/what-if.ts';
 import { FREE_PLAY } from '../../protocols/free-play.ts';
 import { loadProtocol, protocols } from '../../protocols/index.ts';
@@ -117,7 +117,7 @@ const chooseQuestion = (
   given: WhatIfQuestion,
   { afterwards, fault, question, role }: Options,
 ): WhatIfQuestion => {
-  if (question !== undefined) return { ...DEFAULT_QUESTION, id: question };
+  if (question !== undefined) return { ...DEFAULT_WHAT_IF_QUESTION, id: question };
   if ((afterwards ?? fault ?? role) === undefined) return given;
   return {
     role: role ?? given.role,
@@ -128,14 +128,14 @@ const chooseQuestion = (
 
 /** Returns the ID and the words of each question that `--question` can ask. */
 const listQuestions = ({ questions }: Tables, hasFailures: boolean) => [
-  ...questions.map((each) => ({ id: each.id, title: formatOwnQuestion(each) })),
+  ...questions.map((each) => ({ id: each.id, title: formatProtocolQuestion(each) })),
   ...(hasFailures ? FAILURE_SCOPES : [])
-    .map(failureQuestion)
-    .map((each) => ({ id: each.id, title: formatQuestion(each) })),
+    .map(regionOrServerFailureQuestion)
+    .map((each) => ({ id: each.id, title: formatWhatIfQuestion(each) })),
 ];
 
 /** Adds a system's caveat to a table of failures. The table cannot find it for a story, whose scenario names no system. */
-const withSystemNote = (table: CaseTable, system: RealSystem | undefined): CaseTable => {
+const withSystemNote = (table: WhatIfTable, system: RealSystem | undefined): WhatIfTable => {
   const note = system && failureScopeOf(table.question) && systemNotesOf(system).inFailures;
   return note ? { ...table, notes: [...new Set([...(table.notes ?? []), note])] } : table;
 };
@@ -151,8 +151,8 @@ export const whatIfCommand = defineCommand(async (args, { progress, write, write
   if (loaded.kind === 'problem') throw new UsageError(loaded.sentence);
   const { protocol } = loaded;
   const scenario = applyChanges(loaded, values, writeError);
-  const tables = await loadTables(protocol);
-  const question = chooseQuestion(questionOf(scenario) ?? DEFAULT_QUESTION, values);
+  const tables = await loadWhatIfTables(protocol);
+  const question = chooseQuestion(whatIfQuestionOf(scenario) ?? DEFAULT_WHAT_IF_QUESTION, values);
   const { id, role, sequel } = question;
   if (!supportedFollowUpsOf(protocol).includes(sequel))
     throw new UsageError(
@@ -165,7 +165,7 @@ export const whatIfCommand = defineCommand(async (args, { progress, write, write
     checkSettings(values.set),
   );
   const setup = {
-    ...changePlacedSetup(protocol, setupOf(scenario), { nodes, parameters }),
+    ...changeSetupWithRegions(protocol, scenarioWithoutActions(scenario), { nodes, parameters }),
     rulesOff: [...new Set([...(scenario.rulesOff ?? []), ...parseList(values.rulesOff)])],
   };
   await refuseIdleChanges(protocol, { ...scenario, rulesOff: setup.rulesOff }, values);
@@ -177,20 +177,20 @@ export const whatIfCommand = defineCommand(async (args, { progress, write, write
   // The question may replace a setting, and a wrong value should not pass unnoticed.
   if (id !== undefined) checkScenario(protocol, setup);
   const keepsSize = values.servers !== undefined && failureScopeOf(question);
-  const filled = await fillTable(
+  const filled = await fillWhatIfTable(
     protocol,
-    tableRequestOf(
+    whatIfTableRequestOf(
       protocol,
-      keepsSize ? placedSetupOf(protocol, setup, true) : setup,
+      keepsSize ? failureTableSetupOf(protocol, setup, true) : setup,
       question,
       tables,
     ),
     (partial) => {
-      if (role !== null && findRole(partial.roles, role) === undefined)
+      if (role !== null && findRoleByName(partial.roles, role) === undefined)
         throw new UsageError(
           `No server has the role "${role}" here. Choose ${formatAlternatives(partial.roles.map((each) => `"${each}"`))}.`,
         );
-      const cells = cellsOf(partial);
+      const cells = whatIfCellsOf(partial);
       progress?.(
         () =>
           `${cells.filter(({ results }) => results.length > 0).length} of ${cells.length} cases`,

@@ -62,8 +62,8 @@ const readSource = async (source: FigurePart['source']): Promise<Omit<FigureRun,
   const resolved = await resolveLink(decodeLink(link), loadProtocol);
   if (resolved.kind === 'scenario') {
     if (!/[?&](?:system|try)=/i.test(link)) return resolved;
-    const { loadNamedSetup } = await import('../../narration/setup.ts');
-    const named = await loadNamedSetup(resolved.protocol, link);
+    const { loadExperimentOrRealSystemSetup } = await import('../../narration/setup.ts');
+    const named = await loadExperimentOrRealSystemSetup(resolved.protocol, link);
     if (typeof named === 'string') return { ...resolved, unknownSetup: named };
     return { ...resolved, scenario: (named ?? resolved).scenario };
   }

@@ -1,4 +1,4 @@
-import { outcomesOf } from '../../narration/index.ts';
+import { narratedOutcomesOf } from '../../narration/index.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -20,7 +20,7 @@ export const figureStops = (
     const run = Run.start(protocol, played);
     run.advanceTo(NARRATED_MICROS);
     // Released chapters number the stops without the arrivals.
-    captions = outcomesOf(run).filter(({ arrival, isRoutine }) => !isRoutine && !arrival);
+    captions = narratedOutcomesOf(run).filter(({ arrival, isRoutine }) => !isRoutine && !arrival);
   }
   const all = stopsOf(captions).map(({ atMicros, points, text }) => ({ atMicros, points, text }));
   if (

@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { listFailures, prepareFailureTrials, testFailure } from '../../narration/failures.ts';
-import { loadCaptions } from '../../narration/index.ts';
+import {
+  listFailureCases,
+  prepareFailureTrials,
+  runFailureTrials,
+} from '../../narration/failures.ts';
+import { loadBasicNarrator } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { Run } from '../../sim/run/run.ts';
 import { roundTripMicros } from '../../sim/scenario/world-regions.ts';
@@ -233,12 +237,12 @@ describe.each(Object.keys(PREDICTIONS))('the table of failures of %s', (id) => {
     );
     const trialSetup = prepareFailureTrials(
       protocol,
-      (await loadCaptions(protocol)).phases,
+      (await loadBasicNarrator(protocol)).phases,
       scenario,
     );
     const disagreements = [];
-    for (const failure of listFailures(trialSetup.setup, seed % 3 === 0 ? 'server' : 'region'))
-      for (const { client, harms, service } of testFailure(trialSetup, failure).cells) {
+    for (const failure of listFailureCases(trialSetup.setup, seed % 3 === 0 ? 'server' : 'region'))
+      for (const { client, harms, service } of runFailureTrials(trialSetup, failure).cells) {
         const isInside = (each) => failure.clients.includes(each);
         const isCutOff = failure.kind === 'cut-off';
         const side = servers.filter((each) => failure.servers.includes(each) === isInside(client));

@@ -1,9 +1,9 @@
-import { currentLeader, descriptionOf } from '../../narration/cluster.ts';
+import { currentLeader, nodeDescriptionOf } from '../../narration/cluster.ts';
 import {
   freePlayStartMicrosOf,
-  placementOf,
-  placeScenario,
-  setParameters,
+  parametersChange,
+  regionPlacementOf,
+  scenarioForRegionPlacement,
 } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
@@ -29,7 +29,7 @@ const STEADY_DISK = { diskMicros: [600, 600] } as const;
 
 const listRoles = (run: Run): BuiltDesign['roles'] => {
   const roles = serverIds(run.scenario).map(
-    (id) => [id, descriptionOf(run.protocol, run.world.node(id).state).role] as const,
+    (id) => [id, nodeDescriptionOf(run.protocol, run.world.node(id).state).role] as const,
   );
   return new Set(roles.map(([, role]) => role)).size > 1 ? Object.fromEntries(roles) : {};
 };
@@ -50,11 +50,11 @@ export const buildDesign = (
     DESIGN_OPTIONS[design.protocol].roles === 'leader'
       ? (design.servers.find((region) => region === design.leader) ?? design.servers[0])
       : undefined;
-  const base = { ...usual, ...setParameters(protocol, usual, modes), ...STEADY_DISK };
-  const scenario = placeScenario(protocol, base, placement, wanted);
+  const base = { ...usual, ...parametersChange(protocol, usual, modes), ...STEADY_DISK };
+  const scenario = scenarioForRegionPlacement(protocol, base, placement, wanted);
   const run = Run.start(protocol, scenario, { monitors: false });
   run.advanceTo(freePlayStartMicrosOf(protocol, scenario));
-  const placed = placementOf(scenario);
+  const placed = regionPlacementOf(scenario);
   const servers = serverIds(scenario).flatMap((id) => placed[id] ?? []);
   return {
     design: { protocol: design.protocol, modes, servers, ...(wanted && { leader: wanted }) },

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findClaimMicros, trialOfFailure } from '../../narration/what-if.ts';
+import { exampleTrialOfFailure, findTimeThatShowsClaim } from '../../narration/what-if.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { Run } from '../../sim/run/run.ts';
 import { roundTripMicros, WORLD_REGIONS } from '../../sim/scenario/world-regions.ts';
@@ -151,10 +151,10 @@ it('accepts a time that equals its limit, and ends a slower one on its route', a
 it('shows a stale read without a slow link if it can, and stops at its reply', async () => {
   const protocol = await loadProtocol('zab');
   const { failure, witness } = await judge(designOf('zab', 'va va du'), FRESH);
-  const { scenario } = trialOfFailure(protocol, failure, witness);
+  const { scenario } = exampleTrialOfFailure(protocol, failure, witness);
   expect(scenario.script.map(({ intervention }) => intervention.client)).toEqual(['c1', 'c2']);
   const run = Run.start(protocol, scenario);
-  run.advanceTo(await findClaimMicros(protocol, scenario));
+  run.advanceTo(await findTimeThatShowsClaim(protocol, scenario));
   expect(run.nowMicros - run.operations[1].completedAtMicros).toBeLessThan(1_000);
 });
 

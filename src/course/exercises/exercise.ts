@@ -1,4 +1,4 @@
-import type { RequestWait } from '../../narration/waits.ts';
+import type { RequestWaitBreakdown } from '../../narration/waits.ts';
 import type { Figure } from '../../sim/protocol/figure.ts';
 import { parseNumbers } from './notation.ts';
 
@@ -39,7 +39,7 @@ export interface ExerciseField {
   /** The run from which the answer was computed, unless it follows from a definition. */
   readonly proof?: AnswerProof;
   /** A wait that is drawn with the answer. */
-  readonly wait?: RequestWait;
+  readonly wait?: RequestWaitBreakdown;
   /** Set if the numbers are choices in a run, which decides whether they are right. `answer` is then one example. */
   readonly task?: {
     readonly findProblem: (chosen: readonly number[]) => string | null;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { setUpExperiment } from '../../narration/experiments/set-up.ts';
-import { loadExperiments, parseActions } from '../../narration/setup.ts';
+import { loadExperiments, parseStoryActions } from '../../narration/setup.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -17,7 +17,7 @@ const play = async (protocolId, experimentId, parameters = {}, ...actions) => {
   const run = setUpExperiment(protocol, { ...experiment, parameters });
   run.advanceTo(run.nowMicros + seconds(0.5));
   for (const action of [...(experiment.turns ?? []).map((turn) => turn.action), ...actions]) {
-    for (const each of parseActions(run, action)) run.intervene(each);
+    for (const each of parseStoryActions(run, action)) run.intervene(each);
     do run.advanceTo(run.nowMicros + seconds(2));
     while (run.operations.some(({ outcome }) => outcome === 'open'));
   }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseActions } from '../../narration/setup.ts';
+import { parseStoryActions } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { milliseconds, seconds } from '../../sim/data/time.ts';
@@ -12,7 +12,7 @@ const play = async (id: string, actions: Record<number, string>): Promise<Run> =
   const run = Run.start(protocol, freePlayOf(protocol).scenario);
   for (const [millis, text] of Object.entries(actions)) {
     run.advanceTo(milliseconds(Number(millis)));
-    for (const action of parseActions(run, text)) run.intervene(action);
+    for (const action of parseStoryActions(run, text)) run.intervene(action);
   }
   return run;
 };

@@ -1,20 +1,20 @@
 import { formatCount, formatList } from '../../kit/presentation/words.ts';
-import { holdingsOf } from '../../narration/cluster.ts';
+import { storedCopiesOf } from '../../narration/cluster.ts';
 import type { NarrationStop, Narrator } from '../../narration/index.ts';
-import { gravityOf, harmOf } from '../../narration/results.ts';
+import { harmOfClaim, harmSeverityOf } from '../../narration/results.ts';
 import {
-  canChange,
   changeSetup,
-  differencesOf,
-  readActions,
-  resolve,
+  describedSettingsOf,
+  isSetupChangeValid,
+  readReplayableActions,
+  replayActionsByRole,
   type ScenarioChanges,
-  settingsOf,
-  setupOf,
-  sizesOf,
-  variantsOf,
+  scenarioWithoutActions,
+  settingDifferencesOf,
+  setupVariantsOf,
+  validClusterSizesOf,
 } from '../../narration/setup.ts';
-import { quoteEnding } from '../../narration/text.ts';
+import { summariseRunByEnding } from '../../narration/text.ts';
 import { freePlayOf, isFreePlay } from '../../protocols/free-play.ts';
 import { keysOf } from '../../sim/clients/operation.ts';
 import { type Micros, seconds } from '../../sim/data/time.ts';
@@ -58,7 +58,7 @@ const isSharded = (run: Run | null): boolean => {
   if (run === null) return false;
   const keys = run.operations.flatMap(({ operation }) => keysOf(operation));
   return serverIds(run.scenario).some((id) => {
-    const { ownsKey } = holdingsOf(run.protocol, run.world.node(id).state);
+    const { ownsKey } = storedCopiesOf(run.protocol, run.world.node(id).state);
     return keys.some((key) => ownsKey?.(key) === false);
   });
 };
@@ -70,7 +70,7 @@ const largerClustersOf = (protocol: Protocol, scenario: Scenario) => {
   );
   return (
     hasFaultyServer && !isSharded(playActions(protocol, scenario))
-      ? sizesOf(protocol, scenario)
+      ? validClusterSizesOf(protocol, scenario)
       : []
   )
     .filter((nodes) => nodes > scenario.nodes && nodes <= scenario.nodes + MAX_ADDED_SERVERS)
@@ -102,7 +102,10 @@ const spaceRequests = (scenario: Scenario): Scenario | null => {
 };
 
 const gravityOfEnding = (stop: NarrationStop | undefined): number =>
-  Math.max(0, ...(stop?.ending?.allClaims ?? []).map((claim) => gravityOf(harmOf(claim))));
+  Math.max(
+    0,
+    ...(stop?.ending?.allClaims ?? []).map((claim) => harmSeverityOf(harmOfClaim(claim))),
+  );
 
 /** Lists the settings that differ from their defaults, then all such parameters together, then larger clusters and the other modes. */
 const candidatesOf = (protocol: Protocol, scenario: Scenario): readonly Candidate[] => {
@@ -113,7 +116,7 @@ const candidatesOf = (protocol: Protocol, scenario: Scenario): readonly Candidat
     ({ ...defaultLinkSettings, ...network }).latencyMicros[1];
   // A latency near the usual one only decides races.
   const isSlow = slowestOf(scenario) > 2 * slowestOf(usual);
-  const settings = differencesOf(protocol, scenario, usual).filter(
+  const settings = settingDifferencesOf(protocol, scenario, usual).filter(
     ({ id, kind }) =>
       kind === 'parameter' ||
       kind === 'size' ||
@@ -136,14 +139,16 @@ const candidatesOf = (protocol: Protocol, scenario: Scenario): readonly Candidat
     ),
     ...Object.entries<ParameterValue>(usual.parameters ?? {}).filter(([name]) => isChanged(name)),
   ]);
-  const own = new Map(settingsOf(protocol, scenario).map(({ id, phrase }) => [id, phrase]));
+  const own = new Map(
+    describedSettingsOf(protocol, scenario).map(({ id, phrase }) => [id, phrase]),
+  );
   return [
     ...settings.map((each) => restoring([each], each.revert)),
     ...(changed.length > 1 ? [restoring(changed, { parameters })] : []),
     // The remedy for a rule that is off is the rule, and for a change the original.
     ...(scenario.rulesOff?.length || scenario.changes
       ? []
-      : [...largerClustersOf(protocol, scenario), ...variantsOf(protocol, scenario)]
+      : [...largerClustersOf(protocol, scenario), ...setupVariantsOf(protocol, scenario)]
     ).map(
       ({ changes, id, phrase }): Candidate => ({
         kind: 'mode',
@@ -153,12 +158,14 @@ const candidatesOf = (protocol: Protocol, scenario: Scenario): readonly Candidat
         changes,
       }),
     ),
-  ].filter(({ changes }) => canChange(protocol, scenario, changes));
+  ].filter(({ changes }) => isSetupChangeValid(protocol, scenario, changes));
 };
 
 /** Lists the ways to change two modes together, as fresh reads may need both a write quorum and a read quorum. */
 const pairsOf = (protocol: Protocol, scenario: Scenario): readonly Candidate[] => {
-  const own = new Map(settingsOf(protocol, scenario).map(({ id, phrase }) => [id, phrase]));
+  const own = new Map(
+    describedSettingsOf(protocol, scenario).map(({ id, phrase }) => [id, phrase]),
+  );
   // Fewer copies would avoid a conflict only by giving up replication.
   const lowersNumber = ({ changes }: Candidate): boolean => {
     const changed = parametersOf(protocol, { ...scenario, ...changes });
@@ -166,8 +173,8 @@ const pairsOf = (protocol: Protocol, scenario: Scenario): readonly Candidate[] =
       ([name, value]) => typeof value === 'number' && Number(changed[name]) < value,
     );
   };
-  const pairs = variantsOf(protocol, scenario).flatMap((first) =>
-    variantsOf(protocol, changeSetup(protocol, scenario, first.changes))
+  const pairs = setupVariantsOf(protocol, scenario).flatMap((first) =>
+    setupVariantsOf(protocol, changeSetup(protocol, scenario, first.changes))
       .filter(({ id }) => id > first.id)
       .map(
         (second): Candidate => ({
@@ -185,12 +192,12 @@ const pairsOf = (protocol: Protocol, scenario: Scenario): readonly Candidate[] =
 /** Returns a function that takes a scenario's actions at the same phases and roles of another setup, if all have a counterpart. */
 const createCarrier = (protocol: Protocol, scenario: Scenario) => {
   const run = scenario.script.length > MAX_CARRIED_STEPS ? null : playActions(protocol, scenario);
-  const actions = run && readActions(run);
+  const actions = run && readReplayableActions(run);
   return (changes: ScenarioChanges): Scenario | null => {
     if (actions === null) return null;
-    const setup = changeSetup(protocol, setupOf(scenario), changes);
+    const setup = changeSetup(protocol, scenarioWithoutActions(scenario), changes);
     try {
-      const { gaps, run: carried } = resolve(
+      const { gaps, run: carried } = replayActionsByRole(
         protocol,
         { ...setup, untilMicros: freePlayOf(protocol).scenario.untilMicros },
         actions,
@@ -246,12 +253,12 @@ export const findAlternatives = (
   // Waiting is a fair price for a property that would be violated.
   const gravest = Math.max(
     gravityOfEnding(needsAll ? original : findEndingOf(protocol, narrator, full)),
-    gravityOf(result.kind === 'violation' ? 'blocked' : null),
+    harmSeverityOf(result.kind === 'violation' ? 'blocked' : null),
   );
   const endsWorse = (each: Scenario | null | undefined): boolean =>
     gravityOfEnding(each ? findEndingOf(protocol, narrator, each) : undefined) > gravest;
   const quoteOther = (ending: NarrationStop | undefined): string | null =>
-    ending && original ? quoteEnding(ending, [original], 1) : null;
+    ending && original ? summariseRunByEnding(ending, [original], 1) : null;
   const isSafe = createGuaranteeTest(protocol, tables, scenario, result, original);
   const found: AlternativeSetup[] = [];
   const spaced = original && spaceRequests(scenario);

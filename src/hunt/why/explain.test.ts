@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { blockedRequests } from '../../check/metrics/blocked-requests.ts';
-import { endingOf } from '../../narration/index.ts';
+import { endingOfLastAction } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { scenarioOf, storyRun } from '../../protocols/testing/scenario-runs.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -166,7 +166,7 @@ const whyItEnds = async (id: string, story: string) => {
   const [first] = listResults(run, {
     violations: [],
     blocked: blockedRequests(run),
-    ending: await endingOf(run),
+    ending: await endingOfLastAction(run),
   });
   return explain(protocol, { scenario, result: first!.result, nowMicros });
 };
@@ -286,7 +286,11 @@ it('opens on the headline’s stale read, and not on an anomaly that the protoco
     '# (ends 3 s)\nwith free-play, nodes 3\n1 s isolate n3\n1.4 s c2 add likes 3 to n3\n2 s c1 get likes to n1';
   const run = storyRun(await loadProtocol('crdt'), story);
   const violations = [{ id: 'no-lost-writes', title: 'Durability', isExpected: true }];
-  const [first] = listResults(run, { violations, blocked: [], ending: await endingOf(run) });
+  const [first] = listResults(run, {
+    violations,
+    blocked: [],
+    ending: await endingOfLastAction(run),
+  });
   expect(first.result).toEqual({ kind: 'ending', id: 'damage:c1#1' });
 });
 
@@ -295,7 +299,11 @@ it('opens on the headline’s stale read, and then lists the violation that led 
     '# (ends 5 s)\nwith free-play, nodes 3\n1 s isolate n3\n1.2 s c1 put x=1 to n1\n2 s c2 get x to n3';
   const run = storyRun(await loadProtocol('send-to-all'), story);
   const violations = [{ id: 'send-to-all/agreement', title: 'Agreement', isExpected: true }];
-  const results = listResults(run, { violations, blocked: [], ending: await endingOf(run) });
+  const results = listResults(run, {
+    violations,
+    blocked: [],
+    ending: await endingOfLastAction(run),
+  });
   expect(results.slice(0, 2).map(({ result }) => result.id)).toEqual([
     'damage:c2#1',
     'send-to-all/agreement',

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { blockedRequests } from '../../check/metrics/blocked-requests.ts';
-import { endingOf, loadNarrator } from '../../narration/index.ts';
+import { endingOfLastAction, loadNarrator } from '../../narration/index.ts';
 import {
+  applyPresetPlacement,
   changeSetup,
-  mainModesOf,
-  placeReady,
-  placeScenario,
-  setManualTimeouts,
-  THREE_REGIONS,
-  variantsOf,
+  mainModeParametersOf,
+  manualTimeoutsChange,
+  scenarioForRegionPlacement,
+  setupVariantsOf,
+  THREE_REGION_PLACEMENT,
 } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
@@ -27,17 +27,21 @@ import { judgeEnding, runTrial } from './trial.ts';
 /** Lists free play in each main mode, with three servers and on three regions, with both kinds of timeout. */
 const listSetups = (protocol: Protocol): readonly Scenario[] => {
   const { scenario } = freePlayOf(protocol);
-  const modes = variantsOf(protocol, scenario).filter(({ id }) =>
-    mainModesOf(protocol).some(({ name }) => name === id),
+  const modes = setupVariantsOf(protocol, scenario).filter(({ id }) =>
+    mainModeParametersOf(protocol).some(({ name }) => name === id),
   );
   return [
     scenario,
     changeSetup(protocol, scenario, { nodes: 3 }),
-    placeScenario(protocol, scenario, placeReady(THREE_REGIONS, scenario.nodes)),
+    scenarioForRegionPlacement(
+      protocol,
+      scenario,
+      applyPresetPlacement(THREE_REGION_PLACEMENT, scenario.nodes),
+    ),
     ...modes.map(({ changes }) => changeSetup(protocol, scenario, changes)),
   ].flatMap((setup) => [
     setup,
-    changeSetup(protocol, setup, setManualTimeouts(protocol, setup, true)),
+    changeSetup(protocol, setup, manualTimeoutsChange(protocol, setup, true)),
   ]);
 };
 
@@ -87,7 +91,7 @@ it.each(['raft', 'multi-paxos', 'viewstamped-replication', 'primary-backup', 'dy
       const sources = {
         violations: [],
         blocked: blockedRequests(run),
-        ending: await endingOf(run),
+        ending: await endingOfLastAction(run),
       };
       const result = listResults(run, sources)[0]?.result;
       if (result === undefined) continue;
@@ -123,7 +127,7 @@ it('keeps a later election too, and so names the crash of the second leader', as
     0.7 s crash n2
     0.8 s c1 put x=1 to n2`,
   );
-  const run = Run.start(raft, { ...scenario, ...setManualTimeouts(raft, scenario, true) });
+  const run = Run.start(raft, { ...scenario, ...manualTimeoutsChange(raft, scenario, true) });
   run.advanceTo(seconds(6));
   const sets = await listCauses(run, { kind: 'blocked', id: 'c1#1' }, 30);
   expect(sets).toEqual([['crash n2']]);

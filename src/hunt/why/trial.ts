@@ -1,6 +1,10 @@
 import { isBlocked } from '../../check/metrics/blocked-requests.ts';
 import { RunObserver } from '../../check/run/run-observer.ts';
-import { haltAfter, type NarrationStop, type Narrator } from '../../narration/index.ts';
+import {
+  describeErrorAfterEnding,
+  type NarrationStop,
+  type Narrator,
+} from '../../narration/index.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
@@ -208,7 +212,10 @@ export const judgeEnding = (
   return {
     ...trial,
     occurrence: isFound ? { atMicros: ending.atMicros, lostWrites: [], signature } : null,
-    error: isFound || !isUserProtocol(protocol) ? undefined : (trial.error ?? haltAfter(ending)),
+    error:
+      isFound || !isUserProtocol(protocol)
+        ? undefined
+        : (trial.error ?? describeErrorAfterEnding(ending)),
     events: trial.events + ENDING_EVENTS,
   };
 };

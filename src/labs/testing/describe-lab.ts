@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { labelProblems } from '../../narration/cluster/violation-labels.testing.ts';
+import { listViolationLabelProblems } from '../../narration/cluster/violation-labels.testing.ts';
 import { Run } from '../../sim/run/run.ts';
 import { isSoak } from '../../sim/testing/soak.ts';
 import { STARTER_SHARE } from '../grading/points.ts';
@@ -37,7 +37,7 @@ const expectLabels = async (lab: string, source: string, { checks }: Grade): Pro
     const run = Run.start(protocol, failure.scenario);
     run.advanceTo(failure.atMicros);
     expect(run.broken.map(({ monitor }) => monitor.id)).toContain(failure.property);
-    expect(labelProblems(run)).toEqual([]);
+    expect(listViolationLabelProblems(run)).toEqual([]);
   }
 };
 

@@ -8,18 +8,18 @@ import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { describeIgnoring } from '../../sim/protocol/step-words.ts';
 import type { EventRecord, InterventionRecord, MessageInFlight } from '../../sim/run/record.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
-import { withoutRoutine } from '../cluster/routine-messages.ts';
-import { describeChanges, listSends } from '../messages/reaction.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
+import { withoutRoutineMessages } from '../cluster/routine-messages.ts';
+import { describeServerStateChanges, listSentMessageLabels } from '../messages/reaction.ts';
 import type { OutcomeKind } from '../model/outcome.ts';
-import { HEADLINE_CHARACTERS, type NarrationStop } from '../model/stop.ts';
-import { lossText, narration } from '../text/events.ts';
+import { MAX_HEADLINE_CHARACTERS, type NarrationStop } from '../model/stop.ts';
+import { describeMessageLoss, eventNarrationOf } from '../text/events.ts';
 import { nameMessage } from '../text/message-name.ts';
 import { timerName } from '../waits/timer-names.ts';
-import { lossesIn } from './messages-shown.ts';
+import { messagesLostInEvent } from './messages-shown.ts';
 
 /** Everything that one move in By hand mode, such as delivering a message, has done. */
-export interface MoveFacts {
+export interface ByHandMoveEffects {
   readonly protocol: Protocol;
   /** The actions that make up the move. `records` are the events that those actions set off. */
   readonly actions: readonly InterventionRecord[];
@@ -67,8 +67,8 @@ const listPredicates = (protocol: Protocol, own: readonly EventRecord[]): readon
   );
   if (notes.length > 0) return [...new Set(notes)];
   const [before, after] = [own[0]?.before, own.at(-1)?.after];
-  const changes = before && after ? describeChanges(protocol, before, after) : [];
-  const [sent] = own.flatMap((record) => listSends(protocol, record));
+  const changes = before && after ? describeServerStateChanges(protocol, before, after) : [];
+  const [sent] = own.flatMap((record) => listSentMessageLabels(protocol, record));
   const ignoring = own[0] && describeIgnoring(protocol, own[0]);
   return [ignoring, formatList(changes), sent && `sends ${sent}`].flatMap((each) => each || []);
 };
@@ -79,7 +79,7 @@ const listPredicates = (protocol: Protocol, own: readonly EventRecord[]): readon
  */
 const listCounts = (protocol: Protocol, own: readonly EventRecord[]): readonly string[] => {
   const [before = [], after = []] = [own[0]?.before, own.at(-1)?.after].map((state) =>
-    state ? descriptionOf(protocol, state).quorums : [],
+    state ? nodeDescriptionOf(protocol, state).quorums : [],
   );
   const grown = after.find(
     ({ have, label, needed, note, quorum }) =>
@@ -98,7 +98,10 @@ const listCounts = (protocol: Protocol, own: readonly EventRecord[]): readonly s
  * Returns sentences about what each node has done, in the order of their first events. `subject` is the node that the
  * previous sentence named, which can be called “It”.
  */
-const describeNodes = ({ protocol, records }: MoveFacts, subject?: NodeId): readonly string[] => {
+const describeNodes = (
+  { protocol, records }: ByHandMoveEffects,
+  subject?: NodeId,
+): readonly string[] => {
   const nodes = [
     ...new Set(records.flatMap(({ kind, node }) => (kind !== 'operation' && node) || [])),
   ];
@@ -106,7 +109,7 @@ const describeNodes = ({ protocol, records }: MoveFacts, subject?: NodeId): read
     const own = records.filter((each) => each.node === node && each.kind !== 'operation');
     const predicates = isServerId(node)
       ? [...listPredicates(protocol, own).slice(0, MAX_NOTES), ...listCounts(protocol, own)]
-      : own.flatMap((record) => narration(protocol, record)?.text ?? []).slice(-1);
+      : own.flatMap((record) => eventNarrationOf(protocol, record)?.text ?? []).slice(-1);
     return predicates.map((predicate, index) =>
       toSentence(
         `${index > 0 || (node === subject && node === nodes[0]) ? 'It' : node} ${predicate}`,
@@ -116,10 +119,11 @@ const describeNodes = ({ protocol, records }: MoveFacts, subject?: NodeId): read
 };
 
 /** Describes the messages that the network has lost, apart from those that the user has dropped. */
-const describeLosses = ({ actions, protocol, records }: MoveFacts): readonly string[] => {
-  const losses = withoutRoutine(protocol, [...actions, ...records].flatMap(lossesIn)).filter(
-    ({ lossReason }) => lossReason !== 'dropped',
-  );
+const describeLosses = ({ actions, protocol, records }: ByHandMoveEffects): readonly string[] => {
+  const losses = withoutRoutineMessages(
+    protocol,
+    [...actions, ...records].flatMap(messagesLostInEvent),
+  ).filter(({ lossReason }) => lossReason !== 'dropped');
   const [first] = losses;
   if (!first?.lossReason) return [];
   const isAlike = losses.every(
@@ -128,11 +132,13 @@ const describeLosses = ({ actions, protocol, records }: MoveFacts): readonly str
   );
   const receivers = formatServers([...new Set(losses.map(({ to }) => to))]);
   return isAlike
-    ? [`${quote(protocol, first)} never reaches ${receivers}: ${lossText(first.lossReason)}.`]
+    ? [
+        `${quote(protocol, first)} never reaches ${receivers}: ${describeMessageLoss(first.lossReason)}.`,
+      ]
     : [`${losses.length} messages to ${receivers} are lost.`];
 };
 
-const describeHold = (facts: MoveFacts, holdsClients: boolean): string => {
+const describeHold = (facts: ByHandMoveEffects, holdsClients: boolean): string => {
   const { hasTimers, waitingCount, wasByHand } = facts;
   if (wasByHand)
     return holdsClients
@@ -144,7 +150,7 @@ const describeHold = (facts: MoveFacts, holdsClients: boolean): string => {
 };
 
 const describeCrash = (
-  { actions, protocol }: MoveFacts,
+  { actions, protocol }: ByHandMoveEffects,
   dropped: readonly MessageInFlight[],
 ): string => {
   const crashed = actions.flatMap(({ entry: { intervention: each } }) =>
@@ -158,21 +164,22 @@ const describeCrash = (
   return `${formatServers(crashed, 'crashes', 'crash')}. ${what} dropped too. In a real network, ${second ? 'they' : 'it'} could still arrive: a crash does not recall what was sent.`;
 };
 
-const describeDeliveries = (facts: MoveFacts): readonly string[] => {
+const describeDeliveries = (facts: ByHandMoveEffects): readonly string[] => {
   const { outcomes, protocol, records, refusals } = facts;
   const count = records.filter(({ kind }) => kind === 'deliver').length;
   const results = RESULTS.flatMap(
     (kind) => outcomes.findLast((each) => each.kind === kind && !each.isRoutine)?.text ?? [],
   );
-  const last = records.findLast((record) => narration(protocol, record) && record.node);
-  const step = refusals ?? (last && toSentence(`${last.node} ${narration(protocol, last)?.text}`));
+  const last = records.findLast((record) => eventNarrationOf(protocol, record) && record.node);
+  const step =
+    refusals ?? (last && toSentence(`${last.node} ${eventNarrationOf(protocol, last)?.text}`));
   return [
     `${formatCount(count, 'message arrives', 'messages arrive')}.`,
     ...(results.length > 0 || !step ? results : [step]),
   ];
 };
 
-const describeTimers = (facts: MoveFacts): readonly string[] => {
+const describeTimers = (facts: ByHandMoveEffects): readonly string[] => {
   const fired = facts.records.flatMap((each) =>
     each.kind === 'timer' && !each.isInput && each.node
       ? { node: each.node, timer: each.timer }
@@ -190,12 +197,14 @@ const describeTimers = (facts: MoveFacts): readonly string[] => {
  * Returns the sentences about a move. The first names the move itself. The others are in order of importance, so that a
  * caption can omit the last ones.
  */
-const listSentences = (facts: MoveFacts, actionText: string): readonly string[] => {
+const listSentences = (facts: ByHandMoveEffects, actionText: string): readonly string[] => {
   const { actions, protocol, records } = facts;
   const { entry, skipped, touched } =
     actions.find((each) => each.entry.intervention.kind === 'kill') ?? actions[0] ?? {};
   const action = skipped === undefined ? entry?.intervention : undefined;
-  const dropped = actions.flatMap(lossesIn).filter(({ lossReason }) => lossReason === 'dropped');
+  const dropped = actions
+    .flatMap(messagesLostInEvent)
+    .filter(({ lossReason }) => lossReason === 'dropped');
   switch (action?.kind) {
     case 'hold':
       return [describeHold(facts, action.clients === true)];
@@ -231,13 +240,13 @@ const listSentences = (facts: MoveFacts, actionText: string): readonly string[] 
  * Returns the caption for a move in By hand mode and what it has set off, without predicting anything. `actionText` is
  * the usual caption of the move's actions.
  */
-export const describeMove = (facts: MoveFacts, actionText: string): string => {
+export const describeByHandMove = (facts: ByHandMoveEffects, actionText: string): string => {
   const [opening = '', ...others] = [...listSentences(facts, actionText), ...describeLosses(facts)];
   const told = [opening];
   const ending = facts.harm ?? '';
   for (const sentence of new Set(others)) {
     const isFirstNews = told.length === 1 && ending === '';
-    if (isFirstNews || [...told, sentence, ending].join(' ').length <= HEADLINE_CHARACTERS)
+    if (isFirstNews || [...told, sentence, ending].join(' ').length <= MAX_HEADLINE_CHARACTERS)
       told.push(sentence);
   }
   return [...told, ending].join(' ').trimEnd();

@@ -2,11 +2,11 @@ import { findStandstill } from '../../sim/run/by-hand.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { InterventionKind } from '../../sim/scenario/intervention.ts';
-import { withoutRoutine } from '../cluster/routine-messages.ts';
-import { listWaiting } from './waiting.ts';
+import { withoutRoutineMessages } from '../cluster/routine-messages.ts';
+import { listWaitingMessages } from './waiting.ts';
 
 /** A message that the stage shows in By hand mode. A `delivered` message arrived in the last move. */
-export interface MessageShown {
+export interface ByHandMessage {
   readonly message: MessageInFlight;
   /** The protocol's label, such as `vote denied`. */
   readonly label: string;
@@ -30,7 +30,7 @@ const NEW_PARTS: readonly InterventionKind[] = [
 const MAX_LOSSES = 8;
 
 /** Returns the messages that an event destroys or loses. */
-export const lossesIn = (record: EventRecord): readonly MessageInFlight[] => {
+export const messagesLostInEvent = (record: EventRecord): readonly MessageInFlight[] => {
   if (record.kind === 'lost') return [{ ...record.message, lossReason: record.reason }];
   return record.kind === 'intervention' ? record.destroyed : [];
 };
@@ -39,7 +39,7 @@ export const lossesIn = (record: EventRecord): readonly MessageInFlight[] => {
  * Lists the waiting messages, oldest first, then those that were lost recently, and then those that the last move
  * delivered.
  */
-export const listMessagesShown = (run: Run): readonly MessageShown[] => {
+export const listByHandMessages = (run: Run): readonly ByHandMessage[] => {
   const { eventCount, protocol, records } = run;
   const actions = run.interventions.filter(({ index }) => index < eventCount);
   const move = actions.find(({ atMicros }) => atMicros === actions.at(-1)?.atMicros);
@@ -49,27 +49,27 @@ export const listMessagesShown = (run: Run): readonly MessageShown[] => {
   // Show a message that was lost at a crashed server only for the last move. The crashed server already makes clear why
   // nothing reaches it.
   const losses = [...records.between(partEvent, eventCount)].flatMap((record) =>
-    lossesIn(record).filter(
+    messagesLostInEvent(record).filter(
       ({ lossReason }) => lossReason !== 'receiver-down' || record.index >= moveEvent,
     ),
   );
   // Routine messages are not shown as lost, unless the user dropped them. So even a heartbeat leaves a cross then.
-  const important = withoutRoutine(protocol, losses);
+  const important = withoutRoutineMessages(protocol, losses);
   const shownLosses = losses.filter(
     (each) => each.lossReason === 'dropped' || important.includes(each),
   );
   const show = (
     message: MessageInFlight,
-    state: MessageShown['state'],
+    state: ByHandMessage['state'],
     isAnswered = false,
-  ): MessageShown => ({
+  ): ByHandMessage => ({
     message,
     label: protocol.describeMessage(message.message).label,
     state,
     isAnswered,
   });
   return [
-    ...listWaiting(run).map(({ isAnswered, isStale, message }) =>
+    ...listWaitingMessages(run).map(({ isAnswered, isStale, message }) =>
       show(message, isStale ? 'stale' : 'waiting', isAnswered),
     ),
     ...shownLosses.slice(-MAX_LOSSES).map((message) => show(message, 'lost')),

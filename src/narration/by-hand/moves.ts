@@ -4,9 +4,9 @@ import { instantsOfMove } from '../../sim/run/by-hand.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
-import { withoutRoutine } from '../cluster/routine-messages.ts';
+import { withoutRoutineMessages } from '../cluster/routine-messages.ts';
 import { timerName } from '../waits/timer-names.ts';
-import { listWaiting, messagesByAge } from './waiting.ts';
+import { deliverableMessagesByAge, listWaitingMessages } from './waiting.ts';
 
 /** Something that the user can do in By hand mode, with the label of its button. */
 export interface ByHandMove {
@@ -24,7 +24,7 @@ const MAX_NAME_CHARACTERS = 14;
 const MAX_TIMERS_AT_ONCE = 9;
 
 /** Returns the action that delivers a message. */
-export const deliveryOf = (message: MessageInFlight): Intervention => ({
+export const deliveryActionOf = (message: MessageInFlight): Intervention => ({
   kind: 'deliverNow',
   message: messageIdOf(message),
 });
@@ -37,7 +37,7 @@ interface StoppedTimer extends ByHandMove {
 }
 
 /** Lists the timers of the running nodes, the first to be due first, as moves that fire them. */
-export const listTimers = ({ world }: Run): readonly StoppedTimer[] =>
+export const listTimerMoves = ({ world }: Run): readonly StoppedTimer[] =>
   world.nodeIds
     .map((id) => world.node(id))
     .filter(({ status }) => status === 'up')
@@ -55,7 +55,7 @@ export const listTimers = ({ world }: Run): readonly StoppedTimer[] =>
  * earlier message on the same link comes first.
  */
 const nextMessageOf = (run: Run): MessageInFlight | undefined => {
-  const waiting = listWaiting(run);
+  const waiting = listWaitingMessages(run);
   const next = (waiting.find(({ isStale }) => !isStale) ?? waiting[0])?.message;
   return run.protocol.guarantees.some(({ needsFifo }) => needsFifo)
     ? waiting.find(({ message: { from, to } }) => from === next?.from && to === next.to)?.message
@@ -63,15 +63,15 @@ const nextMessageOf = (run: Run): MessageInFlight | undefined => {
 };
 
 /** Returns the move of the main button: a delivery, or else a wait for the next timer. Null if nothing can happen. */
-export const nextMoveOf = (run: Run): ByHandMove | null => {
+export const nextByHandMoveOf = (run: Run): ByHandMove | null => {
   const message = nextMessageOf(run);
   if (message) {
     const { label } = run.protocol.describeMessage(message.message);
     const name =
       label.length > MAX_NAME_CHARACTERS ? label.split(/[ (]/)[0] : label.replaceAll(' ', '\u00a0');
-    return { label: `Deliver ${name} to\u00a0${message.to}`, action: deliveryOf(message) };
+    return { label: `Deliver ${name} to\u00a0${message.to}`, action: deliveryActionOf(message) };
   }
-  const timers = listTimers(run);
+  const timers = listTimerMoves(run);
   const [first] = timers;
   if (first === undefined) return null;
   return timers[MAX_TIMERS_AT_ONCE]?.firesAtMicros === first.firesAtMicros
@@ -85,9 +85,9 @@ const STOP_TIME: Intervention = { kind: 'hold', byHand: true };
  * Returns the actions that enter By hand mode. Routine messages in flight, such as heartbeats, are delivered. No new
  * ones follow, because timers do not fire.
  */
-export const stopTime = (run: Run): readonly Intervention[] => {
-  const messages = messagesByAge(run.world);
-  const important = withoutRoutine(run.protocol, messages);
+export const actionsToStopTime = (run: Run): readonly Intervention[] => {
+  const messages = deliverableMessagesByAge(run.world);
+  const important = withoutRoutineMessages(run.protocol, messages);
   const routine = messages.filter((each) => !important.includes(each));
   if (routine.length === 0) return [STOP_TIME];
   // Deliver the replies to those messages too, unless that would cause a step that the user may want to see.
@@ -97,7 +97,7 @@ export const stopTime = (run: Run): readonly Intervention[] => {
   world.recordTo(({ sent }) => caused.push(...sent));
   for (const action of whole) world.intervene(world.entryFor(action), []);
   for (const micros of instantsOfMove(world)) world.advanceTo(micros);
-  return withoutRoutine(run.protocol, caused).length === 0
+  return withoutRoutineMessages(run.protocol, caused).length === 0
     ? whole
-    : [STOP_TIME, ...routine.map(deliveryOf)];
+    : [STOP_TIME, ...routine.map(deliveryActionOf)];
 };

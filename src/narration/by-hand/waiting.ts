@@ -3,10 +3,10 @@ import type { WorldView } from '../../sim/protocol/world-view.ts';
 import { type EventRecord, type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { unlessRefused } from '../../sim/scenario/errors.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
 
 /** A message that is waiting for the user to deliver it in By hand mode. */
-export interface Waiting {
+export interface WaitingMessage {
   readonly message: MessageInFlight;
   /** True if the message belongs to an outdated epoch (term, view or ballot), or if its receiver would ignore it. */
   readonly isStale: boolean;
@@ -18,7 +18,7 @@ export interface Waiting {
 const MAX_TRIED = 40;
 
 /** Returns the messages in flight that will not be lost, oldest first. */
-export const messagesByAge = (world: WorldView): readonly MessageInFlight[] =>
+export const deliverableMessagesByAge = (world: WorldView): readonly MessageInFlight[] =>
   world
     .messages()
     .filter(({ diesAtMicros }) => diesAtMicros === null)
@@ -45,7 +45,7 @@ const isOutdated = (
     (each) => each.from === from && each.to === to && each.message.type === message.type,
   );
   return [
-    kind === 'server' ? descriptionOf(protocol, state).epoch : null,
+    kind === 'server' ? nodeDescriptionOf(protocol, state).epoch : null,
     ...successors.map((each) => protocol.describeMessage(each.message).epoch),
   ].some((other) => epoch !== null && other !== null && epoch < other);
 };
@@ -70,19 +70,19 @@ const createTrial = (run: Run): ((message: MessageInFlight) => EventRecord | und
 const changesNothing = ({ after, before, effects }: EventRecord): boolean =>
   after === before && effects.every(({ kind }) => kind === 'note');
 
-const cache = new WeakMap<EventRecord, readonly Waiting[]>();
+const cache = new WeakMap<EventRecord, readonly WaitingMessage[]>();
 
 /** Lists the messages that wait at a run's position, oldest first. */
-export const listWaiting = (run: Run): readonly Waiting[] => {
+export const listWaitingMessages = (run: Run): readonly WaitingMessage[] => {
   const last = run.records.at(run.eventCount - 1);
   const known = last && cache.get(last);
   if (known) return known;
-  const messages = messagesByAge(run.world);
+  const messages = deliverableMessagesByAge(run.world);
   const tryDelivery = messages.length > 0 ? createTrial(run) : () => undefined;
   // A refusal may change nothing, but does not count as ignored, because it is often the point of a textbook figure.
   const isRefusal = ({ message }: MessageInFlight): boolean =>
     run.protocol.describeMessage(message).family === 'refusal';
-  const waiting = messages.map((message, index): Waiting => {
+  const waiting = messages.map((message, index): WaitingMessage => {
     const step = index < MAX_TRIED ? tryDelivery(message) : undefined;
     const isIgnored = step !== undefined && changesNothing(step) && !isRefusal(message);
     return {

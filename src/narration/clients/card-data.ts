@@ -11,10 +11,10 @@ import {
   type OperationRecord,
   type OperationResult,
 } from '../../sim/clients/operation.ts';
-import { isQuery, requestLabel } from '../text/operations.ts';
+import { isLocalQuery, requestLabel } from '../text/operations.ts';
 
 /** The data of a request or a reply, as a client's card shows it. */
-export interface CardData {
+export interface ClientCardData {
   /** The key, or else a word for the request: `x`, `propose`. */
   readonly subject: string;
   /** One value, or several siblings. The list is empty while a read has no answer. */
@@ -22,7 +22,7 @@ export interface CardData {
 }
 
 /** The word that is shown for a key without a value. */
-export const NO_VALUE = 'empty';
+export const NO_VALUE_PLACEHOLDER = 'empty';
 
 /** Whether a request reads stored keys. */
 export const readsKeys = ({ kind }: Operation): boolean => isRead(kind) || kind === 'read(key)';
@@ -33,13 +33,13 @@ const subjectOf = (operation: Operation): string => {
   return operation.kind === 'propose' ? 'value' : keysOf(operation).join(', ');
 };
 
-const requestData = (operation: Operation): CardData => {
+const requestData = (operation: Operation): ClientCardData => {
   const subject = subjectOf(operation);
-  const showing = (value: string, about = subject): CardData => ({
+  const showing = (value: string, about = subject): ClientCardData => ({
     subject: about,
     values: [value],
   });
-  if (readsKeys(operation) || isQuery(operation)) return { subject, values: [] };
+  if (readsKeys(operation) || isLocalQuery(operation)) return { subject, values: [] };
   if (operation.kind === 'write(key+value)') return showing(operation.value, operation.key);
   if (isCustomOperation(operation)) {
     const given = argumentsOf(operation);
@@ -50,7 +50,7 @@ const requestData = (operation: Operation): CardData => {
     case 'propose':
       return showing(operation.value);
     case 'cas':
-      return showing(`${operation.expected ?? NO_VALUE} → ${operation.value}`);
+      return showing(`${operation.expected ?? NO_VALUE_PLACEHOLDER} → ${operation.value}`);
     case 'add':
       return showing(`${operation.amount < 0 ? '−' : '+'}${Math.abs(operation.amount)}`);
     case 'append':
@@ -60,7 +60,7 @@ const requestData = (operation: Operation): CardData => {
     case 'remove':
       return showing(`− ${operation.value}`);
     case 'delete':
-      return showing(NO_VALUE);
+      return showing(NO_VALUE_PLACEHOLDER);
     case 'deleteAt':
       return showing(`position ${operation.index}`);
     case 'sample':
@@ -76,11 +76,11 @@ const returnedValues = (result: OperationResult): readonly string[] => {
   if (collection === 'set') return [`{${elements.join(', ')}}`];
   if (collection === 'text')
     return [`“${elements.join(elements.every(({ length }) => length === 1) ? '' : ' ')}”`];
-  return elements.length > 1 ? elements : [value || NO_VALUE];
+  return elements.length > 1 ? elements : [value || NO_VALUE_PLACEHOLDER];
 };
 
 /** Returns the data in a request's reply if it has any, and otherwise in the request. */
-export const dataOf = ({ operation, result }: OperationRecord): CardData => {
+export const requestOrReplyDataOf = ({ operation, result }: OperationRecord): ClientCardData => {
   const asked = requestData(operation);
   if (result === null || result.kind === 'done' || result.kind === 'swapped') return asked;
   const values = returnedValues(result);
@@ -94,5 +94,5 @@ export const dataOf = ({ operation, result }: OperationRecord): CardData => {
 };
 
 /** Formats data on one line: `x: milk | cocoa`. */
-export const formatCardData = ({ subject, values }: CardData): string =>
+export const formatClientCardData = ({ subject, values }: ClientCardData): string =>
   [subject, values.join(' | ')].filter(Boolean).join(': ');

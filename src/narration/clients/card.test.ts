@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { listResult } from '../../sim/clients/returned-elements.ts';
 import { Run } from '../../sim/run/run.ts';
-import { loadedTags, loadNarrator } from '../index.ts';
-import { clientCardOf, formatCard } from './card.ts';
+import { loadedReplyTags, loadNarrator } from '../index.ts';
+import { clientCardOf, formatClientCard } from './card.ts';
 
 const put = (value: string, outcome = 'ok', kind = 'put') => ({
   operation: { kind, key: 'x', value },
@@ -33,7 +33,7 @@ it.each([
   ['x: “cat”, read', [get([...'cat'], 'text')]],
   ['x: “the cat”, read', [get(['the', 'cat'], 'text')]],
 ])('shows %s', (text, history) => {
-  expect(formatCard(clientCardOf(history, {})!)).toBe(text);
+  expect(formatClientCard(clientCardOf(history, {})!)).toBe(text);
 });
 
 it('does not mark work as done when it has only started', () => {
@@ -68,7 +68,7 @@ it.each([
 ])('shows the anomaly of %s on one card', async (address, id, text) => {
   const { operations, protocol } = await playStory(address);
   expect(
-    formatCard(
+    formatClientCard(
       clientCardOf(
         operations.filter(({ client }) => client === id),
         protocol,
@@ -85,6 +85,6 @@ it.each([
 ])('tags the misleading replies of %s, and no overwritten write', async (address, kinds) => {
   const run = await playStory(address);
   expect([
-    ...new Set([...loadedTags(run, run.operations).values()].map(({ kind }) => kind)),
+    ...new Set([...loadedReplyTags(run, run.operations).values()].map(({ kind }) => kind)),
   ]).toEqual(kinds);
 });

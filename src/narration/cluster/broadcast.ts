@@ -4,7 +4,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { WorldView } from '../../sim/protocol/world-view.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
-import { withoutRoutine } from './routine-messages.ts';
+import { withoutRoutineMessages } from './routine-messages.ts';
 
 /** Returns a server's messages that are on their way to other servers. */
 export const outgoingMessages = (world: WorldView, sender: NodeId): readonly MessageInFlight[] =>
@@ -20,9 +20,12 @@ export const receiversOf = (messages: readonly MessageInFlight[]): readonly Node
   inNodeOrder([...new Set(messages.map(({ to }) => to))]);
 
 /** Returns the name of the latest of some messages without its payload, preferring one that is not routine: `COMMIT`. */
-export const broadcastName = (protocol: Protocol, messages: readonly MessageInFlight[]): string => {
+export const latestMessageName = (
+  protocol: Protocol,
+  messages: readonly MessageInFlight[],
+): string => {
   const sorted = messages.toSorted((a, b) => b.sentAtMicros - a.sentAtMicros);
-  const latest = withoutRoutine(protocol, sorted)[0] ?? sorted[0];
+  const latest = withoutRoutineMessages(protocol, sorted)[0] ?? sorted[0];
   if (latest === undefined) return '';
   // A label may start with its group: `G1 AppendEntries`.
   const label = protocol.describeMessage(latest.message).label.replace(/^\p{Lu}[\d.]+:? /u, '');
@@ -32,7 +35,7 @@ export const broadcastName = (protocol: Protocol, messages: readonly MessageInFl
 };
 
 /** Returns the actions that drop a server's outgoing messages, except those to the servers in `reached`. */
-export const dropOutgoing = (
+export const dropOutgoingMessages = (
   world: WorldView,
   sender: NodeId,
   reached: readonly NodeId[],

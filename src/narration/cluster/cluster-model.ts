@@ -6,18 +6,18 @@ import type { EventRecord, NodeState } from '../../sim/run/record.ts';
 import { linkChangesInForce } from '../../sim/scenario/degradation.ts';
 import { type Intervention, isDestruction } from '../../sim/scenario/intervention.ts';
 import type { LinkChanges } from '../../sim/scenario/link-condition.ts';
-import { statusAfter } from './node-status.ts';
+import { nodeStatusAfterEvent } from './node-status.ts';
 import { connectedComponents, type LinkKey, linkKey } from './partitions.ts';
 
 /** What the model knows about a node. */
-export type ModelNode = Pick<NodeView, 'id' | 'kind' | 'status' | 'state' | 'behaviour'>;
+export type RebuiltNodeState = Pick<NodeView, 'id' | 'kind' | 'status' | 'state' | 'behaviour'>;
 
 /**
  * A model of the nodes and cut links after some event. It is rebuilt from event records, so that it does not depend on
  * the moment shown.
  */
-export class ClusterModel {
-  readonly #nodes = new Map<NodeId, ModelNode>();
+export class RebuiltClusterState {
+  readonly #nodes = new Map<NodeId, RebuiltNodeState>();
   readonly #cuts = new Set<LinkKey>();
   #sides: readonly (readonly NodeId[])[] | null = null;
   readonly #linksAmong: LinksAmong;
@@ -35,7 +35,7 @@ export class ClusterModel {
   }
 
   /** The servers that have not been removed. */
-  get servers(): readonly ModelNode[] {
+  get servers(): readonly RebuiltNodeState[] {
     return [...this.#nodes.values()].filter(
       ({ kind, status }) => kind === 'server' && status !== 'removed',
     );
@@ -59,7 +59,7 @@ export class ClusterModel {
     );
   }
 
-  node(id: NodeId): ModelNode {
+  node(id: NodeId): RebuiltNodeState {
     const node = this.#nodes.get(id);
     if (node === undefined) throw new Error(`There is no node ${id}.`);
     return node;
@@ -97,7 +97,7 @@ export class ClusterModel {
     this.#nodes.set(id, {
       ...node,
       state: after ?? node.state,
-      status: statusAfter(record, node.status),
+      status: nodeStatusAfterEvent(record, node.status),
       behaviour: intervention?.kind === 'betray' ? intervention.behaviour : node.behaviour,
     });
   }

@@ -6,9 +6,13 @@ import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { Run } from '../../sim/run/run.ts';
-import { holdingsAt } from './copies.ts';
-import { keysInPlay } from './keys-in-play.ts';
-import { arrangeOperations, objectInUse, operationFor } from './named-operations.ts';
+import { storedCopiesAt } from './copies.ts';
+import { keysToShow } from './keys-in-play.ts';
+import {
+  lastEditedObject,
+  operationForButton,
+  splitToolbarAndMenuOperations,
+} from './named-operations.ts';
 import { findCopyErrors } from './testing/check-copies.ts';
 
 export const appliesTo = isRegistered;
@@ -18,11 +22,11 @@ export const tests: SharedTests = (protocol) => {
     const run = Run.start(protocol, freePlayOf(protocol).scenario, { monitors: false });
     run.advanceTo(1);
     const shown = run.world.nodeIds.filter(isServerId).filter((id) => {
-      const { copies, places, ownsKey, ownsEverySlot } = holdingsAt(run, id);
+      const { copies, places, ownsKey, ownsEverySlot } = storedCopiesAt(run, id);
       return (
         copies.length + places.length > 0 ||
         ownsEverySlot ||
-        keysInPlay(run).some((key) => ownsKey?.(key))
+        keysToShow(run).some((key) => ownsKey?.(key))
       );
     });
     expect(shown).not.toEqual([]);
@@ -30,18 +34,18 @@ export const tests: SharedTests = (protocol) => {
 
   it('keeps the first screen’s keys after a press of any button', () => {
     const open = () => Run.start(protocol, freePlayOf(protocol).scenario, { monitors: false });
-    for (const button of arrangeOperations(open()).buttons) {
+    for (const button of splitToolbarAndMenuOperations(open()).buttons) {
       const run = open();
       // Another object's tools are not on the first screen.
-      if (button.object && button.object !== objectInUse(run)) continue;
+      if (button.object && button.object !== lastEditedObject(run)) continue;
       run.advanceTo(1);
-      const keys = keysInPlay(run);
+      const keys = keysToShow(run);
       run.intervene({
         kind: 'operation',
         client: 'c1',
-        operation: operationFor(run, button, null),
+        operation: operationForButton(run, button, null),
       });
-      expect(keysInPlay(run), button.label).toEqual(expect.arrayContaining(keys));
+      expect(keysToShow(run), button.label).toEqual(expect.arrayContaining(keys));
     }
   });
 

@@ -10,7 +10,7 @@ import { raft } from '../../protocols/raft/index.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
-import { copiesIn, holdingsAt, holdingsOf } from './copies.ts';
+import { copiesInMessage, storedCopiesAt, storedCopiesOf } from './copies.ts';
 import { findCopyErrors } from './testing/check-copies.ts';
 
 const format = (copies: readonly Copy[]): readonly string[] =>
@@ -44,19 +44,19 @@ const write = (protocol: Protocol, count = 1): Run => {
 const act = (run: Run, kind: 'kill' | 'wipeDisk'): readonly string[] => {
   run.intervene({ kind, node: 'n1' });
   run.advanceTo(run.nowMicros + 1);
-  return format(holdingsAt(run, 'n1').copies);
+  return format(storedCopiesAt(run, 'n1').copies);
 };
 
 describe('a log', () => {
   it('survives a crash without its commit index, and is lost with the disk', () => {
     const run = write(raft);
-    expect(format(holdingsAt(run, 'n1').copies)).toEqual(['no-op applied', 'x=1 applied']);
+    expect(format(storedCopiesAt(run, 'n1').copies)).toEqual(['no-op applied', 'x=1 applied']);
     expect(act(run, 'kill')).toEqual(['no-op held', 'x=1 held']);
     expect(act(run, 'wipeDisk')).toEqual([]);
   });
 
   it('lists only its end, and still reaches every index', () => {
-    const { copies, logs } = holdingsAt(write(raft, 30), 'n1');
+    const { copies, logs } = storedCopiesAt(write(raft, 30), 'n1');
     expect(copies).toHaveLength(24);
     expect(logs?.[0]?.copyAt(2)?.label).toBe('x=1');
   });
@@ -82,13 +82,13 @@ describe('a protocol that states no copies', () => {
 
   it('shows its map of versions, and loses it in a crash', () => {
     const run = write(store);
-    expect(format(holdingsAt(run, 'n1').copies)).toEqual(['x=1 applied']);
-    expect(holdingsAt(run, 'n2').ownsKey?.('x')).toBe(true);
+    expect(format(storedCopiesAt(run, 'n1').copies)).toEqual(['x=1 applied']);
+    expect(storedCopiesAt(run, 'n2').ownsKey?.('x')).toBe(true);
     expect(act(run, 'kill')).toEqual([]);
   });
 
   it('shows its variables if it has no writes', () => {
-    const { copies } = holdingsAt(write({ ...store, operations: [] }, 0), 'n1');
+    const { copies } = storedCopiesAt(write({ ...store, operations: [] }, 0), 'n1');
     expect(copies.at(-1)).toMatchObject({ label: 'count=0', isVariable: true });
   });
 
@@ -102,7 +102,7 @@ describe('a protocol that states no copies', () => {
         value: 'x=a=b',
         pendingWrites: [{ key: 'y', value: '2' }],
       });
-    expect(holdingsAt(write({ ...described, describeNode }, 0), 'n1').copies).toMatchObject([
+    expect(storedCopiesAt(write({ ...described, describeNode }, 0), 'n1').copies).toMatchObject([
       { key: 'x', value: 'a=b', state: 'applied' },
       { key: 'y', value: '2', state: 'held' },
     ]);
@@ -110,8 +110,8 @@ describe('a protocol that states no copies', () => {
 
   it('sends the values in its messages as chips', () => {
     const message = { type: 'store', key: 'x', version: { value: '1', count: 4 } };
-    expect(format(copiesIn(store, message))).toEqual(['x=1 held']);
-    expect(copiesIn(store, { type: 'ack' })).toEqual([]);
+    expect(format(copiesInMessage(store, message))).toEqual(['x=1 held']);
+    expect(copiesInMessage(store, { type: 'ack' })).toEqual([]);
   });
 });
 
@@ -126,7 +126,7 @@ it.each<[string, (copy: Copy) => Copy | undefined, RegExp]>([
   ],
 ])('notices in a walk that a chip %s', (_, change, error) => {
   const holdings: Protocol['holdings'] = (state) => {
-    const real = holdingsOf(raft, state);
+    const real = storedCopiesOf(raft, state);
     const copyAt = (index: number) => {
       const copy = real.logs?.[0]?.copyAt(index);
       return copy && change(copy);

@@ -31,7 +31,7 @@ export interface UserActionGroup<Item> {
 }
 
 /** Groups items by their time, in order of time. Items with the same time keep their order. */
-export const listInstants = <Item extends Timed>(
+export const groupByInstant = <Item extends Timed>(
   items: readonly Item[],
 ): readonly (readonly [Item, ...Item[]])[] =>
   groupAdjacent(
@@ -88,12 +88,12 @@ const findClientMoves = (
  * adjacent entries of the same kind and time. Dropped messages join their crash, and the cuts or partition that put a
  * client on its side join its request.
  */
-export const listGestures = <Item extends Timed>(
+export const groupByUserAction = <Item extends Timed>(
   scenario: Scenario,
   items: readonly Item[],
   interventionOf: (item: Item) => Intervention,
 ): readonly UserActionGroup<Item>[] => {
-  const instants = listInstants(
+  const instants = groupByInstant(
     items.map((item) => ({ item, atMicros: item.atMicros, intervention: interventionOf(item) })),
   );
   const moves = findClientMoves(scenario, instants.flat());

@@ -2,18 +2,18 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import {
   type ClusterMembers,
-  type Cuts,
-  connected,
+  type CutLinks,
+  groupConnectedNodes,
   type LinkKey,
   linkKey,
-  linksOf,
   type NetworkComponent,
+  undirectedLinksOf,
 } from './partitions.ts';
 
 const bothWays = (links: readonly (readonly [NodeId, NodeId])[]): Set<LinkKey> =>
   new Set(links.flatMap(([from, to]) => [linkKey(from, to), linkKey(to, from)]));
 
-const sameCuts = (a: Cuts, b: Cuts): boolean =>
+const sameCuts = (a: CutLinks, b: CutLinks): boolean =>
   a.size === b.size && [...a].every((key) => b.has(key));
 
 const endsOf = (key: LinkKey): readonly [NodeId, NodeId] => {
@@ -26,9 +26,9 @@ const endsOf = (key: LinkKey): readonly [NodeId, NodeId] => {
  * the one with the most servers may be omitted if it has no clients. The listed groups are then the
  * isolated ones.
  */
-const asPartition = (members: ClusterMembers, cuts: Cuts): Intervention | null => {
-  const links = linksOf(members);
-  const groups = connected([...members.servers, ...members.clients], links, cuts);
+const asPartition = (members: ClusterMembers, cuts: CutLinks): Intervention | null => {
+  const links = undirectedLinksOf(members);
+  const groups = groupConnectedNodes([...members.servers, ...members.clients], links, cuts);
   if (groups.length < 2) return null;
   const groupOf = new Map(groups.flatMap((group, index) => group.map((id) => [id, index])));
   const between = links.filter(([from, to]) => groupOf.get(from) !== groupOf.get(to));
@@ -49,8 +49,8 @@ const asPartition = (members: ClusterMembers, cuts: Cuts): Intervention | null =
  */
 export const planLinkChanges = (
   members: ClusterMembers,
-  cuts: Cuts,
-  wanted: Cuts,
+  cuts: CutLinks,
+  wanted: CutLinks,
 ): readonly Intervention[] => {
   const changes: Intervention[] = [
     ...[...wanted]
@@ -73,14 +73,14 @@ export const planLinkChanges = (
 };
 
 /** Adds both directions of these links to the cuts. */
-export const withLinks = (
-  cuts: Cuts,
+export const withLinksCut = (
+  cuts: CutLinks,
   links: readonly (readonly [NodeId, NodeId])[],
 ): ReadonlySet<LinkKey> => new Set([...cuts, ...bothWays(links)]);
 
 /** Removes both directions of these links from the cuts. */
-export const withoutLinks = (
-  cuts: Cuts,
+export const withLinksHealed = (
+  cuts: CutLinks,
   links: readonly (readonly [NodeId, NodeId])[],
 ): ReadonlySet<LinkKey> => {
   const mended = bothWays(links);
@@ -88,14 +88,14 @@ export const withoutLinks = (
 };
 
 /** Lists the links between two components, including those of their clients. */
-export const linksAcross = (
+export const linksBetweenComponents = (
   members: ClusterMembers,
   one: NetworkComponent,
   other: NetworkComponent,
 ): readonly (readonly [NodeId, NodeId])[] => {
   const here = new Set([...one.servers, ...one.clients]);
   const there = new Set([...other.servers, ...other.clients]);
-  return linksOf(members).filter(
+  return undirectedLinksOf(members).filter(
     ([from, to]) => (here.has(from) && there.has(to)) || (here.has(to) && there.has(from)),
   );
 };

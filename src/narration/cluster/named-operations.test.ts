@@ -11,7 +11,11 @@ import { twoPhaseCommit } from '../../protocols/two-phase-commit/index.ts';
 import { operationText } from '../../sim/clients/operation.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
-import { arrangeOperations, namedOperationsOf, operationFor } from './named-operations.ts';
+import {
+  namedOperationsOf,
+  operationForButton,
+  splitToolbarAndMenuOperations,
+} from './named-operations.ts';
 
 const runOf = (protocol: Protocol, story: string, micros = 0): Run => {
   const run = Run.start(protocol, protocol.scenarios.find(({ id }) => id === story)!.scenario);
@@ -20,11 +24,11 @@ const runOf = (protocol: Protocol, story: string, micros = 0): Run => {
 };
 
 const labelsIn = (run: Run, isNarrow = false) =>
-  arrangeOperations(run, isNarrow).buttons.map(({ label }) => label);
+  splitToolbarAndMenuOperations(run, isNarrow).buttons.map(({ label }) => label);
 
 const sentBy = (run: Run, label: string, server = 'n1'): string => {
   const named = namedOperationsOf(run.protocol).find((each) => each.label === label)!;
-  return operationText(operationFor(run, named, server));
+  return operationText(operationForButton(run, named, server));
 };
 
 it('offers a write, the custom operations and a read by default', () => {
@@ -82,7 +86,7 @@ it('reads a participant’s key in a commit protocol, until the user writes anot
 it('moves long operations to the menu of a narrow toolbar, but keeps Write and Read', () => {
   const commit = runOf(twoPhaseCommit, 'playground');
   expect(labelsIn(commit, true)).toEqual(['Transaction']);
-  expect(arrangeOperations(commit, true).others.map(({ label }) => label)).toEqual([
+  expect(splitToolbarAndMenuOperations(commit, true).others.map(({ label }) => label)).toEqual([
     'Write',
     'Read',
   ]);
@@ -99,7 +103,7 @@ it.each([spanner, twoPhaseCommit])(
   'offers the same transaction after a read in $id',
   (protocol) => {
     const run = Run.start(protocol, freePlayOf(protocol).scenario);
-    const offered = (kind) => operationFor(run, { label: '', kind }, 'n1');
+    const offered = (kind) => operationForButton(run, { label: '', kind }, 'n1');
     const before = offered('transaction');
     run.intervene({ kind: 'operation', client: 'c1', operation: offered('get') });
     run.advanceTo(1_000_000);

@@ -11,11 +11,11 @@ import {
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import {
-  byHand,
-  nextOperation,
-  type OperationRun,
+  type NextOperationInputs,
+  nextDefaultOperation,
+  PREFERRED_WRITE_KINDS,
+  scriptedOperationsSoFar,
   usualWorkloads,
-  writeKinds,
 } from './next-operation.ts';
 
 /** The number of operations that fit the toolbar. */
@@ -26,7 +26,7 @@ const MAX_BUTTONS = 3;
  */
 const MAX_NARROW_LETTERS = 10;
 
-const WRITE_LABELS: Readonly<Record<(typeof writeKinds)[number], string>> = {
+const WRITE_LABELS: Readonly<Record<(typeof PREFERRED_WRITE_KINDS)[number], string>> = {
   transaction: 'Transaction',
   put: 'Write',
   propose: 'Propose',
@@ -43,7 +43,7 @@ export const namedOperationsOf = ({
   namedOperations,
 }: Pick<Protocol, 'operations' | 'namedOperations'>): readonly NamedOperation[] => {
   if (namedOperations !== undefined) return namedOperations;
-  const write = writeKinds.find((kind) => operations.includes(kind));
+  const write = PREFERRED_WRITE_KINDS.find((kind) => operations.includes(kind));
   return [
     ...(write === undefined ? [] : [{ label: WRITE_LABELS[write], kind: write }]),
     ...operations
@@ -53,7 +53,7 @@ export const namedOperationsOf = ({
   ];
 };
 
-const scripted = ({ scenario }: Pick<OperationRun, 'scenario'>): readonly Operation[] =>
+const scripted = ({ scenario }: Pick<NextOperationInputs, 'scenario'>): readonly Operation[] =>
   scenario.script.flatMap(({ intervention }) =>
     intervention.kind === 'operation' ? [intervention.operation] : [],
   );
@@ -62,11 +62,11 @@ const scripted = ({ scenario }: Pick<OperationRun, 'scenario'>): readonly Operat
  * Returns the object (such as a CRDT's counter or set) of the latest edit, or else of the first edit to come. Returns
  * undefined unless the protocol has several objects.
  */
-export const objectInUse = (run: OperationRun): string | undefined => {
+export const lastEditedObject = (run: NextOperationInputs): string | undefined => {
   const edits = namedOperationsOf(run.protocol).filter(({ object }) => object);
   if (edits.length === 0) return undefined;
   const kinds = [
-    ...[...byHand(run).toReversed(), ...scripted(run)].map(({ kind }) => kind),
+    ...[...scriptedOperationsSoFar(run).toReversed(), ...scripted(run)].map(({ kind }) => kind),
     ...usualWorkloads(run).flatMap(({ operations }) => operations),
   ];
   const [edit = edits[0]] = kinds.flatMap((kind) => edits.filter((each) => each.kind === kind));
@@ -74,7 +74,10 @@ export const objectInUse = (run: OperationRun): string | undefined => {
 };
 
 /** Returns the operations for one object: its own edits, followed by the operations that apply to any object. */
-export const operationsOn = (protocol: Protocol, object: string): readonly NamedOperation[] => {
+export const operationsOnObject = (
+  protocol: Protocol,
+  object: string,
+): readonly NamedOperation[] => {
   const all = namedOperationsOf(protocol);
   return [
     ...all.filter((each) => each.object === object),
@@ -82,7 +85,7 @@ export const operationsOn = (protocol: Protocol, object: string): readonly Named
   ];
 };
 
-type ArrangedRun = Pick<OperationRun, 'protocol' | 'scenario'>;
+type ArrangedRun = Pick<NextOperationInputs, 'protocol' | 'scenario'>;
 
 /** Returns the operations that get a toolbar button: reads, and the kinds of write that the run uses. */
 const mainOperations = (
@@ -106,7 +109,7 @@ const mainOperations = (
 };
 
 /** Divides the named operations between the toolbar and its menu. A narrow toolbar keeps at least the first. */
-export const arrangeOperations = (
+export const splitToolbarAndMenuOperations = (
   run: ArrangedRun,
   isNarrow = false,
   all = namedOperationsOf(run.protocol),
@@ -128,26 +131,26 @@ const KEY_SOURCES: Partial<Record<Operation['kind'], readonly Operation['kind'][
 };
 
 /** Returns the operation that a button sends to a server at the moment shown. */
-export const operationFor = (
-  run: OperationRun,
+export const operationForButton = (
+  run: NextOperationInputs,
   { kind, key, object, value }: NamedOperation,
   server: NodeId | null,
 ): Operation => {
   if (key === undefined) {
     const edit =
       object && namedOperationsOf(run.protocol).find((each) => each.object === object && each.key);
-    return nextOperation(
+    return nextDefaultOperation(
       run,
       kind,
-      edit ? keysOf(operationFor(run, edit, server))[0] : undefined,
+      edit ? keysOf(operationForButton(run, edit, server))[0] : undefined,
       value,
     );
   }
   const isModel = (each: Operation): boolean => (KEY_SOURCES[kind] ?? [kind]).includes(each.kind);
-  const model = byHand(run).findLast(isModel) ?? scripted(run).find(isModel);
+  const model = scriptedOperationsSoFar(run).findLast(isModel) ?? scripted(run).find(isModel);
   const keys = model ? keysOf(model) : [];
   const used = keys.includes(key) ? key : (keys[0] ?? key);
   // A key that names a server is a destination, which must differ from the sender.
   const other = server === 'n1' ? 'n2' : 'n1';
-  return nextOperation(run, kind, used === server ? other : used, value);
+  return nextDefaultOperation(run, kind, used === server ? other : used, value);
 };

@@ -13,7 +13,7 @@ import type { Workload } from '../../sim/scenario/scenario.ts';
 import { writtenBy } from './written-values.ts';
 
 /** The run members that the next operation depends on. */
-export type OperationRun = Pick<
+export type NextOperationInputs = Pick<
   Run,
   'scenario' | 'nowMicros' | 'operations' | 'eventCount' | 'protocol'
 >;
@@ -35,7 +35,10 @@ const FIRST_BY_HAND = 100;
  * Returns the client operations that the user or the script has requested up to the current time, as opposed to a
  * workload's.
  */
-export const byHand = ({ scenario, nowMicros }: OperationRun): readonly Operation[] =>
+export const scriptedOperationsSoFar = ({
+  scenario,
+  nowMicros,
+}: NextOperationInputs): readonly Operation[] =>
   scenario.script.flatMap(({ atMicros, intervention }) =>
     atMicros <= nowMicros && intervention.kind === 'operation' ? [intervention.operation] : [],
   );
@@ -47,14 +50,14 @@ export const byHand = ({ scenario, nowMicros }: OperationRun): readonly Operatio
 export const usualWorkloads = ({
   protocol,
   scenario,
-}: Pick<OperationRun, 'protocol' | 'scenario'>): readonly Workload[] =>
+}: Pick<NextOperationInputs, 'protocol' | 'scenario'>): readonly Workload[] =>
   ((isFreePlay(scenario) && protocol.scenarios[0]?.scenario) || scenario).clients.flatMap(
     ({ workload }) => workload ?? [],
   );
 
 /** Returns the keys of the last manual operation, or else the keys of the clients' workload. */
-const lastKeys = (run: OperationRun): readonly string[] => {
-  const keys = byHand(run).findLast((each) => keysOf(each).length > 0);
+const lastKeys = (run: NextOperationInputs): readonly string[] => {
+  const keys = scriptedOperationsSoFar(run).findLast((each) => keysOf(each).length > 0);
   // After a read of the range x..z, the next operation uses x.
   if (keys !== undefined)
     return keysOf(keys).flatMap((key) => (isCustomKind(keys.kind) ? key.split('..', 1) : key));
@@ -68,7 +71,7 @@ const largest = (operations: readonly Operation[], key: string): number =>
     .reduce((most, { value }) => Math.max(most, Number(value)), 0);
 
 /** Returns the next integer after the largest one written to a key. */
-const nextValue = (run: OperationRun, key: string): string => {
+const nextValue = (run: NextOperationInputs, key: string): string => {
   const { operations, eventCount, scenario } = run;
   const issued: Operation[] = [];
   for (let place = operations.length - 1; place >= 0; place--) {
@@ -76,7 +79,7 @@ const nextValue = (run: OperationRun, key: string): string => {
     if (issued.length >= OPERATIONS_LOOKED_AT) break;
     if (record !== undefined && record.invokedByEvent < eventCount) issued.push(record.operation);
   }
-  const own = largest(byHand(run), key);
+  const own = largest(scriptedOperationsSoFar(run), key);
   const seen = largest(issued, key);
   const others = scenario.clients.some(({ workload }) => workload !== undefined);
   if (own >= seen && own > 0) return String(own + 1);
@@ -88,8 +91,9 @@ const nextValue = (run: OperationRun, key: string): string => {
  * If the user has already made the same write, returns it with a new value, so that captions can tell the two writes
  * apart.
  */
-export const withUnusedValue = (run: OperationRun, operation: Operation): Operation =>
-  operation.kind === 'put' && byHand(run).some((each) => isSameValue(each, operation))
+export const withUnusedValue = (run: NextOperationInputs, operation: Operation): Operation =>
+  operation.kind === 'put' &&
+  scriptedOperationsSoFar(run).some((each) => isSameValue(each, operation))
     ? { ...operation, value: nextValue(run, operation.key) }
     : operation;
 
@@ -97,7 +101,7 @@ export const withUnusedValue = (run: OperationRun, operation: Operation): Operat
  * The kinds of write, in order of preference for the default write. Transactions come first, because a single put would
  * bypass a commit protocol.
  */
-export const writeKinds = [
+export const PREFERRED_WRITE_KINDS = [
   'transaction',
   'put',
   'propose',
@@ -117,16 +121,16 @@ const continuations: Partial<Record<Operation['kind'], WorkloadKind>> = {
   deleteAt: 'insertAt',
 };
 
-const continuedKind = (run: OperationRun): WorkloadKind | undefined => {
+const continuedKind = (run: NextOperationInputs): WorkloadKind | undefined => {
   const last =
-    byHand(run).findLast(({ kind }) => !isRead(kind))?.kind ??
+    scriptedOperationsSoFar(run).findLast(({ kind }) => !isRead(kind))?.kind ??
     usualWorkloads(run)[0]?.operations[0];
   const kind = last && continuations[last];
   return kind && run.protocol.operations.includes(kind) ? kind : undefined;
 };
 
 /** Returns the element that was last inserted into a set, or the empty string. */
-const lastInserted = ({ operations, eventCount }: OperationRun, key: string): string =>
+const lastInserted = ({ operations, eventCount }: NextOperationInputs, key: string): string =>
   operations
     .slice(-OPERATIONS_LOOKED_AT)
     .flatMap(({ operation, invokedByEvent }) =>
@@ -136,12 +140,12 @@ const lastInserted = ({ operations, eventCount }: OperationRun, key: string): st
     )
     .at(-1) ?? '';
 
-const keysFor = (run: OperationRun, kind: WorkloadKind): readonly string[] => {
+const keysFor = (run: NextOperationInputs, kind: WorkloadKind): readonly string[] => {
   const named = run.protocol.namedOperations?.find((each) => each.kind === kind);
   if (named?.keys && isFreePlay(run.scenario)) {
     const usual = named.keys(run.scenario.nodes);
     // Keep using keys that the user chose, so that the next transaction conflicts with the locks of the last one.
-    const last = byHand(run).findLast((each) => each.kind === 'transaction');
+    const last = scriptedOperationsSoFar(run).findLast((each) => each.kind === 'transaction');
     const own = last ? keysOf(last) : [];
     return own.length > 0 && !own.some((key) => usual.includes(key)) ? own : usual;
   }
@@ -155,18 +159,18 @@ const keysFor = (run: OperationRun, kind: WorkloadKind): readonly string[] => {
 /**
  * Returns the first value that the protocol suggests for a kind of operation, and that the user has not yet written.
  */
-const nextOffered = (run: OperationRun, kind: WorkloadKind): string | undefined =>
+const nextOffered = (run: NextOperationInputs, kind: WorkloadKind): string | undefined =>
   run.protocol.namedOperations
     ?.find((each) => each.kind === kind)
     ?.values?.find((offered) =>
-      byHand(run)
+      scriptedOperationsSoFar(run)
         .flatMap(writtenBy)
         .every(({ value }) => value !== offered),
     );
 
 /** Returns an operation of a kind, by default on the last key used and with a value not written before. */
-export const nextOperation = (
-  run: OperationRun,
+export const nextDefaultOperation = (
+  run: NextOperationInputs,
   kind: WorkloadKind,
   key = lastKeys(run)[0] ?? run.protocol.defaultWrite?.key ?? USUAL_KEY,
   value = nextOffered(run, kind) ?? run.protocol.defaultWrite?.value,
@@ -181,7 +185,8 @@ export const nextOperation = (
     // Insert at the end of the text, as typing does.
     index: () =>
       kind === 'insertAt'
-        ? byHand(run).filter((each) => each.kind === kind && each.key === key).length
+        ? scriptedOperationsSoFar(run).filter((each) => each.kind === kind && each.key === key)
+            .length
         : 0,
     amount: () => 1,
     sampled: () => 'random',
@@ -191,18 +196,19 @@ export const nextOperation = (
  * Returns the default write: the next value for the last key used, or the protocol's usual value. Null if
  * writes are unsupported.
  */
-export const nextWrite = (run: OperationRun): Operation | null => {
+export const nextDefaultWrite = (run: NextOperationInputs): Operation | null => {
   const kind =
     continuedKind(run) ??
-    writeKinds.find((each) => run.protocol.operations.includes(each)) ??
+    PREFERRED_WRITE_KINDS.find((each) => run.protocol.operations.includes(each)) ??
     run.protocol.operations.find(isCustomKind);
   if (kind === undefined) return null;
   const usual = run.protocol.defaultWrite;
   // The key of a custom operation, such as a graph's vertex, may not suit the protocol's usual write.
-  const followsCustom = !isCustomKind(kind) && isCustomKind(byHand(run).at(-1)?.kind ?? '');
-  return nextOperation(run, kind, usual && followsCustom ? usual.key : undefined);
+  const followsCustom =
+    !isCustomKind(kind) && isCustomKind(scriptedOperationsSoFar(run).at(-1)?.kind ?? '');
+  return nextDefaultOperation(run, kind, usual && followsCustom ? usual.key : undefined);
 };
 
 /** Returns the default read, or null if reads are unsupported. */
-export const nextRead = (run: OperationRun): Operation | null =>
-  run.protocol.operations.includes('get') ? nextOperation(run, 'get') : null;
+export const nextDefaultRead = (run: NextOperationInputs): Operation | null =>
+  run.protocol.operations.includes('get') ? nextDefaultOperation(run, 'get') : null;

@@ -3,7 +3,10 @@ import type { EventRecord } from '../../sim/run/record.ts';
 export type LifelineStatus = 'up' | 'paused' | 'down' | 'removed';
 
 /** Returns the status of an event's node after the event. */
-export const statusAfter = (record: EventRecord, before: LifelineStatus): LifelineStatus => {
+export const nodeStatusAfterEvent = (
+  record: EventRecord,
+  before: LifelineStatus,
+): LifelineStatus => {
   if (record.kind !== 'intervention') return before;
   switch (record.entry.intervention.kind) {
     case 'kill':

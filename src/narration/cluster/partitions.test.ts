@@ -2,20 +2,31 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
-import { linksAcross, planLinkChanges, withLinks, withoutLinks } from './link-changes.ts';
-import { type Cuts, connectedComponents, type LinkKey, linkKey, linksOf } from './partitions.ts';
+import {
+  linksBetweenComponents,
+  planLinkChanges,
+  withLinksCut,
+  withLinksHealed,
+} from './link-changes.ts';
+import {
+  type CutLinks,
+  connectedComponents,
+  type LinkKey,
+  linkKey,
+  undirectedLinksOf,
+} from './partitions.ts';
 
 const members = { servers: ['n1', 'n2', 'n3', 'n4', 'n5'], clients: ['c1', 'c2'] };
-const none: Cuts = new Set();
+const none: CutLinks = new Set();
 
 const between = (left: readonly NodeId[], right: readonly NodeId[]) =>
-  linksOf(members).filter(
+  undirectedLinksOf(members).filter(
     ([from, to]) =>
       (left.includes(from) && right.includes(to)) || (left.includes(to) && right.includes(from)),
   );
 
 /** Restates the engine's documented behaviour for these interventions over a set of cuts. */
-const apply = (cuts: Cuts, intervention: Intervention): Cuts => {
+const apply = (cuts: CutLinks, intervention: Intervention): CutLinks => {
   switch (intervention.kind) {
     case 'cut':
       return new Set([...cuts, linkKey(intervention.from, intervention.to)]);
@@ -31,7 +42,7 @@ const apply = (cuts: Cuts, intervention: Intervention): Cuts => {
         for (const id of group) groupOf.set(id, place);
       });
       const next = new Set(cuts);
-      for (const [from, to] of linksOf(members)) {
+      for (const [from, to] of undirectedLinksOf(members)) {
         const one = groupOf.get(from);
         const other = groupOf.get(to);
         if (one === undefined || other === undefined) continue;
@@ -64,7 +75,7 @@ describe('the components of a cluster', () => {
       ['n3', 'n4'],
       ['n4', 'n5'],
     ] as const;
-    const cuts = withLinks(none, [['n3', 'n4']]);
+    const cuts = withLinksCut(none, [['n3', 'n4']]);
     expect(connectedComponents(members, cuts, bridged).map(({ servers }) => servers)).toEqual([
       ['n1', 'n2', 'n3'],
       ['n4', 'n5'],
@@ -73,7 +84,7 @@ describe('the components of a cluster', () => {
   });
 
   it('are two when every link between two groups is cut both ways', () => {
-    const cuts = withLinks(none, between(['n1', 'n2', 'n3', 'c1'], ['n4', 'n5', 'c2']));
+    const cuts = withLinksCut(none, between(['n1', 'n2', 'n3', 'c1'], ['n4', 'n5', 'c2']));
     expect(connectedComponents(members, cuts)).toEqual([
       { servers: ['n1', 'n2', 'n3'], clients: ['c1'] },
       { servers: ['n4', 'n5'], clients: ['c2'] },
@@ -81,19 +92,19 @@ describe('the components of a cluster', () => {
   });
 
   it('stay one while a single direction is open', () => {
-    const cuts = new Set(withLinks(none, between(['n1', 'n2', 'n3'], ['n4', 'n5'])));
+    const cuts = new Set(withLinksCut(none, between(['n1', 'n2', 'n3'], ['n4', 'n5'])));
     cuts.delete(linkKey('n2', 'n5'));
     expect(connectedComponents(members, cuts)).toHaveLength(1);
   });
 
   it('are not joined by a client that reaches both, which belongs to neither', () => {
-    const cuts = withLinks(none, between(['n1', 'n2', 'n3'], ['n4', 'n5']));
+    const cuts = withLinksCut(none, between(['n1', 'n2', 'n3'], ['n4', 'n5']));
     expect(connectedComponents(members, cuts).map(({ clients }) => clients)).toEqual([[], []]);
   });
 });
 
 describe('the plan for cutting exactly some links', () => {
-  const split = withLinks(none, between(['n1', 'n2', 'n3', 'c1'], ['n4', 'n5', 'c2']));
+  const split = withLinksCut(none, between(['n1', 'n2', 'n3', 'c1'], ['n4', 'n5', 'c2']));
 
   it('is one partition that names both groups if clients are separated too', () => {
     expect(planLinkChanges(members, none, split)).toEqual([
@@ -109,9 +120,9 @@ describe('the plan for cutting exactly some links', () => {
 
   it('leaves the largest group of servers unnamed', () => {
     const alone = { servers: members.servers, clients: [] };
-    const cuts = withLinks(
+    const cuts = withLinksCut(
       none,
-      linksOf(alone).filter(([from, to]) => from === 'n4' || to === 'n4'),
+      undirectedLinksOf(alone).filter(([from, to]) => from === 'n4' || to === 'n4'),
     );
     expect(planLinkChanges(alone, none, cuts)).toEqual([{ kind: 'partition', groups: [['n4']] }]);
   });
@@ -127,7 +138,7 @@ describe('the plan for cutting exactly some links', () => {
   });
 
   it('is a cut each way for one link among many', () => {
-    expect(planLinkChanges(members, none, withLinks(none, [['n1', 'n3']]))).toEqual([
+    expect(planLinkChanges(members, none, withLinksCut(none, [['n1', 'n3']]))).toEqual([
       { kind: 'cut', from: 'n1', to: 'n3' },
       { kind: 'cut', from: 'n3', to: 'n1' },
     ]);
@@ -137,20 +148,23 @@ describe('the plan for cutting exactly some links', () => {
     expect(planLinkChanges(members, split, split)).toEqual([]);
   });
 
-  const keys = linksOf(members).flatMap(([from, to]) => [linkKey(from, to), linkKey(to, from)]);
+  const keys = undirectedLinksOf(members).flatMap(([from, to]) => [
+    linkKey(from, to),
+    linkKey(to, from),
+  ]);
   const groups = fc
     .array(fc.integer({ min: 0, max: 2 }), { minLength: 7, maxLength: 7 })
     .map((places) => {
       const nodes = [...members.servers, ...members.clients];
       const groupOf = (id: NodeId) => places[nodes.indexOf(id)];
-      return withLinks(
+      return withLinksCut(
         none,
-        linksOf(members).filter(([from, to]) => groupOf(from) !== groupOf(to)),
+        undirectedLinksOf(members).filter(([from, to]) => groupOf(from) !== groupOf(to)),
       );
     });
   const anyCuts = fc.oneof(
     groups,
-    fc.subarray(keys).map((chosen): Cuts => new Set(chosen)),
+    fc.subarray(keys).map((chosen): CutLinks => new Set(chosen)),
   );
 
   it('always leaves exactly those links cut', () => {
@@ -165,16 +179,16 @@ describe('the plan for cutting exactly some links', () => {
 
 describe('links of a cut set', () => {
   it('across a partition are exactly those between two components and their clients', () => {
-    const cuts = withLinks(none, between(['n1', 'n2', 'n3', 'c1'], ['n4', 'n5', 'c2']));
+    const cuts = withLinksCut(none, between(['n1', 'n2', 'n3', 'c1'], ['n4', 'n5', 'c2']));
     const [one, other] = connectedComponents(members, cuts);
-    const across = linksAcross(members, one!, other!);
+    const across = linksBetweenComponents(members, one!, other!);
     expect(across).toHaveLength(3 * 2 + 2 + 3);
-    expect(withoutLinks(cuts, across).size).toBe(0);
+    expect(withLinksHealed(cuts, across).size).toBe(0);
   });
 
   it('are added and removed in both directions', () => {
-    const cuts = withLinks(none, [['n1', 'n2']]);
+    const cuts = withLinksCut(none, [['n1', 'n2']]);
     expect([...cuts].sort()).toEqual(['n1>n2', 'n2>n1']);
-    expect(withoutLinks(cuts, [['n2', 'n1']]).size).toBe(0);
+    expect(withLinksHealed(cuts, [['n2', 'n1']]).size).toBe(0);
   });
 });

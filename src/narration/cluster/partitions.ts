@@ -15,7 +15,7 @@ export interface ClusterMembers {
 }
 
 /** The directed links that are cut. */
-export type Cuts = ReadonlySet<LinkKey>;
+export type CutLinks = ReadonlySet<LinkKey>;
 
 /** A connected group of servers, with the clients that reach only them. */
 export interface NetworkComponent {
@@ -24,7 +24,7 @@ export interface NetworkComponent {
 }
 
 /** Lists the nodes that have not been removed. */
-export const membersOf = (world: Pick<WorldView, 'nodeIds' | 'node'>): ClusterMembers => {
+export const clusterMembersOf = (world: Pick<WorldView, 'nodeIds' | 'node'>): ClusterMembers => {
   const present = world.nodeIds
     .map((id) => world.node(id))
     .filter(({ status }) => status !== 'removed');
@@ -34,10 +34,10 @@ export const membersOf = (world: Pick<WorldView, 'nodeIds' | 'node'>): ClusterMe
 };
 
 /** Returns the directed links between members that are currently cut. */
-export const cutsOf = (
+export const cutLinksOf = (
   world: Pick<WorldView, 'cutLinks'>,
   { servers, clients }: ClusterMembers,
-): Cuts => {
+): CutLinks => {
   const serverIds = new Set(servers);
   const clientIds = new Set(clients);
   const isDrawn = ({ from, to }: { readonly from: NodeId; readonly to: NodeId }): boolean =>
@@ -53,13 +53,13 @@ export const cutsOf = (
 };
 
 /** Returns the number of links in a full mesh. */
-export const linkCount = (servers: number): number => (servers * (servers - 1)) / 2;
+export const fullMeshLinkCount = (servers: number): number => (servers * (servers - 1)) / 2;
 
 /**
  * Lists undirected links. A client comes first in its links. `existing` restricts server links to a
  * topology.
  */
-export const linksOf = (
+export const undirectedLinksOf = (
   { servers, clients }: ClusterMembers,
   existing: readonly ServerLink[] | null = null,
 ): readonly (readonly [NodeId, NodeId])[] => [
@@ -69,10 +69,10 @@ export const linksOf = (
 ];
 
 /** Groups of nodes connected by links open in at least one direction, in the order of the nodes. */
-export const connected = (
+export const groupConnectedNodes = (
   nodes: readonly NodeId[],
   links: readonly (readonly [NodeId, NodeId])[],
-  cuts: Cuts,
+  cuts: CutLinks,
 ): NodeId[][] => {
   const groupOf = new Map(nodes.map((id, place) => [id, place]));
   for (const [from, to] of links) {
@@ -100,13 +100,13 @@ export const connected = (
  */
 export const connectedComponents = (
   members: ClusterMembers,
-  cuts: Cuts,
+  cuts: CutLinks,
   existing: readonly ServerLink[] | null = null,
 ): readonly NetworkComponent[] => {
   const { servers, clients } = members;
   if (cuts.size === 0) return servers.length === 0 ? [] : [{ servers, clients }];
-  const serverLinks = linksOf({ servers, clients: [] }, existing);
-  const groups = connected(servers, serverLinks, cuts);
+  const serverLinks = undirectedLinksOf({ servers, clients: [] }, existing);
+  const groups = groupConnectedNodes(servers, serverLinks, cuts);
   const reaches = (client: NodeId, group: readonly NodeId[]): boolean =>
     group.some((id) => !cuts.has(linkKey(client, id)) || !cuts.has(linkKey(id, client)));
   return groups.map((group) => ({
@@ -120,14 +120,14 @@ export const connectedComponents = (
 };
 
 /** The status to show for a side of a partition that has enough servers, but a cut link between two of them. */
-export const PARTLY_CONNECTED = {
+export const PARTLY_CONNECTED_TEXT = {
   text: 'is only partly connected',
   brief: 'link cut',
   able: 'partly',
 } as const;
 
 /** Whether a link between two of these servers is cut. A protocol's `describePart` assumes that none is. */
-export const hasInnerCut = (
+export const hasCutLinkAmong = (
   servers: readonly NodeId[],
   isCut: (from: NodeId, to: NodeId) => boolean,
 ): boolean => servers.some((from) => servers.some((to) => isCut(from, to)));

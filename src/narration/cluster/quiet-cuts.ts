@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { type Intervention, isDestruction } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { type Cuts, linkKey } from './partitions.ts';
+import { type CutLinks, linkKey } from './partitions.ts';
 
 const subsumes = (fault: Intervention, from: NodeId, to: NodeId): boolean =>
   fault.kind === 'partition'
@@ -13,7 +13,7 @@ const subsumes = (fault: Intervention, from: NodeId, to: NodeId): boolean =>
  * These cuts count as part of the failure that follows, so they are not drawn and get no caption. A link that is cut in
  * both directions is not included.
  */
-export const quietCutsOf = ({ freePlay, script }: Scenario): Cuts => {
+export const hiddenSetupCutsOf = ({ freePlay, script }: Scenario): CutLinks => {
   const actions = freePlay?.claim === undefined ? [] : script.map((each) => each.intervention);
   const links = actions.flatMap((cut) => (cut.kind === 'cut' ? linkKey(cut.from, cut.to) : []));
   return new Set(

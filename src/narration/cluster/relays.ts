@@ -5,7 +5,7 @@ import type { Run } from '../../sim/run/run.ts';
  * Returns `server` and the servers that would pass an update of `key` on to it, down a chain or a broadcast tree. Only
  * servers that pass `canRelay` count as relays.
  */
-export const upstreamOf = (
+export const upstreamServersOf = (
   { protocol, world }: Run,
   server: NodeId,
   key: string | null,

@@ -5,11 +5,11 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
 import type { NodeState } from '../../sim/run/record.ts';
-import type { ModelNode } from './cluster-model.ts';
+import type { RebuiltNodeState } from './cluster-model.ts';
 import { memoizeWeakly } from './memoize.ts';
 
 /** Replicas that hold the same value. */
-export interface ValueGroup {
+export interface ReplicasWithSameValue {
   readonly nodes: readonly NodeId[];
   /** What these replicas store: `x=9`, `no x`, or null if the value cannot be shown. */
   readonly holds: string | null;
@@ -18,7 +18,7 @@ export interface ValueGroup {
 /** The replicas grouped by their value of one key, or by their whole state. One group means that they agree. */
 export interface ReplicaValueGroups {
   readonly key: string | null;
-  readonly groups: readonly ValueGroup[];
+  readonly groups: readonly ReplicasWithSameValue[];
 }
 
 interface Content {
@@ -29,13 +29,13 @@ interface Content {
 /** The longest value that a caption quotes. */
 const LONGEST_VALUE = 28;
 
-const groupBy = (nodes: readonly ModelNode[], keyOf: (node: ModelNode) => string) => {
-  const groups = new Map<string, ModelNode[]>();
+const groupBy = (nodes: readonly RebuiltNodeState[], keyOf: (node: RebuiltNodeState) => string) => {
+  const groups = new Map<string, RebuiltNodeState[]>();
   for (const node of nodes) groups.set(keyOf(node), [...(groups.get(keyOf(node)) ?? []), node]);
   return [...groups].sort(([, one], [, other]) => other.length - one.length);
 };
 
-const idsOf = (nodes: readonly ModelNode[]): NodeId[] => nodes.map(({ id }) => id);
+const idsOf = (nodes: readonly RebuiltNodeState[]): NodeId[] => nodes.map(({ id }) => id);
 
 const ifShort = (text: string): string | null =>
   text === '' || text.length > LONGEST_VALUE ? null : text;
@@ -53,7 +53,7 @@ export class ReplicaComparer {
    * Returns a comparison that shows a difference, preferably in `key`, or else one that shows agreement. Returns null
    * if there are fewer than two replicas.
    */
-  compare(servers: readonly ModelNode[], key: string | null): ReplicaValueGroups | null {
+  compare(servers: readonly RebuiltNodeState[], key: string | null): ReplicaValueGroups | null {
     const replicas = this.#replicas(servers);
     if (replicas.length < 2) return null;
     const keys = new Set(replicas.flatMap((node) => [...this.#contentOf(node).values.keys()]));
@@ -70,7 +70,7 @@ export class ReplicaComparer {
     return isShown ? whole : (this.#byDeclaredStore(replicas) ?? whole);
   }
 
-  #replicas(servers: readonly ModelNode[]): readonly ModelNode[] {
+  #replicas(servers: readonly RebuiltNodeState[]): readonly RebuiltNodeState[] {
     const { replicaMembers, replicasOfKey } = this.#protocol;
     const running = servers.filter(({ behaviour, status }) => status !== 'down' && !behaviour);
     const members = replicaMembers?.(running.filter(({ status }) => status === 'up'));
@@ -85,10 +85,10 @@ export class ReplicaComparer {
    * Finds a key whose values differ in the store of a user's protocol. It is used when the replicas' whole states are
    * too long to quote, or one of them is empty.
    */
-  #byDeclaredStore(replicas: readonly ModelNode[]): ReplicaValueGroups | undefined {
+  #byDeclaredStore(replicas: readonly RebuiltNodeState[]): ReplicaValueGroups | undefined {
     const { builtInId, comparedFields } = this.#protocol;
     if (builtInId || comparedFields === undefined) return undefined;
-    const storeOf = memoizeWeakly(({ state }: ModelNode): Content['values'] => {
+    const storeOf = memoizeWeakly(({ state }: RebuiltNodeState): Content['values'] => {
       const variables = Object(state.context);
       const compared = Object.fromEntries(comparedFields.map((name) => [name, variables[name]]));
       return findStore(compared, comparedFields) ?? new Map();
@@ -101,9 +101,9 @@ export class ReplicaComparer {
   }
 
   #byKey(
-    replicas: readonly ModelNode[],
+    replicas: readonly RebuiltNodeState[],
     key: string,
-    valuesOf = (node: ModelNode): Content['values'] => this.#contentOf(node).values,
+    valuesOf = (node: RebuiltNodeState): Content['values'] => this.#contentOf(node).values,
   ): ReplicaValueGroups {
     const holder = replicas.find((node) => valuesOf(node).has(key));
     const owners = holder && this.#protocol.replicasOfKey?.(holder.state, key);
@@ -120,7 +120,7 @@ export class ReplicaComparer {
     };
   }
 
-  #byState(replicas: readonly ModelNode[]): ReplicaValueGroups {
+  #byState(replicas: readonly RebuiltNodeState[]): ReplicaValueGroups {
     const groups = groupBy(replicas, (node) => this.#contentOf(node).hash ?? '').map(
       ([, nodes]) => ({
         nodes: idsOf(nodes),
@@ -136,7 +136,7 @@ export class ReplicaComparer {
   }
 
   /** Returns a short text for a replica's state. If the protocol lists the fields to compare, it has only those. */
-  #summaryOf({ state }: ModelNode): string {
+  #summaryOf({ state }: RebuiltNodeState): string {
     const { comparedFields, describeNode } = this.#protocol;
     if (comparedFields === undefined) return describeNode(state).value;
     const fields = comparedFields.map((name) => [name, Object(state.context)[name]]);
@@ -145,7 +145,7 @@ export class ReplicaComparer {
     return values ? describeNode(state).value : formatFields(others, LONGEST_VALUE);
   }
 
-  #contentOf({ state }: ModelNode): Content {
+  #contentOf({ state }: RebuiltNodeState): Content {
     const cached = this.#contents.get(state);
     if (cached !== undefined) return cached;
     const content = this.#read(state);

@@ -12,16 +12,16 @@ import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { copiesInFlight, holdingsOf } from './copies.ts';
-import { delayOf } from './delay.ts';
-import { descriptionOf } from './descriptions.ts';
-import { upstreamOf } from './relays.ts';
+import { copiesInFlight, storedCopiesOf } from './copies.ts';
+import { usualMessageDelayOf } from './delay.ts';
+import { nodeDescriptionOf } from './descriptions.ts';
+import { upstreamServersOf } from './relays.ts';
 
 /**
  * In a cluster with more servers than this, no server is tagged as behind or in conflict. Differences are normal there,
  * and the colours of the values show them.
  */
-export const MAX_TAGGED_SERVERS = 12;
+export const MAX_SERVERS_WITH_REPLICA_TAGS = 12;
 /**
  * An update counts as still in transit for this many message delays. In a larger cluster it gets one delay for each
  * server, as it needs in a chain.
@@ -30,7 +30,7 @@ const MIN_DELAYS = 4;
 
 /** Returns the servers with the states that they had before any updates that may still be in transit. */
 const rewind = (run: Run, servers: readonly ComparedServer[]): readonly ComparedServer[] => {
-  const transitMicros = Math.max(MIN_DELAYS, servers.length) * delayOf(run.scenario);
+  const transitMicros = Math.max(MIN_DELAYS, servers.length) * usualMessageDelayOf(run.scenario);
   const firstEvent = run.events.countUntil(run.nowMicros - transitMicros);
   const recent = [...run.records.between(firstEvent, run.eventCount)];
   return servers.map((server) => ({
@@ -84,11 +84,11 @@ const isOnItsWay = (
   const inFlight = world
     .messages()
     .filter(({ from, to }) => isServerId(from) && !world.isCut(from, to));
-  const own = holdingsOf(protocol, server.state);
+  const own = storedCopiesOf(protocol, server.state);
   const isAmong = (copies: readonly Copy[], id: string): boolean =>
     copies.some((copy) => copy.id === id || copy.contains?.includes(id));
   const missing = ahead
-    .flatMap(({ state }) => holdingsOf(protocol, state).copies)
+    .flatMap(({ state }) => storedCopiesOf(protocol, state).copies)
     .filter(
       ({ isVariable, place }) =>
         !isVariable && (place.kind !== 'key' || own.ownsKey?.(place.key) !== false),
@@ -103,11 +103,11 @@ const isOnItsWay = (
   const willHold = (id: string, key: string | null): boolean => {
     if (isAmong(own.copies, id)) return true;
     // Exclude relays that already have the update, because they do not pass on a second copy.
-    const upstream = upstreamOf(
+    const upstream = upstreamServersOf(
       run,
       server.id,
       key,
-      (relay) => !isAmong(holdingsOf(protocol, world.node(relay).state).copies, id),
+      (relay) => !isAmong(storedCopiesOf(protocol, world.node(relay).state).copies, id),
     );
     return inFlight.some(
       (message) => upstream.has(message.to) && isAmong(copiesInFlight(run, message), id),
@@ -120,7 +120,7 @@ const isOnItsWay = (
 };
 
 /** Leaves out the conflicts between concurrent states that merge, such as counters. */
-export const withoutMergeable = (
+export const withoutMergeableConflicts = (
   conflicts: readonly ReplicaConflict[],
   protocol: Protocol,
   servers: readonly ComparedServer[],
@@ -141,9 +141,9 @@ const lacksOnlyNoOps = (
   server: ComparedServer,
   ahead: readonly ComparedServer[],
 ): boolean => {
-  const held = new Set(holdingsOf(protocol, server.state).copies.map(({ id }) => id));
+  const held = new Set(storedCopiesOf(protocol, server.state).copies.map(({ id }) => id));
   const lacked = ahead
-    .flatMap(({ state }) => holdingsOf(protocol, state).copies)
+    .flatMap(({ state }) => storedCopiesOf(protocol, state).copies)
     .filter(({ id }) => !held.has(id));
   return (
     lacked.length > 0 && lacked.every(({ place, value }) => value === null && place.kind !== 'key')
@@ -171,7 +171,7 @@ const hasCommittedNoMore = (
  * its updates and one more, which is overdue or cannot reach it. During Play, a missing no-op does not count.
  * Concurrent states that merge, such as counters, are not in conflict.
  */
-export const compareForTags = (
+export const compareReplicasForTags = (
   run: Run,
   servers: readonly ComparedServer[],
   isPlaying = false,
@@ -179,11 +179,13 @@ export const compareForTags = (
   const { protocol, world } = run;
   const comparison = compareReplicas(protocol, servers);
   if (comparison === null || comparison.claim.kind === 'equal') return comparison;
-  const conflicts = withoutMergeable(comparison.conflicts, protocol, servers);
-  if (servers.length > MAX_TAGGED_SERVERS) return { ...comparison, conflicts, statuses: new Map() };
+  const conflicts = withoutMergeableConflicts(comparison.conflicts, protocol, servers);
+  if (servers.length > MAX_SERVERS_WITH_REPLICA_TAGS)
+    return { ...comparison, conflicts, statuses: new Map() };
   const compared = servers.filter(({ id }) => comparison.statuses.has(id));
   const earlier = rewind(run, compared);
-  const epochOf = ({ state }: ComparedServer): number => descriptionOf(protocol, state).epoch ?? 0;
+  const epochOf = ({ state }: ComparedServer): number =>
+    nodeDescriptionOf(protocol, state).epoch ?? 0;
   const isBehind = (server: ComparedServer): boolean => {
     const epoch = Math.max(
       ...compared.filter(({ id }) => !world.isCut(id, server.id)).map(epochOf),

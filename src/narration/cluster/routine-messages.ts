@@ -2,7 +2,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
 
 /** Leaves out heartbeats and other routine messages that serve no request. */
-export const withoutRoutine = (
+export const withoutRoutineMessages = (
   protocol: Protocol,
   messages: readonly MessageInFlight[],
 ): readonly MessageInFlight[] =>

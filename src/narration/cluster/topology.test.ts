@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import { existingLinks } from './topology.ts';
+import { listTopologyLinks } from './topology.ts';
 
 const servers = ['n1', 'n2', 'n3', 'n4'];
 
@@ -22,7 +22,7 @@ const chain: Pick<Protocol, 'neighbours' | 'parameters'> = {
 
 describe('the links that exist', () => {
   it('are those between neighbours, each once', () => {
-    expect(existingLinks({ protocol: chain, scenario: {} }, servers)).toEqual([
+    expect(listTopologyLinks({ protocol: chain, scenario: {} }, servers)).toEqual([
       ['n1', 'n2'],
       ['n2', 'n3'],
       ['n3', 'n4'],
@@ -32,7 +32,7 @@ describe('the links that exist', () => {
 
   it('are a full mesh if all servers are neighbours or there is no topology', () => {
     const all = { protocol: chain, scenario: { parameters: { shape: 'all' } } };
-    expect(existingLinks(all, servers)).toBeNull();
-    expect(existingLinks({ protocol: { parameters: [] }, scenario: {} }, servers)).toBeNull();
+    expect(listTopologyLinks(all, servers)).toBeNull();
+    expect(listTopologyLinks({ protocol: { parameters: [] }, scenario: {} }, servers)).toBeNull();
   });
 });

@@ -6,7 +6,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 export type ServerLink = readonly [NodeId, NodeId];
 
 /** Lists the topology's server links, or null for a full mesh. */
-export const existingLinks = (
+export const listTopologyLinks = (
   {
     protocol: { neighbours, parameters },
     scenario,
@@ -50,16 +50,16 @@ const linksByScenario = new WeakMap<
 >();
 
 /**
- * A cached version of `existingLinks`, which takes quadratic time and changes only with the scenario or the servers.
+ * A cached version of `listTopologyLinks`, which takes quadratic time and changes only with the scenario or the servers.
  */
-export const cachedLinks = (
+export const cachedTopologyLinks = (
   run: { readonly protocol: Protocol; readonly scenario: Scenario },
   servers: readonly NodeId[],
 ): readonly ServerLink[] | null => {
   const key = [run.protocol.id, ...servers].join();
   const cached = linksByScenario.get(run.scenario);
   if (cached?.key === key) return cached.links;
-  const links = existingLinks(run, servers);
+  const links = listTopologyLinks(run, servers);
   linksByScenario.set(run.scenario, { key, links });
   return links;
 };

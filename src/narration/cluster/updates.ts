@@ -10,7 +10,7 @@ const PARTIAL_UPDATES: readonly OperationKind[] = [
 ];
 
 /** Whether a request replaces the whole value of a key. */
-export const isAssignment = ({ operation }: OperationRecord): boolean =>
+export const replacesWholeValue = ({ operation }: OperationRecord): boolean =>
   ASSIGNMENTS.includes(operation.kind);
 
 /** Whether a request edits a counter, set or text, and so can be merged with others. */
@@ -18,5 +18,5 @@ export const isPartialUpdate = ({ operation }: OperationRecord): boolean =>
   PARTIAL_UPDATES.includes(operation.kind);
 
 /** Whether a request changes one stored key. */
-export const isUpdate = (request: OperationRecord): boolean =>
-  isAssignment(request) || isPartialUpdate(request) || request.operation.kind === 'append';
+export const updatesOneKey = (request: OperationRecord): boolean =>
+  replacesWholeValue(request) || isPartialUpdate(request) || request.operation.kind === 'append';

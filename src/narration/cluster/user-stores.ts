@@ -9,8 +9,8 @@ import type { Copy } from '../../sim/protocol/copies.ts';
 import type { ClusterView } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { NodeState } from '../../sim/run/record.ts';
-import { holdingsOf } from './copies.ts';
-import { isAssignment, isUpdate } from './updates.ts';
+import { storedCopiesOf } from './copies.ts';
+import { replacesWholeValue, updatesOneKey } from './updates.ts';
 
 /** Counts the variables that could hold a store: lists, tables and records. */
 const countCollections = (variables: object): number =>
@@ -22,7 +22,7 @@ const countCollections = (variables: object): number =>
  * Whether it is unclear which variable is the store: the values on the stage come from a variable that was only
  * guessed, and the server has another that could be the real store.
  */
-export const isStoreAmbiguous = (
+export const isUserStoreFieldAmbiguous = (
   { colours, holdings, listsVariables, replicaData, replicaFields }: Protocol,
   { servers }: ClusterView,
 ): boolean =>
@@ -39,23 +39,23 @@ export const isStoreAmbiguous = (
  * built-in protocol, which reports its own overwrites.
  * @param identify returns a server's copy labelled with the request that it comes from, now or after an event
  */
-export const findReplacers = (
+export const findServersThatOverwrote = (
   protocol: Protocol,
   request: OperationRecord,
   { events, history, requests, servers, world }: ClusterView,
   identify: (server: NodeId, copy: Copy, event?: number) => Copy,
 ): ReadonlySet<NodeId> => {
   const replacers = new Set<NodeId>();
-  if (protocol.builtInId || !isAssignment(request)) return replacers;
+  if (protocol.builtInId || !replacesWholeValue(request)) return replacers;
   const key = keyOf(request.operation);
   const rivals = (history?.() ?? requests).filter(
-    (each) => each.id !== request.id && isUpdate(each) && keyOf(each.operation) === key,
+    (each) => each.id !== request.id && updatesOneKey(each) && keyOf(each.operation) === key,
   );
   const isOwn = (...where: Parameters<typeof identify>): boolean =>
     identify(...where).request === request.id;
   const mayBeDeleted = rivals.some(({ operation }) => operation.kind === 'delete');
   const valuesIn = (state: NodeState): readonly Copy[] =>
-    holdingsOf(protocol, state).copies.filter(
+    storedCopiesOf(protocol, state).copies.filter(
       (copy) => copy.key === key && copy.place.kind === 'key' && copy.state === 'applied',
     );
   // For each server that lacks the write now, whether it had it after its last event so far.

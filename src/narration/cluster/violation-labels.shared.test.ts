@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { conformanceOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { isFinished } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
-import { labelProblems } from './violation-labels.testing.ts';
+import { listViolationLabelProblems } from './violation-labels.testing.ts';
 
 export const appliesTo = isFinished;
 
@@ -17,6 +17,6 @@ export const tests: SharedTests = (protocol, runs) => {
       ),
       ...[...Object.values(violations), ...Object.values(witnesses)].map((play) => play(protocol)),
     ];
-    expect(all.flatMap(labelProblems)).toEqual([]);
+    expect(all.flatMap(listViolationLabelProblems)).toEqual([]);
   });
 };

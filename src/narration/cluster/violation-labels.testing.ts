@@ -4,7 +4,7 @@ import type { Holdings, Place } from '../../sim/protocol/copies.ts';
 import type { EvidencePlace } from '../../sim/protocol/monitor.ts';
 import type { MonitorFinding } from '../../sim/run/monitoring.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { holdingsAt } from './copies.ts';
+import { storedCopiesAt } from './copies.ts';
 
 /** Two to six words, without names of nodes, numbers or a full stop. */
 const PLAIN_LABEL = /^[A-Z][a-z’,-]*( [A-Za-z’,-]+){1,5}$/;
@@ -27,12 +27,12 @@ const isReal = (run: Run, atEvent: number, { node, place }: EvidencePlace): bool
   run.seekToEvent(atEvent + 1);
   if (place === undefined) return run.world.nodeIds.includes(node);
   if (!serversOf(run).includes(node)) return false;
-  const holdings = holdingsAt(run, node);
+  const holdings = storedCopiesAt(run, node);
   if (contains(holdings, place)) return true;
   if (!reserves(holdings, place)) return false;
   for (let count = atEvent + 1; count > 0; count--) {
     run.seekToEvent(count);
-    if (serversOf(run).some((id) => contains(holdingsAt(run, id), place))) return true;
+    if (serversOf(run).some((id) => contains(storedCopiesAt(run, id), place))) return true;
   }
   return false;
 };
@@ -48,7 +48,7 @@ const problemsOf = (
 ];
 
 /** Lists the safety violations of a run that lack a plain label, or point at a place that the stage lacks. It seeks in the run. */
-export const labelProblems = (run: Run): readonly string[] =>
+export const listViolationLabelProblems = (run: Run): readonly string[] =>
   run.broken
     .filter(({ monitor }) => !monitor.isAboutTime || monitor.isTimedSafety)
     .flatMap((finding) =>

@@ -11,17 +11,17 @@ import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { LinkChanges } from '../../sim/scenario/link-condition.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { currentLeader } from '../cluster/leader.ts';
-import type { Dial } from '../dial/strength.ts';
-import { withoutDial } from '../dial/turns.ts';
-import { setupOf } from '../setup/setup.ts';
+import type { NetworkFaultDial } from '../dial/strength.ts';
+import { linkChangesKeptByDial } from '../dial/turns.ts';
+import { scenarioWithoutActions } from '../setup/setup.ts';
 import { hasManualTimeouts } from '../setup/timeouts.ts';
 
 /** The number of runs at each strength. */
-export const SEEDS = 5;
+export const SEEDS_PER_DIAL_STRENGTH = 5;
 
 /** A request to compute a band: the dial, and the cluster to try it on. */
-export interface BandRequest {
-  readonly dial: Dial;
+export interface DialTrialsRequest {
+  readonly dial: NetworkFaultDial;
   readonly setup: Scenario;
   readonly down: readonly NodeId[];
   /** The run's other changes to links, which this dial does not set. */
@@ -64,11 +64,14 @@ export interface DialTrialResult {
 }
 
 /** The trials, indexed by strength and then by seed. The first strength is 0. */
-export type Trials = readonly (readonly DialTrialResult[])[];
+export type DialTrialResults = readonly (readonly DialTrialResult[])[];
 
 /** The worker's handler for dials. */
-export type DialApi = {
-  readonly fillDial: (request: BandRequest, report: (trials: Trials) => void) => Promise<Trials>;
+export type DialWorkerApi = {
+  readonly fillDial: (
+    request: DialTrialsRequest,
+    report: (trials: DialTrialResults) => void,
+  ) => Promise<DialTrialResults>;
 };
 
 /** The kinds of action whose lasting effects a trial does not reproduce. A run with any of them gets no band. */
@@ -87,7 +90,7 @@ const leadersBefore = new WeakMap<Run['interventions'][number], NodeId | undefin
  * Returns the leader just before the first change to the links that a dial controls. Since then, the bad network may
  * have replaced the leader many times.
  */
-const findFirstLeader = (run: Run, { ends }: Dial): NodeId | undefined => {
+const findFirstLeader = (run: Run, { ends }: NetworkFaultDial): NodeId | undefined => {
   const past = run.interventions.filter(({ index }) => index < run.eventCount);
   const healIndex = past.findLastIndex(
     ({ entry: { intervention } }) => intervention.kind === 'heal' && intervention.resetsLinks,
@@ -108,9 +111,9 @@ const findFirstLeader = (run: Run, { ends }: Dial): NodeId | undefined => {
  * Returns the request for a dial's band, or null if a fresh cluster could not represent the one shown. It depends only
  * on the run and its current moment, so a shared run has the same band as the screen had.
  */
-export const bandRequestOf = (run: Run, dial: Dial): BandRequest | null => {
+export const dialTrialsRequestOf = (run: Run, dial: NetworkFaultDial): DialTrialsRequest | null => {
   const { protocol, scenario, world } = run;
-  const setup = setupOf(scenario);
+  const setup = scenarioWithoutActions(scenario);
   const isRepeatable =
     isFreePlay(scenario) &&
     // A student's code runs only in its sandbox.
@@ -128,7 +131,7 @@ export const bandRequestOf = (run: Run, dial: Dial): BandRequest | null => {
     // Use the default length. A run's own length grows with each action, and does not matter to a trial.
     setup: { ...setup, untilMicros: freePlayOf(protocol).scenario.untilMicros },
     down: world.nodeIds.filter((id) => isServerId(id) && world.node(id).status !== 'up'),
-    otherChanges: withoutDial(run, dial, run.world.linkChanges),
+    otherChanges: linkChangesKeptByDial(run, dial, run.world.linkChanges),
     leader: findFirstLeader(run, dial),
   };
 };

@@ -28,7 +28,7 @@ const survivesAsynchrony = ({
  * Whether a setup stays safe however many messages are lost or delayed. A few runs cannot show that, so it is derived
  * from the declared guarantees, and only for a built-in, unchanged protocol.
  */
-export const staysSafe = (protocol: Protocol, setup: Scenario): boolean => {
+export const isSafeOnAnyNetwork = (protocol: Protocol, setup: Scenario): boolean => {
   if (isUserProtocol(protocol) || isChanged(setup) || setup.rulesOff?.length) return false;
   const parameters = parametersOf(protocol, setup);
   const properties = protocol.monitors

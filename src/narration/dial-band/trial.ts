@@ -12,19 +12,24 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { endsRunEarly, ProtocolError, ScenarioError } from '../../sim/scenario/errors.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
 import { currentLeader } from '../cluster/leader.ts';
-import { arrangeOperations } from '../cluster/named-operations.ts';
-import { strengthsOf, turnActions } from '../dial/strength.ts';
-import { type FinalState, finalStateOf } from '../endings/final-state.ts';
-import { loadCaptions, loadNarrator } from '../episodes/load-narrator.ts';
-import { harmOf } from '../model/harm.ts';
-import { reportOf } from '../model/report.ts';
+import { splitToolbarAndMenuOperations } from '../cluster/named-operations.ts';
+import { actionsToSetDial, dialStrengthsOf } from '../dial/strength.ts';
+import { type FinalClaims, finalClaimsOf } from '../endings/final-state.ts';
+import { loadBasicNarrator, loadNarrator } from '../episodes/load-narrator.ts';
+import { harmOfClaim } from '../model/harm.ts';
+import { resultReportOf } from '../model/report.ts';
 import { hasTakenEffect } from '../model/result.ts';
-import { violationsOf } from '../outcomes/run-outcomes.ts';
+import { violationOutcomesOf } from '../outcomes/run-outcomes.ts';
 import { timeoutScaleOf } from '../setup/timeouts.ts';
-import { advanceToEnding, openCluster, sendRequest } from '../what-if/baseline.ts';
-import { type BandRequest, type DialTrialResult, SEEDS, type Trials } from './band.ts';
+import { advanceToEnding, sendRequest, startIdleCluster } from '../what-if/baseline.ts';
+import {
+  type DialTrialResult,
+  type DialTrialResults,
+  type DialTrialsRequest,
+  SEEDS_PER_DIAL_STRENGTH,
+} from './band.ts';
 
 /**
  * How long the network is bad before the request is sent. `AFTER_MICROS` is how long the simulation continues after
@@ -61,21 +66,21 @@ const crashServers = (run: Run, down: readonly NodeId[]): void => {
 /** Gives a fresh cluster the bad links of the user's run, and sets the dial to `strength`. */
 const degradeLinks = (
   run: Run,
-  { dial, down, leader, otherChanges }: BandRequest,
+  { dial, down, leader, otherChanges }: DialTrialsRequest,
   strength: number,
 ): void => {
   const own = leader && !down.includes(leader) ? currentLeader(run)?.id : undefined;
   const swap = (id: NodeId): NodeId => (id === leader ? own : id === own ? leader : id) ?? id;
   for (const { from, to, ...change } of otherChanges)
     run.intervene({ ...change, ...(from && { from: swap(from) }), ...(to && { to: swap(to) }) });
-  for (const action of turnActions(run, { ...dial, ends: dial.ends.map(swap) }, strength))
+  for (const action of actionsToSetDial(run, { ...dial, ends: dial.ends.map(swap) }, strength))
     run.intervene(action);
 };
 
 /** Returns the time from a write to the last change of a replica that holds it. */
 const spreadMicrosOf = (
   protocol: Protocol,
-  { fates: [fate], records }: FinalState,
+  { fates: [fate], records }: FinalClaims,
 ): Micros | null => {
   const holders = fate?.result.holders?.running ?? [];
   const last = records.findLast(
@@ -85,7 +90,10 @@ const spreadMicrosOf = (
       after &&
       before !== after &&
       holders.includes(node) &&
-      !isSameValue(descriptionOf(protocol, before).replica, descriptionOf(protocol, after).replica),
+      !isSameValue(
+        nodeDescriptionOf(protocol, before).replica,
+        nodeDescriptionOf(protocol, after).replica,
+      ),
   );
   return fate && last ? last.atMicros - fate.request.invokedAtMicros : null;
 };
@@ -93,33 +101,34 @@ const spreadMicrosOf = (
 /** Names the damage in a final state, with the labels that the stage uses for violations. */
 const damageOf = (
   run: Run,
-  state: FinalState,
+  state: FinalClaims,
 ): Pick<DialTrialResult, 'anomaly' | 'harm' | 'isExpected' | 'violation'> => {
   const { allows, condition, fates, isMild } = state;
   const broken = state.violation ?? state.lapse;
   const label = broken && (broken.violation.label || `Violates “${broken.monitor.title}”`);
   const grave = fates
-    .map((fate) => reportOf(fate, allows))
+    .map((fate) => resultReportOf(fate, allows))
     .find(({ kind }) => kind === 'inconsistent');
   return {
     violation: isMild ? undefined : label,
     isExpected:
-      broken !== undefined && violationsOf(run, [broken]).every((each) => each.isExpected),
-    harm: fates.map((fate) => reportOf(fate, allows)).find(({ tone }) => tone === 'bad')?.word,
-    anomaly: harmOf(condition) === 'damage' ? condition.label : (label ?? grave?.word),
+      broken !== undefined && violationOutcomesOf(run, [broken]).every((each) => each.isExpected),
+    harm: fates.map((fate) => resultReportOf(fate, allows)).find(({ tone }) => tone === 'bad')
+      ?.word,
+    anomaly: harmOfClaim(condition) === 'damage' ? condition.label : (label ?? grave?.word),
   };
 };
 
 /** Sends one request to a fresh cluster with the dial set to `strength`, and returns what became of it. */
-export const runTrial = (
+export const runDialTrial = (
   protocol: Protocol,
   phases: Phases<never>,
-  request: BandRequest,
+  request: DialTrialsRequest,
   strength: number,
   seed: number,
 ): DialTrialResult => {
   const { down, setup } = request;
-  const run = openCluster(protocol, { ...setup, seed });
+  const run = startIdleCluster(protocol, { ...setup, seed });
   crashServers(run, down);
   const { nowMicros } = run;
   const timeoutScale = timeoutScaleOf(protocol, setup);
@@ -127,13 +136,13 @@ export const runTrial = (
   run.prolong(Math.max(setup.untilMicros, nowMicros + scale * (BEFORE_MICROS + AFTER_MICROS)));
   degradeLinks(run, request, strength);
   run.advanceTo(nowMicros + scale * BEFORE_MICROS);
-  const [named] = setup.clients.length > 0 ? arrangeOperations(run).buttons : [];
+  const [named] = setup.clients.length > 0 ? splitToolbarAndMenuOperations(run).buttons : [];
   // Do not send an election request to the leader, which would not start one.
   const avoided = named?.kind === 'elect()' ? [currentLeader(run)?.id] : [];
   if (named) sendRequest(run, named, 'c1', [...down, ...avoided]);
-  // Divide by the timeouts' scale, because `finalStateOf` multiplies the horizon by it.
+  // Divide by the timeouts' scale, because `finalClaimsOf` multiplies the horizon by it.
   const horizonMicros = Math.round((AFTER_MICROS * scale) / timeoutScale);
-  const state = finalStateOf(run, { ...phases, horizonMicros });
+  const state = finalClaimsOf(run, { ...phases, horizonMicros });
   const {
     condition,
     fates: [fate],
@@ -146,21 +155,23 @@ export const runTrial = (
   const isDecided = outcome === 'ok' && named?.kind === 'propose';
   return {
     label: fate?.result.label ?? null,
-    isDone: fate ? (hasTakenEffect(fate.result) || isDecided) && harmOf(fate) === null : !named,
+    isDone: fate
+      ? (hasTakenEffect(fate.result) || isDecided) && harmOfClaim(fate) === null
+      : !named,
     isRefused: outcome === 'fail',
     waitMicros: outcome === 'ok' && completedAtMicros ? completedAtMicros - invokedAtMicros : null,
     spreadMicros: spreadMicrosOf(protocol, state),
     elections: count('elected'),
     suspicions: count('suspected'),
-    condition: harmOf(condition) ? condition.label : undefined,
+    condition: harmOfClaim(condition) ? condition.label : undefined,
     ...damageOf(run, state),
   };
 };
 
-/** Like `runTrial`, but returns an error in the user's code as the trial's result instead of throwing it. */
-const tryTrial = (...input: Parameters<typeof runTrial>): DialTrialResult => {
+/** Like `runDialTrial`, but returns an error in the user's code as the trial's result instead of throwing it. */
+const tryTrial = (...input: Parameters<typeof runDialTrial>): DialTrialResult => {
   try {
-    return runTrial(...input);
+    return runDialTrial(...input);
   } catch (error) {
     if (!(error instanceof ScenarioError && endsRunEarly(error) && isUserProtocol(input[0])))
       throw error;
@@ -173,15 +184,15 @@ const tryTrial = (...input: Parameters<typeof runTrial>): DialTrialResult => {
 };
 
 /** Runs a trial at every strength for one seed after another, and calls `report` after each seed. */
-export const fillDial = async (
+export const runAllDialTrials = async (
   protocol: Protocol,
-  request: BandRequest,
-  report: (trials: Trials) => void,
-): Promise<Trials> => {
-  const [{ phases }] = await Promise.all([loadCaptions(protocol), loadNarrator(protocol)]);
-  const strengths = strengthsOf(request.setup, request.dial.axis);
-  let trials: Trials = [];
-  for (let offset = 0; offset < SEEDS; offset++) {
+  request: DialTrialsRequest,
+  report: (trials: DialTrialResults) => void,
+): Promise<DialTrialResults> => {
+  const [{ phases }] = await Promise.all([loadBasicNarrator(protocol), loadNarrator(protocol)]);
+  const strengths = dialStrengthsOf(request.setup, request.dial.axis);
+  let trials: DialTrialResults = [];
+  for (let offset = 0; offset < SEEDS_PER_DIAL_STRENGTH; offset++) {
     trials = strengths.map((strength, index) => [
       ...(trials[index] ?? []),
       tryTrial(protocol, phases, request, strength, (request.setup.seed + offset) >>> 0),

@@ -1,17 +1,19 @@
 import { expect, it } from 'vitest';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { staysSafe } from './stays-safe.ts';
-import { fillDial } from './trial.ts';
-import { zonesOf } from './zones.ts';
+import { isSafeOnAnyNetwork } from './stays-safe.ts';
+import { runAllDialTrials } from './trial.ts';
+import { dialResultZonesOf } from './zones.ts';
 
 const bandOf = async (id: string, axis = 'extraDelayMicros', faults = {}) => {
   const protocol = await loadProtocol(id);
   const setup = freePlayOf(protocol).scenario;
   const request = { setup, dial: { axis, ends: [] }, down: [], otherChanges: [], ...faults };
-  return zonesOf(protocol, request, await fillDial(protocol, request, () => {})).map(
-    ({ count, detail, label, tone }) => `${count} ${tone} ${label}: ${detail}`,
-  );
+  return dialResultZonesOf(
+    protocol,
+    request,
+    await runAllDialTrials(protocol, request, () => {}),
+  ).map(({ count, detail, label, tone }) => `${count} ${tone} ${label}: ${detail}`);
 };
 
 it('shows that delay costs Raft its progress', async () => {
@@ -75,5 +77,7 @@ it.each([
   ['send-to-all', {}, false],
 ])('calls %s with %j still safe: %s', async (id, settings, isSafe) => {
   const protocol = await loadProtocol(id);
-  expect(staysSafe(protocol, { ...freePlayOf(protocol).scenario, ...settings })).toBe(isSafe);
+  expect(isSafeOnAnyNetwork(protocol, { ...freePlayOf(protocol).scenario, ...settings })).toBe(
+    isSafe,
+  );
 });

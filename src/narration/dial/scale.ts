@@ -4,13 +4,17 @@ import { formatDuration } from '../../kit/presentation/words.ts';
 import { uncapitalised } from '../../scenario/wording.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { formatLoss } from '../text/degradation.ts';
-import { delayLimitOf } from './limit.ts';
-import { type Dial, strengthOf, strengthsOf } from './strength.ts';
+import { formatLossProbability } from '../text/degradation.ts';
+import { firstExceededTimeoutOf } from './limit.ts';
+import { currentDialStrengthOf, dialStrengthsOf, type NetworkFaultDial } from './strength.ts';
 
 /** Formats a dial's strength: `+150 ms`, `30%`. With `isBrief`, a delay has no `+` or `ms`. */
-export const formatStrength = (axis: Dial['axis'], strength: number, isBrief = false): string => {
-  if (axis === 'loss') return formatLoss(strength);
+export const formatDialStrength = (
+  axis: NetworkFaultDial['axis'],
+  strength: number,
+  isBrief = false,
+): string => {
+  if (axis === 'loss') return formatLossProbability(strength);
   if (isBrief && strength < 1_000_000) return `${Math.round(strength / 1_000)}`;
   return strength === 0 ? '+0 ms' : `${isBrief ? '' : '+'}${formatDuration(strength)}`;
 };
@@ -27,12 +31,12 @@ interface Mark {
 }
 
 /** Returns a dial's timeout marker, or null if no snap point exceeds a timeout. */
-export const markOf = (run: Run, { axis, ends }: Dial): Mark | null => {
-  const limit = delayLimitOf(run.protocol, run.scenario);
+export const dialTimeoutMarkOf = (run: Run, { axis, ends }: NetworkFaultDial): Mark | null => {
+  const limit = firstExceededTimeoutOf(run.protocol, run.scenario);
   if (!limit || axis === 'loss' || !ends.every(isServerId)) return null;
   const { extraMicros, isAssumed, label, micros, tripMicros } = limit;
-  const commonMicros = ends.length > 0 ? strengthOf(run, { axis, ends: [] }) : 0;
-  const strengths = strengthsOf(run.scenario, axis);
+  const commonMicros = ends.length > 0 ? currentDialStrengthOf(run, { axis, ends: [] }) : 0;
+  const strengths = dialStrengthsOf(run.scenario, axis);
   const snapPoint = strengths.findIndex((each) => each + commonMicros > extraMicros);
   if (snapPoint < 0) return null;
   const isBefore = snapPoint > strengths.length / 2;

@@ -2,7 +2,7 @@ import { findStall } from '../../check/changed/stall.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { CaptionClaim } from '../model/claim.ts';
-import { formatFailure } from '../text/failure.ts';
+import { formatChangedAlgorithmFailure } from '../text/failure.ts';
 
 /** The facts about a run with a changed formula at an ending (the last stop after an action). */
 interface ChangedEnding {
@@ -16,7 +16,7 @@ interface ChangedEnding {
  * Returns a claim saying that the changed formula stops the cluster from answering, or that it has made no difference
  * yet. Returns none otherwise.
  */
-export const describeEffectOfChange = (
+export const describeEffectOfAlgorithmChange = (
   protocol: Protocol,
   { hasDecidingStep, hasUnansweredRequest, scenario }: ChangedEnding,
 ): readonly CaptionClaim[] => {
@@ -26,6 +26,6 @@ export const describeEffectOfChange = (
   }
   const stall = hasUnansweredRequest ? findStall(protocol, scenario) : null;
   if (stall === null) return [];
-  const text = formatFailure({ ...stall, kind: 'stalled', title: '' });
+  const text = formatChangedAlgorithmFailure({ ...stall, kind: 'stalled', title: '' });
   return [{ source: 'plain', kind: 'stalled', harm: 'blocked', text }];
 };

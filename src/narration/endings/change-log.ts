@@ -10,36 +10,42 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { isDestruction } from '../../sim/scenario/intervention.ts';
 import type { World } from '../../sim/world/world.ts';
-import { isUpdate } from '../cluster/updates.ts';
-import { createRunJudge, type JudgedCluster } from '../lookahead/durability.ts';
+import { updatesOneKey } from '../cluster/updates.ts';
+import {
+  createLostWritesFinderForRun,
+  type DurabilityCheckedCluster,
+} from '../lookahead/durability.ts';
 import type { RecordedNote } from '../lookahead/notes.ts';
-import { type RetainedEvent, requestedIn } from '../lookahead/retained-events.ts';
-import type { FateClaim } from '../model/claim.ts';
-import { hasSameStatus, isDropped, judge } from '../model/result.ts';
-import { viewAt } from './current-view.ts';
-import { phasesFor } from './factual-phases.ts';
-import { fatesOf, phrasesOf } from './fates.ts';
-import { NOT_DURABLE } from './lost-writes.ts';
-import { MAX_RECENT, RequestSample } from './request-sample.ts';
+import {
+  nonWorkloadOperationsIn,
+  type RetainedRequestEvent,
+} from '../lookahead/retained-events.ts';
+import type { RequestFateClaim } from '../model/claim.ts';
+import { hasSameStatus, isRequestLostOrDiscarded, judgeRequestResult } from '../model/result.ts';
+import { clusterViewAt } from './current-view.ts';
+import { narrationPhasesFor } from './factual-phases.ts';
+import { multiWordValuesOf, requestFatesOf } from './fates.ts';
+import { NOT_DURABLE_FATE_KIND } from './lost-writes.ts';
+import { MAX_REJUDGED_REQUESTS, SampledRequestJudge } from './request-sample.ts';
 
 /**
  * A change in a request's result: the moment at which it got a new reply, status or harm, and its fate (what had become
  * of it) then.
  */
-export interface ResultChange {
+export interface RequestResultChange {
   readonly event: number;
   readonly atMicros: Micros;
-  readonly fate: FateClaim;
+  readonly fate: RequestFateClaim;
 }
 
 /** A change, with the index of the event at which it was noticed. */
-export interface FoundChange extends ResultChange {
+export interface DetectedResultChange extends RequestResultChange {
   readonly foundAtEvent: number;
 }
 
 /** All the changes in the first `eventCount` events, in the order in which they were found. */
-export interface KnownChanges {
-  readonly changes: readonly FoundChange[];
+export interface KnownResultChanges {
+  readonly changes: readonly DetectedResultChange[];
   readonly eventCount: number;
 }
 
@@ -66,19 +72,19 @@ const erasesDisk = (record: EventRecord): boolean =>
   record.kind === 'intervention' &&
   (isDestruction(record.entry.intervention) || record.entry.intervention.kind === 'wipeDisk');
 
-const isUpheaval = ({ notes, record }: RetainedEvent): boolean =>
+const isUpheaval = ({ notes, record }: RetainedRequestEvent): boolean =>
   isFaultOrRepair(record) || notes.some(({ effect }) => effect.outcome === 'elected');
 
-const startsRequest = ({ record }: RetainedEvent): boolean =>
+const startsRequest = ({ record }: RetainedRequestEvent): boolean =>
   record.effects.some(({ kind }) => kind === 'invoke');
 
 /** Whether a request was acknowledged and nothing is wrong with it. */
-const isRoutine = ({ result }: FateClaim): boolean =>
-  result.reply === 'ok' && !result.isIncomplete && judge(result).tone === 'good';
+const isRoutine = ({ result }: RequestFateClaim): boolean =>
+  result.reply === 'ok' && !result.isIncomplete && judgeRequestResult(result).tone === 'good';
 
 /** Whether a result can change without a further fault. */
-export const isUnsettled = ({ result }: FateClaim): boolean => {
-  const { harm, status } = judge(result);
+export const canResultStillChange = ({ result }: RequestFateClaim): boolean => {
+  const { harm, status } = judgeRequestResult(result);
   if (result.reply === 'open' || result.isIncomplete || status === 'will-be-lost') return true;
   return harm !== null && harm !== 'damage';
 };
@@ -88,41 +94,44 @@ export const isUnsettled = ({ result }: FateClaim): boolean => {
  * evidence of a loss, and an overwrite shows only if both writes are judged together.
  * @param sawAll whether all requests were judged together this time
  */
-export const withMemory = (
-  fate: FateClaim,
-  last: FateClaim | undefined,
+export const withEarlierResultFacts = (
+  fate: RequestFateClaim,
+  last: RequestFateClaim | undefined,
   sawAll: boolean,
-): FateClaim => {
+): RequestFateClaim => {
   // Do not remember a loss that came from the Durability verdict. The verdict tracks losses itself, and withdraws one
   // if the write reappears.
-  if (last === undefined || last.kind === NOT_DURABLE) return fate;
+  if (last === undefined || last.kind === NOT_DURABLE_FATE_KIND) return fate;
   const { result } = last;
   const isForgotten =
     last.source === 'fate' && fate.source === 'plain' && fate.result.holders === null;
-  if (isForgotten && isDropped(result) && result.reply === fate.result.reply) return last;
+  if (isForgotten && isRequestLostOrDiscarded(result) && result.reply === fate.result.reply)
+    return last;
   return !sawAll && result.isOverwritten && fate.result.effect === 'done'
     ? { ...fate, result: { ...fate.result, isOverwritten: true } }
     : fate;
 };
 
 /** Whether a fate has a different reply, status or harm from the `last` one. */
-export const differs = ({ result }: FateClaim, last: FateClaim | undefined): boolean =>
-  last?.result.reply !== result.reply || !hasSameStatus(last.result, result);
+export const hasResultChanged = (
+  { result }: RequestFateClaim,
+  last: RequestFateClaim | undefined,
+): boolean => last?.result.reply !== result.reply || !hasSameStatus(last.result, result);
 
 /**
  * Reads the events that a run has retained for its requests, each only once, and records every change in a request's
  * result.
  */
-export class ChangeLog {
-  readonly events: readonly RetainedEvent[];
+export class ResultChangeLog {
+  readonly events: readonly RetainedRequestEvent[];
   readonly phases: Phases<never>;
-  readonly changes = new Map<OperationId, readonly FoundChange[]>();
+  readonly changes = new Map<OperationId, readonly DetectedResultChange[]>();
   /** The number of the run's events for which `changes` is complete. */
   eventCount = 0;
   /** The entries of `changes`, in the order in which they were found. */
-  readonly found: FoundChange[] = [];
+  readonly found: DetectedResultChange[] = [];
   readonly #run: Run;
-  readonly #known: KnownChanges | undefined;
+  readonly #known: KnownResultChanges | undefined;
   readonly #records: EventRecord[] = [];
   readonly #notes: RecordedNote[] = [];
   readonly #unsettled = new Set<OperationId>();
@@ -134,7 +143,7 @@ export class ChangeLog {
   /** Each tracked request's index in `#followed`. */
   readonly #positions = new Map<OperationId, number>();
   #phrases: readonly Written[] = [];
-  readonly #sample = new RequestSample();
+  readonly #sample = new SampledRequestJudge();
   /** The writes that the Durability verdict listed as lost when all requests were last judged. */
   #lost: ReadonlySet<OperationId> = new Set();
   #lastFault = -1;
@@ -144,8 +153,8 @@ export class ChangeLog {
   constructor(
     run: Run,
     phases: Phases<never>,
-    events: readonly RetainedEvent[],
-    known?: KnownChanges,
+    events: readonly RetainedRequestEvent[],
+    known?: KnownResultChanges,
   ) {
     this.#run = run;
     this.#known = known;
@@ -184,7 +193,7 @@ export class ChangeLog {
     return true;
   }
 
-  #take({ notes, record }: RetainedEvent): void {
+  #take({ notes, record }: RetainedRequestEvent): void {
     this.#records.push(record);
     this.#notes.push(...notes);
   }
@@ -197,7 +206,7 @@ export class ChangeLog {
     }
   }
 
-  #lastOf(id: OperationId): FoundChange | undefined {
+  #lastOf(id: OperationId): DetectedResultChange | undefined {
     return this.changes.get(id)?.at(-1);
   }
 
@@ -205,16 +214,16 @@ export class ChangeLog {
    * Whether a change in this request suggests that others have changed too: the request began before the last fault, or
    * it is lost.
    */
-  #isShared({ request, result }: FateClaim): boolean {
-    return request.invokedByEvent < this.#lastFault || isDropped(result);
+  #isShared({ request, result }: RequestFateClaim): boolean {
+    return request.invokedByEvent < this.#lastFault || isRequestLostOrDiscarded(result);
   }
 
   /**
    * Returns the upcoming events, up to the last one that can decide this request before another request starts. Returns
    * none if they include a fault, repair or election.
    */
-  #listStretch({ completedByEvent, operation }: OperationRecord): readonly RetainedEvent[] {
-    const stretch: RetainedEvent[] = [];
+  #listStretch({ completedByEvent, operation }: OperationRecord): readonly RetainedRequestEvent[] {
+    const stretch: RetainedRequestEvent[] = [];
     for (let index = this.#records.length; ; index++) {
       const event = this.events[index];
       if (event === undefined || isUpheaval(event)) return [];
@@ -240,7 +249,7 @@ export class ChangeLog {
     const [fork, script, checkpoint] = [this.#fork, this.#script, this.#fork?.checkpoint()];
     for (const event of stretch) this.#take(event);
     const changed = this.#judge(foundAtEvent + 1, false);
-    const isUneventful = (fate: FateClaim): boolean => {
+    const isUneventful = (fate: RequestFateClaim): boolean => {
       const last = this.#lastOf(fate.request.id)?.fate;
       const wasWell = fate.request.id === id || (last !== undefined && isRoutine(last));
       return wasWell && isRoutine(fate) && !this.#isShared(fate) && !this.#mayHideLoss(fate);
@@ -265,18 +274,20 @@ export class ChangeLog {
    * Whether a write may have been lost unnoticed. A protocol stops reporting a write once it has compacted its log,
    * even if the write was lost.
    */
-  #mayHideLoss({ request, result, source }: FateClaim): boolean {
-    return Boolean(this.phases.fate) && isUpdate(request) && source === 'plain' && !result.holders;
+  #mayHideLoss({ request, result, source }: RequestFateClaim): boolean {
+    return (
+      Boolean(this.phases.fate) && updatesOneKey(request) && source === 'plain' && !result.holders
+    );
   }
 
   #follow(id: OperationId): void {
-    if (!isFreePlay(this.#run.scenario) && !requestedIn(this.#run).has(id)) return;
+    if (!isFreePlay(this.#run.scenario) && !nonWorkloadOperationsIn(this.#run).has(id)) return;
     const { operations } = this.#run;
     let index = (this.#followed.at(-1) ?? -1) + 1;
     while (index < operations.length && operations[index]?.id !== id) index++;
     const request = operations[index];
     if (request === undefined) return;
-    this.#phrases = [...this.#phrases, ...phrasesOf(request.operation)];
+    this.#phrases = [...this.#phrases, ...multiWordValuesOf(request.operation)];
     this.#positions.set(id, this.#followed.push(index) - 1);
     this.changes.set(id, []);
     this.#unsettled.add(id);
@@ -305,11 +316,11 @@ export class ChangeLog {
    */
   #listWatched(started: readonly OperationRecord[]): readonly OperationRecord[] {
     const unsettled = [...this.#unsettled].slice(-MAX_WATCHED);
-    const recent = started.slice(-MAX_RECENT);
+    const recent = started.slice(-MAX_REJUDGED_REQUESTS);
     const older = unsettled
       .filter((id) => this.#canMove(id))
       .map((id) => this.#positions.get(id) ?? started.length)
-      .filter((position) => position < started.length - MAX_RECENT)
+      .filter((position) => position < started.length - MAX_REJUDGED_REQUESTS)
       .sort((one, other) => one - other);
     return [
       ...older.flatMap((position) => started[position] ?? []),
@@ -339,15 +350,15 @@ export class ChangeLog {
     started: readonly OperationRecord[],
   ): number {
     const firstEvent = watched[0]?.invokedByEvent ?? 0;
-    const recentEvent = started.at(-MAX_RECENT - 1)?.invokedByEvent ?? 0;
-    return watched.every(isUpdate) ? firstEvent : Math.min(firstEvent, recentEvent);
+    const recentEvent = started.at(-MAX_REJUDGED_REQUESTS - 1)?.invokedByEvent ?? 0;
+    return watched.every(updatesOneKey) ? firstEvent : Math.min(firstEvent, recentEvent);
   }
 
   /**
    * Adds to the sample the requests that must be judged individually: the unsettled ones, and those that the Durability
    * verdict has started or stopped listing as lost.
    */
-  #singleOut(cluster: JudgedCluster): void {
+  #singleOut(cluster: DurabilityCheckedCluster): void {
     const unsettled = [...this.#unsettled].filter((id) => this.#canMove(id));
     const lost = new Set(cluster.lostWrites?.()?.ids);
     const changed = [...lost, ...this.#lost].filter((id) => lost.has(id) !== this.#lost.has(id));
@@ -356,15 +367,15 @@ export class ChangeLog {
   }
 
   /** Judges the requests after `eventCount` events, and returns the fates that have changed. */
-  #judge(eventCount: number, judgesAll: boolean): readonly FateClaim[] {
+  #judge(eventCount: number, judgesAll: boolean): readonly RequestFateClaim[] {
     const run = this.#run;
     const { operations } = run;
     const started = this.#followed.map((index) => operations[index] as OperationRecord);
     const watched = judgesAll ? started : this.#listWatched(started);
     if (watched[0] === undefined) return [];
     const world = this.#worldAt(eventCount);
-    const durability = lazy(() => ({ lost: createRunJudge(run)(world) }));
-    const cluster = viewAt(
+    const durability = lazy(() => ({ lost: createLostWritesFinderForRun(run)(world) }));
+    const cluster = clusterViewAt(
       run,
       {
         world,
@@ -376,34 +387,45 @@ export class ChangeLog {
       },
       judgesAll ? 0 : this.#firstNoteEvent(watched, started),
     );
-    const phases = phasesFor(run, this.phases);
-    const judgeTogether = (requests: readonly OperationRecord[]): readonly FateClaim[] =>
-      fatesOf(run.protocol, phases, cluster, operationsAfter(requests, eventCount)).map((fresh) =>
-        withMemory(fresh, this.#lastOf(fresh.request.id)?.fate, watched.length === started.length),
+    const phases = narrationPhasesFor(run, this.phases);
+    const judgeTogether = (requests: readonly OperationRecord[]): readonly RequestFateClaim[] =>
+      requestFatesOf(run.protocol, phases, cluster, operationsAfter(requests, eventCount)).map(
+        (fresh) =>
+          withEarlierResultFacts(
+            fresh,
+            this.#lastOf(fresh.request.id)?.fate,
+            watched.length === started.length,
+          ),
       );
     if (judgesAll) this.#singleOut(cluster);
     const fates = judgesAll ? this.#sample.judge(started, judgeTogether) : judgeTogether(watched);
-    const changed = fates.filter((fate) => differs(fate, this.#lastOf(fate.request.id)?.fate));
+    const changed = fates.filter((fate) =>
+      hasResultChanged(fate, this.#lastOf(fate.request.id)?.fate),
+    );
     if (!judgesAll) for (const { request } of changed) this.#sample.include(request.id);
     return changed;
   }
 
   /** Judges the requests after `eventCount` events, records the changes, and returns the changed fates. */
-  #update(eventCount: number, foundAtEvent: number, judgesAll: boolean): readonly FateClaim[] {
+  #update(
+    eventCount: number,
+    foundAtEvent: number,
+    judgesAll: boolean,
+  ): readonly RequestFateClaim[] {
     const changed = this.#judge(eventCount, judgesAll);
     for (const fate of changed) {
       const change =
         foundAtEvent < eventCount
           ? { event: foundAtEvent, atMicros: this.#worldAt(eventCount).nowMicros, fate }
-          : backdate(this.#run, eventCount, fate, this.#lastOf(fate.request.id));
+          : backdateResultChange(this.#run, eventCount, fate, this.#lastOf(fate.request.id));
       this.#record({ ...change, foundAtEvent });
     }
     return changed;
   }
 
-  #record(change: FoundChange): void {
+  #record(change: DetectedResultChange): void {
     const { id } = change.fate.request;
-    if (isUnsettled(change.fate)) this.#unsettled.add(id);
+    if (canResultStillChange(change.fate)) this.#unsettled.add(id);
     else this.#unsettled.delete(id);
     this.changes.set(id, [...(this.changes.get(id) ?? []), change]);
     this.found.push(change);
@@ -414,12 +436,12 @@ export class ChangeLog {
  * Dates a change that was noticed late. It gets the time of the last event that is known to precede it: the request's
  * reply or start, its previous change, or the last fault or repair.
  */
-export const backdate = (
+export const backdateResultChange = (
   { events, interventions }: Run,
   eventCount: number,
-  fate: FateClaim,
-  last: ResultChange | undefined,
-): ResultChange => {
+  fate: RequestFateClaim,
+  last: RequestResultChange | undefined,
+): RequestResultChange => {
   const { completedByEvent, invokedByEvent } = fate.request;
   const fault = interventions.findLast((each) => each.index < eventCount && isFaultOrRepair(each));
   const event = Math.max(completedByEvent ?? invokedByEvent, last?.event ?? 0, fault?.index ?? 0);

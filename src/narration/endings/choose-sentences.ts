@@ -5,8 +5,8 @@
 
 import { isRead } from '../../sim/clients/operation.ts';
 import type { CaptionClaim } from '../model/claim.ts';
-import { harmOf, isLasting, rankClaims } from '../model/harm.ts';
-import { HEADLINE_CHARACTERS, type NarrationStop } from '../model/stop.ts';
+import { harmOfClaim, rankClaims, reportsLastingHarm } from '../model/harm.ts';
+import { MAX_HEADLINE_CHARACTERS, type NarrationStop } from '../model/stop.ts';
 
 /**
  * The higher limit on a headline's length, in characters, that applies when it adds a new condition of the cluster,
@@ -69,7 +69,7 @@ const wholeOf = (passage: Passage | undefined): Sentences => passage?.whole ?? [
  * the first says only that it was stored.
  */
 const essenceOf = (passage: Passage | undefined): Sentences =>
-  passage && harmOf(passage) === 'at-risk' ? passage.whole : factOf(passage);
+  passage && harmOfClaim(passage) === 'at-risk' ? passage.whole : factOf(passage);
 
 /**
  * Whether two writes have succeeded in the same way. The headline then mentions only one, since the rows of What
@@ -78,11 +78,11 @@ const essenceOf = (passage: Passage | undefined): Sentences =>
 const isSameSuccess = (one: CaptionClaim, other: CaptionClaim): boolean =>
   one.kind === other.kind &&
   [one, other].every(
-    (each) => each.result?.value === null && each.result.reply === 'ok' && !harmOf(each),
+    (each) => each.result?.value === null && each.result.reply === 'ok' && !harmOfClaim(each),
   );
 
 const isGoodRead = (claim: CaptionClaim): boolean =>
-  claim.request?.outcome === 'ok' && isRead(claim.request.operation.kind) && !harmOf(claim);
+  claim.request?.outcome === 'ok' && isRead(claim.request.operation.kind) && !harmOfClaim(claim);
 
 const listPassages = (
   claims: readonly CaptionClaim[],
@@ -101,7 +101,7 @@ const outlineOf = (passages: readonly Passage[]): Outline => {
   const cause =
     others.find(({ isDirect }) => isDirect) ??
     others.find(({ advice }) => advice?.kind === 'scale') ??
-    others.find((each) => !each.request && (harmOf(each) || each.kind === 'obstacles'));
+    others.find((each) => !each.request && (harmOfClaim(each) || each.kind === 'obstacles'));
   return { lead, others, cause, fate: passages.find(({ request }) => request) };
 };
 
@@ -115,16 +115,17 @@ const findReason = (
   step: Sentences,
 ): Sentences | undefined => {
   // An obstacle makes sense only after the request that it blocks, so include that request too.
-  const stuck = [fate, ...others].find((each) => each?.request && harmOf(each) === 'blocked');
+  const stuck = [fate, ...others].find((each) => each?.request && harmOfClaim(each) === 'blocked');
   const blocked = cause?.kind === 'obstacles' ? factOf(stuck ?? fate) : [];
   // A blocked request is left to its row in What happened, but a request that was served despite the harm is worth
   // saying.
-  const isServed = lead && isLasting(lead) && fate && fate !== lead && harmOf(fate) !== 'blocked';
+  const isServed =
+    lead && reportsLastingHarm(lead) && fate && fate !== lead && harmOfClaim(fate) !== 'blocked';
   return [
     violation,
     [...blocked, ...factOf(cause)],
     isServed ? essenceOf(fate) : [],
-    others.length === 0 && !(lead && harmOf(lead)) ? step : [],
+    others.length === 0 && !(lead && harmOfClaim(lead)) ? step : [],
   ].find((sentences) => sentences.length > 0);
 };
 
@@ -149,7 +150,10 @@ const offerNews = (
   comingLoss: Sentences,
   earlierLoss: Sentences,
 ): readonly Offer[] => [
-  { sentences: factOf(fate), limit: lead?.source === 'answer' ? HEADLINE_CHARACTERS : UNLIMITED },
+  {
+    sentences: factOf(fate),
+    limit: lead?.source === 'answer' ? MAX_HEADLINE_CHARACTERS : UNLIMITED,
+  },
   {
     sentences: factOf(others.find(({ isImplied, source }) => source === 'condition' && !isImplied)),
     limit: MAX_WITH_CONDITION,
@@ -197,7 +201,7 @@ const offerDetails = (
  */
 const fill = (result: Sentences, offers: readonly Offer[], isAnswer: boolean): Sentences => {
   let chosen = result;
-  for (const { isDetail, limit = HEADLINE_CHARACTERS, sentences } of offers) {
+  for (const { isDetail, limit = MAX_HEADLINE_CHARACTERS, sentences } of offers) {
     const longer = [...new Set([...chosen, ...sentences])];
     const hasRoom = !isDetail || isAnswer || longer.length <= MAX_SENTENCES;
     if (hasRoom && longer.join(' ').length <= limit) chosen = longer;
@@ -246,13 +250,13 @@ const arrange = (chosen: Sentences, passages: readonly Passage[], extras: Extras
   const step = isStepTold ? [] : extras.step;
   const claims = inReadOrder(passages).flatMap(wholeOf);
   const facts = [...violation, ...claims, ...comingLoss, ...earlierLoss];
-  const hasHarm = violation.length > 0 || passages.some(harmOf);
+  const hasHarm = violation.length > 0 || passages.some(harmOfClaim);
   const ordered = new Set(hasHarm ? [...facts, ...step] : [...step, ...facts]);
   return [...ordered].filter((sentence) => chosen.includes(sentence));
 };
 
 /** Returns the sentences of a headline, in reading order. `split` divides a text into sentences. */
-export const chooseSentences = (
+export const chooseHeadlineSentences = (
   claims: readonly CaptionClaim[],
   extras: Extras,
   split: (text: string) => Sentences,

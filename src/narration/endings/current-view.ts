@@ -2,11 +2,11 @@ import type { OperationId } from '../../sim/data/identifiers.ts';
 import type { ClusterView } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { countActionsBefore } from '../lookahead/count-actions.ts';
-import type { JudgedCluster } from '../lookahead/durability.ts';
-import { type ViewOptions, viewOf } from '../lookahead/lookahead.ts';
-import { notesOf, type RecordedNote } from '../lookahead/notes.ts';
-import { MAX_PAST_EVENTS, retainedBefore } from '../lookahead/retained-events.ts';
-import { complete } from '../lookahead/task.ts';
+import type { DurabilityCheckedCluster } from '../lookahead/durability.ts';
+import { type ClusterViewOptions, clusterViewOfLookahead } from '../lookahead/lookahead.ts';
+import { notesOfEvent, type RecordedNote } from '../lookahead/notes.ts';
+import { MAX_PAST_EVENTS, requestEventsRetainedBefore } from '../lookahead/retained-events.ts';
+import { runToCompletion } from '../lookahead/task.ts';
 
 /** The notes of a range of a run's events. */
 interface NoteWindow {
@@ -31,7 +31,7 @@ const recentNotes = (run: Run): readonly RecordedNote[] => {
     ...(last?.notes ?? []).filter(
       ({ record: { index } }) => index >= fromEvent && index < keptUntil,
     ),
-    ...[...records.between(keptUntil, untilEvent)].flatMap(notesOf),
+    ...[...records.between(keptUntil, untilEvent)].flatMap(notesOfEvent),
   ];
   cache.set(run, { fromEvent, untilEvent, revision: records.revision, notes });
   return notes;
@@ -41,12 +41,15 @@ const recentNotes = (run: Run): readonly RecordedNote[] => {
  * Returns the view of a run's cluster that the protocol's caption functions receive, at the position of `known.world`.
  * Notes before `fromNoteEvent` are left out.
  */
-export const viewAt = (
+export const clusterViewAt = (
   run: Run,
-  known: Pick<Parameters<typeof viewOf>[0], 'eventsBefore' | 'notes' | 'requests' | 'world'> &
-    ViewOptions,
+  known: Pick<
+    Parameters<typeof clusterViewOfLookahead>[0],
+    'eventsBefore' | 'notes' | 'requests' | 'world'
+  > &
+    ClusterViewOptions,
   fromNoteEvent = 0,
-): JudgedCluster => {
+): DurabilityCheckedCluster => {
   const { interventions } = run;
   const { eventCount } = known.world;
   const first = interventions.find(({ atMicros, index }) => index < eventCount && atMicros > 0);
@@ -59,24 +62,24 @@ export const viewAt = (
     firstActionEvent: Math.max(firstEvent, fromNoteEvent),
     fromMicros: interventions[countActionsBefore(run, eventCount) - 1]?.atMicros ?? 0,
   };
-  return viewOf(present, []);
+  return clusterViewOfLookahead(present, []);
 };
 
 /**
  * Returns a view of the cluster at the moment shown, with only the `requested` operations. Returns null if there are
  * none.
  */
-export const currentView = (
+export const currentClusterView = (
   run: Run,
   requested: ReadonlySet<OperationId>,
-  options: ViewOptions = {},
+  options: ClusterViewOptions = {},
 ): ClusterView<never> | null => {
   const requests = run.operations.filter(({ id }) => requested.has(id));
   if (requests[0] === undefined) return null;
   const recentEvent = run.eventCount - MAX_PAST_EVENTS;
   const firstEvent = Math.max(recentEvent, requests[0].invokedByEvent);
-  const older = complete(retainedBefore(run, recentEvent, run.eventCount));
-  return viewAt(run, {
+  const older = runToCompletion(requestEventsRetainedBefore(run, recentEvent, run.eventCount));
+  return clusterViewAt(run, {
     ...options,
     world: run.world,
     requests,

@@ -9,9 +9,9 @@ import { streamKey } from '../../sim/data/random.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { episodeAt } from '../stops/narrator.ts';
+import { episodeOfLastActionAt } from '../stops/narrator.ts';
 import { headlineOf } from './headline.ts';
-import { resultsOf } from './result-history.ts';
+import { requestResultsOf } from './result-history.ts';
 
 const GAP_MICROS = seconds(1.5);
 
@@ -33,9 +33,9 @@ export const tests: SharedTests = async (protocol) => {
 
   const checkWords = (run: Run): void => {
     if (lostWritesOf(run).verdict.kind === 'violated') return;
-    for (const { fate } of resultsOf(run, phases).values())
+    for (const { fate } of requestResultsOf(run, phases).values())
       if (fate.request.outcome === 'ok') expect(fate.result.effect, fate.text).not.toBe('lost');
-    for (const stop of episodeAt(run).stops)
+    for (const stop of episodeOfLastActionAt(run).stops)
       expect(headlineOf(stop)).not.toMatch(/\b(is|was|be) lost\b|write delete/);
   };
 

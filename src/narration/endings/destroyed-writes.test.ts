@@ -8,12 +8,12 @@ import { Run } from '../../sim/run/run.ts';
 import { regionsFor } from '../../sim/scenario/world-regions.ts';
 import { currentLeader } from '../cluster/leader.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { judge } from '../model/result.ts';
-import { changePlacedSetup } from '../setup/change-placement.ts';
+import { judgeRequestResult } from '../model/result.ts';
+import { changeSetupWithRegions } from '../setup/change-placement.ts';
 import { freePlayStartMicrosOf } from '../setup/timeouts.ts';
 import { listRunStops } from '../stops/stops.ts';
 import { headlineOf } from './headline.ts';
-import { resultsOf } from './result-history.ts';
+import { requestResultsOf } from './result-history.ts';
 
 const SERVERS = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
@@ -26,7 +26,10 @@ const open = async (id: string) => {
     ...{ n1: 'virginia', n2: 'virginia', n3: 'virginia', n4: 'dublin', n5: 'dublin' },
     ...{ c1: 'virginia', c2: 'dublin' },
   });
-  const setup = changePlacedSetup(protocol, freePlayOf(protocol).scenario, { nodes: 5, regions });
+  const setup = changeSetupWithRegions(protocol, freePlayOf(protocol).scenario, {
+    nodes: 5,
+    regions,
+  });
   const run = Run.start(protocol, setup);
   run.advanceTo(freePlayStartMicrosOf(protocol, setup) + seconds(1));
   return { phases, run };
@@ -69,8 +72,8 @@ it.each([
     destroy(run, SERVERS.slice(0, count), isSilenced);
     run.advanceTo(run.nowMicros + seconds(4));
     if (writesAgain) write(run, 'milk', 'c2');
-    const { fate } = resultsOf(run, phases).get('c1#1') ?? {};
-    const isLost = judge(fate?.result).anomaly === 'lost';
+    const { fate } = requestResultsOf(run, phases).get('c1#1') ?? {};
+    const isLost = judgeRequestResult(fate?.result).anomaly === 'lost';
     expect(isLost, `${count} destroyed: ${fate?.text}`).toBe(lostWritesOf(run).count > 0);
     losses.push(isLost);
   }

@@ -10,8 +10,13 @@ import type { MonitorSetup } from '../../sim/protocol/monitor.ts';
 import type { ClusterView, Fate } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { isDestruction } from '../../sim/scenario/intervention.ts';
-import { copiesInFlight, holdingsOf, isCopyOf, requestCopies } from '../cluster/copies.ts';
-import { isAssignment, isUpdate } from '../cluster/updates.ts';
+import {
+  copiesInFlight,
+  copiesWrittenByRequest,
+  isCopyFromRequest,
+  storedCopiesOf,
+} from '../cluster/copies.ts';
+import { replacesWholeValue, updatesOneKey } from '../cluster/updates.ts';
 
 /**
  * Returns a function that tests whether some stored copies include a request's write. If another request wrote the same
@@ -21,9 +26,9 @@ const findsWrite = (protocol: Protocol, request: OperationRecord, { requests }: 
   const hasTwin = requests.some(
     ({ id, operation }) => id !== request.id && isSameValue(operation, request.operation),
   );
-  const copies = hasTwin ? [] : requestCopies(protocol, request.operation);
+  const copies = hasTwin ? [] : copiesWrittenByRequest(protocol, request.operation);
   return (found: readonly Copy[]): boolean =>
-    found.some((copy) => isCopyOf({ copies, request }, copy));
+    found.some((copy) => isCopyFromRequest({ copies, request }, copy));
 };
 
 /**
@@ -39,7 +44,7 @@ const wasPassedOn = (
   const later = (cluster.history?.() ?? cluster.requests).filter(
     (each) =>
       each.id !== request.id &&
-      isAssignment(each) &&
+      replacesWholeValue(each) &&
       keyOf(each.operation) === keyOf(request.operation) &&
       !precedesRequest(each, request),
   );
@@ -62,7 +67,7 @@ const wasPassedOn = (
       after !== null &&
       after !== before &&
       survivors.includes(node ?? '') &&
-      tests.some((test) => test(holdingsOf(protocol, after).copies)),
+      tests.some((test) => test(storedCopiesOf(protocol, after).copies)),
   );
 };
 
@@ -88,7 +93,7 @@ export const describeDiskAssumption = (
  * state as still being on its disk. A write that no surviving server and no message has is lost, or discarded if it was
  * never acknowledged.
  */
-export const withoutDestroyed = (
+export const correctFateForDestroyedServers = (
   protocol: Protocol,
   request: OperationRecord,
   fate: Fate,
@@ -96,11 +101,12 @@ export const withoutDestroyed = (
 ): Fate => {
   const { servers, world } = cluster;
   const destroyed = servers.flatMap(({ id, isDestroyed }) => (isDestroyed ? id : []));
-  if (destroyed.length === 0 || !isUpdate(request) || fate.effect === 'refused') return fate;
+  if (destroyed.length === 0 || !updatesOneKey(request) || fate.effect === 'refused') return fate;
   const survives = (id: NodeId): boolean => !destroyed.includes(id);
   const includesWrite = findsWrite(protocol, request, cluster);
   const holders = servers.flatMap(({ id }) =>
-    fate.holders?.includes(id) || includesWrite(holdingsOf(protocol, world.node(id).state).copies)
+    fate.holders?.includes(id) ||
+    includesWrite(storedCopiesOf(protocol, world.node(id).state).copies)
       ? id
       : [],
   );

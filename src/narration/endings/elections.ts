@@ -7,12 +7,12 @@ import { groupBy } from '../../check/replicas/difference.ts';
 import { formatServers } from '../../kit/presentation/words.ts';
 import { isChanged } from '../../sim/changes/changes.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import { notesBetween } from '../lookahead/notes.ts';
 import type { CaptionClaim } from '../model/claim.ts';
 import type { NarrationStop } from '../model/stop.ts';
-import { createClassifier } from '../phases/occurrences.ts';
+import { createNoteClassifier } from '../phases/occurrences.ts';
 
 /**
  * Returns a claim that says why an election fails, if the user started it by firing a timer. Returns null if any server
@@ -27,7 +27,7 @@ export const describeFailedElection = (
   if (action?.kind !== 'fireTimer') return null;
   const later = notes.filter(({ record }) => record.index >= fromEvent);
   if (later.some(({ effect }) => effect.outcome === 'elected')) return null;
-  const classify = createClassifier(phases);
+  const classify = createNoteClassifier(phases);
   const steps = later.flatMap((note) => {
     const phase = classify(note)?.phase;
     const words = phase?.failure?.([action.node], note);
@@ -65,7 +65,7 @@ export const describeTakeover = (
     ({ effect }) => effect.outcome === 'elected',
   );
   if (win === undefined) return [];
-  const { leads, role } = descriptionOf(log.protocol, world.node(win.node).state);
+  const { leads, role } = nodeDescriptionOf(log.protocol, world.node(win.node).state);
   const { request, result } = fates.findLast((each) => each.result?.effect === 'pending') ?? {};
   const before =
     earlier.find((each) => each.request?.id === request?.id)?.result?.holders?.running ?? [];

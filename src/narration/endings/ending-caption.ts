@@ -2,7 +2,7 @@ import { formatCount } from '../../kit/presentation/words.ts';
 import { formatTurn } from '../../scenario/wording.ts';
 import type { UserTurn } from '../../sim/protocol/free-play.ts';
 import type { CaptionClaim } from '../model/claim.ts';
-import { harmOf } from '../model/harm.ts';
+import { harmOfClaim } from '../model/harm.ts';
 import type { NarrationStop } from '../model/stop.ts';
 
 /**
@@ -20,7 +20,7 @@ const join = (claims: readonly CaptionClaim[]): string =>
     .join(' ');
 
 /** Appends an experiment's prompt for the user's next action to a stop's caption, if there is such a prompt. */
-export const withTurn = (
+export const withUserTurnPrompt = (
   stop: NarrationStop<'scene' | 'ending'>,
   turn: UserTurn | undefined,
 ): NarrationStop =>
@@ -30,11 +30,11 @@ export const withTurn = (
  * Orders and joins the claims of an ending (the last caption after an action): any experiment's answer, then damage,
  * then the requests' results, the servers that have returned, and the cluster's condition.
  */
-export const wordEnding = (
+export const composeEndingCaption = (
   news: readonly CaptionClaim[],
 ): { readonly claims: readonly CaptionClaim[]; readonly text: string } => {
   const rank = (claim: CaptionClaim): number =>
-    claim.source === 'answer' ? 0 : harmOf(claim) === 'damage' ? 1 : 2;
+    claim.source === 'answer' ? 0 : harmOfClaim(claim) === 'damage' ? 1 : 2;
   // A condition that goes without saying (`isImplied`) is stated only if it is the only claim, or to conclude a caption
   // about a recovery or a fault.
   const isBrief =

@@ -6,8 +6,8 @@ import { operationIdOf } from '../../sim/data/identifiers.ts';
 import type { ClusterView, Fate } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { ReplicaLog } from '../../sim/protocol/replica-data.ts';
-import { copiesIn, holdingsOf, isCopyOf } from '../cluster/copies.ts';
-import { plainFate } from './plain-fate.ts';
+import { copiesInMessage, isCopyFromRequest, storedCopiesOf } from '../cluster/copies.ts';
+import { defaultRequestFate } from './plain-fate.ts';
 
 const mayContain = (log: ReplicaLog, { id }: OperationRecord): boolean => {
   for (let index = log.length; index > 0; index--) {
@@ -36,7 +36,7 @@ const findMissingWrites = (
   request: OperationRecord,
   { history, requests, servers, world }: ClusterView,
 ): readonly string[] => {
-  const stored = servers.flatMap(({ id }) => holdingsOf(protocol, world.node(id).state).copies);
+  const stored = servers.flatMap(({ id }) => storedCopiesOf(protocol, world.node(id).state).copies);
   const otherKeys = (history?.() ?? requests).flatMap(({ id, operation }) =>
     id === request.id || isRead(operation.kind) ? [] : keysOf(operation),
   );
@@ -45,7 +45,7 @@ const findMissingWrites = (
     .filter(
       (write) =>
         !stored.some(
-          (copy) => copy.key === write.key && isCopyOf({ copies: [write], request }, copy),
+          (copy) => copy.key === write.key && isCopyFromRequest({ copies: [write], request }, copy),
         ),
     )
     .map(({ label }) => label);
@@ -73,14 +73,14 @@ const findOlderKept = (protocol: Protocol, request: OperationRecord, cluster: Cl
   const receivers = [...(cluster.events?.() ?? [])].flatMap((record) =>
     record.kind === 'deliver' &&
     record.operation === request.id &&
-    copiesIn(protocol, record.message.message, request.operation).some(
+    copiesInMessage(protocol, record.message.message, request.operation).some(
       ({ id }) => id === written?.id,
     )
       ? record.node
       : [],
   );
   return cluster.running.flatMap(({ id: node }) => {
-    const { copies } = holdingsOf(protocol, cluster.world.node(node).state);
+    const { copies } = storedCopiesOf(protocol, cluster.world.node(node).state);
     const kept = copies.find(
       ({ id, place }) => place.kind === 'key' && older.some((each) => each.id === id),
     );
@@ -92,9 +92,9 @@ const findOlderKept = (protocol: Protocol, request: OperationRecord, cluster: Cl
 
 /**
  * Returns a write's fate (what has become of it) under a changed algorithm, judged from the servers' copies because a
- * reply proves nothing there. Returns null if `plainFate` is already right.
+ * reply proves nothing there. Returns null if `defaultRequestFate` is already right.
  */
-export const factualFate = (
+export const requestFateInChangedAlgorithm = (
   protocol: Protocol,
   request: OperationRecord,
   cluster: ClusterView,
@@ -102,7 +102,7 @@ export const factualFate = (
   const { operation, outcome, result } = request;
   if (isRead(operation.kind)) return null;
   const plain = {
-    ...plainFate(protocol, request, cluster, {
+    ...defaultRequestFate(protocol, request, cluster, {
       isReported: () => false,
       originOf: () => undefined,
     }),
@@ -114,7 +114,7 @@ export const factualFate = (
     // List either the learners or the acceptors, but not both, because a server that has learned one value may have
     // accepted another.
     const learners = plain.holders.filter((id) =>
-      holdingsOf(protocol, cluster.world.node(id).state).copies.some(
+      storedCopiesOf(protocol, cluster.world.node(id).state).copies.some(
         ({ state, value }) => state === 'applied' && value === operation.value,
       ),
     );

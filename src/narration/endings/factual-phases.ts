@@ -3,11 +3,11 @@ import { isChanged } from '../../sim/changes/changes.ts';
 import type { ClusterView, Condition, Phase, Phases } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { holdingsOf } from '../cluster/copies.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
+import { storedCopiesOf } from '../cluster/copies.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
 import type { RecordedNote } from '../lookahead/notes.ts';
-import { formatFacts } from '../text/facts.ts';
-import { factualFate } from './factual-fate.ts';
+import { formatServerFacts } from '../text/facts.ts';
+import { requestFateInChangedAlgorithm } from './factual-fate.ts';
 
 /**
  * Rewords a phase from its notes alone. It keeps its notes and its ID, by which a replay finds the same moment in the
@@ -20,7 +20,7 @@ const toFactualPhase = ({
 }: Phase<never>): Phase<never> => ({
   ...phase,
   text: ({ notes }) =>
-    formatFacts(
+    formatServerFacts(
       (notes as readonly RecordedNote[]).flatMap(({ effect: { text }, node }) =>
         text === '' ? [] : { node, text },
       ),
@@ -29,7 +29,7 @@ const toFactualPhase = ({
 
 const describeLeaders = (protocol: Protocol, { running, world }: ClusterView): Condition => {
   const leaders = running.flatMap(({ id }) => {
-    const { epoch, leads } = descriptionOf(protocol, world.node(id).state);
+    const { epoch, leads } = nodeDescriptionOf(protocol, world.node(id).state);
     return leads ? { id, text: `${id} acts as leader of ${protocol.epochWord} ${epoch}` } : [];
   });
   return leaders.length === 0
@@ -53,7 +53,7 @@ const describeLocks = (protocol: Protocol, { running, world }: ClusterView): Con
   const nodes = running
     .map(({ id }) => id)
     .filter((id) =>
-      holdingsOf(protocol, world.node(id).state).copies.some(({ state }) => state === 'locked'),
+      storedCopiesOf(protocol, world.node(id).state).copies.some(({ state }) => state === 'locked'),
     );
   const text = `${formatServers(nodes, 'still holds', 'still hold')} a lock.`;
   return nodes.length === 0
@@ -65,7 +65,7 @@ const describeLocks = (protocol: Protocol, { running, world }: ClusterView): Con
  * Returns the phases with which to narrate a run. For a changed algorithm, their captions say only what the servers do
  * and store, since the protocol's explanations may no longer be true.
  */
-export const phasesFor = (
+export const narrationPhasesFor = (
   { protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>,
   phases: Phases<never>,
 ): Phases<never> =>
@@ -75,7 +75,7 @@ export const phasesFor = (
         stops: Object.fromEntries(
           Object.entries(phases.stops ?? {}).map(([id, phase]) => [id, toFactualPhase(phase)]),
         ),
-        fate: (request, cluster) => factualFate(protocol, request, cluster),
+        fate: (request, cluster) => requestFateInChangedAlgorithm(protocol, request, cluster),
         condition: (cluster) =>
           (protocol.needsLeader ? describeLeaders : describeLocks)(protocol, cluster),
       }

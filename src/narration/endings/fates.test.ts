@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
-import { endingOf } from '../episodes/load-narrator.ts';
+import { endingOfLastAction } from '../episodes/load-narrator.ts';
 import { headlineOf } from './headline.ts';
-import { fatesAt, toRow } from './rows.ts';
+import { requestFatesAtEnding, toRequestResultRow } from './rows.ts';
 
 it.each([
   ...['state', 'operations'].flatMap((propagation) =>
@@ -120,8 +120,10 @@ it.each([
   },
 ])('$name', async ({ headline, id, rows, story }) => {
   const protocol = await loadProtocol(id);
-  const ending = await endingOf(storyRun(protocol, `# (ends 2 s)\n${story}`));
-  const shown = fatesAt(ending).map((fate) => toRow(protocol, fate, () => false));
+  const ending = await endingOfLastAction(storyRun(protocol, `# (ends 2 s)\n${story}`));
+  const shown = requestFatesAtEnding(ending).map((fate) =>
+    toRequestResultRow(protocol, fate, () => false),
+  );
   expect(shown.map(({ label, tone }) => `${tone} ${label}`)).toEqual(rows);
   expect(headlineOf(ending)).toMatch(headline);
 });

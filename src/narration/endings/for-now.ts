@@ -8,13 +8,13 @@ import type { ClusterView } from '../../sim/protocol/phases.ts';
 import { underRules } from '../../sim/protocol/under-rules.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { CaptionClaim } from '../model/claim.ts';
-import { harmOf } from '../model/harm.ts';
+import { harmOfClaim } from '../model/harm.ts';
 
 /**
  * Prefixes a condition's sentence with “For now”. A sentence that begins with a name such as G3 or NACK keeps its
  * capital.
  */
-export const qualify = (condition: CaptionClaim): CaptionClaim => {
+export const markConditionTemporary = (condition: CaptionClaim): CaptionClaim => {
   const { text } = condition;
   return {
     ...condition,
@@ -28,13 +28,13 @@ export const qualify = (condition: CaptionClaim): CaptionClaim => {
  * be trying, and no other fault may explain the block, unless all that they lack is a leader. With two of three Raft
  * servers down, for example, the block is permanent.
  */
-export const mayUnblock = (
+export const mayUnblockByChance = (
   condition: CaptionClaim,
   { reachableFrom, running, servers, world }: ClusterView<never>,
   { fromMicros, log: { protocol, scenario }, records, untilMicros }: Lookahead,
 ): boolean => {
   // The kind `unstable` claims that the changes never end, and `disrupted` only that they may recur.
-  if (!world.badNetwork || harmOf(condition) !== 'blocked' || condition.kind === 'unstable')
+  if (!world.badNetwork || harmOfClaim(condition) !== 'blocked' || condition.kind === 'unstable')
     return false;
   if (condition.kind === 'disrupted') return true;
   const { describePart } = underRules(protocol, scenario, [], world.nowMicros);

@@ -3,8 +3,8 @@ import { raft } from '../../protocols/raft/index.ts';
 import { writeNow } from '../../session/actions/instant-requests.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { holderStateOf, requestRowsOf } from '../../session/view/request-rows.ts';
-import { HEADLINE_CHARACTERS } from '../model/stop.ts';
-import { headlineOf, omittedFrom } from './headline.ts';
+import { MAX_HEADLINE_CHARACTERS } from '../model/stop.ts';
+import { headlineOf, sentencesOmittedFromHeadline } from './headline.ts';
 
 const endingWith = (...claims) => ({
   type: 'ending',
@@ -26,7 +26,7 @@ it('leads with damage and its reason, and leaves out what does not fit', () => {
     text: 'There is no quorum.',
   });
   expect(headlineOf(stop)).toBe('x=1 is lost. There is no quorum.');
-  expect(omittedFrom(stop)).toEqual([good]);
+  expect(sentencesOmittedFromHeadline(stop)).toEqual([good]);
 });
 
 it('tells only the latest of two writes that have succeeded alike', () => {
@@ -81,7 +81,7 @@ it('says that the logs have diverged after a write on each side, and gives each 
     follow();
   }
   expect(headlineOf(stop())).toMatch(/^The logs have diverged.* x=2 is committed/);
-  expect(headlineOf(stop()).length).toBeLessThanOrEqual(HEADLINE_CHARACTERS + 25);
+  expect(headlineOf(stop()).length).toBeLessThanOrEqual(MAX_HEADLINE_CHARACTERS + 25);
   expect(requestRowsOf(run())).toMatchObject([
     { name: 'x=1', tone: 'caution', reply: 'none', result: { holders: { running: ['n2', 'n3'] } } },
     { name: 'x=2', tone: 'good', reply: 'ok' },

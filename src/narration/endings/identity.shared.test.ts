@@ -8,9 +8,9 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { variantsOf } from '../setup/modes.ts';
+import { setupVariantsOf } from '../setup/modes.ts';
 import { changeSetup } from '../setup/setup.ts';
-import { resultsOf } from './result-history.ts';
+import { requestResultsOf } from './result-history.ts';
 
 const ACTIONS_PER_WALK = 9;
 const WAITS_MICROS = [12_000, 25_000, 100_000, 400_000];
@@ -35,7 +35,7 @@ export const tests: SharedTests = async (protocol) => {
   const walk = (seed, valueAt) => {
     let draws = 0;
     const choose = (items) => pick(draw(streamKey(seed, protocol.id), draws++), items);
-    const { changes } = choose([{ changes: {} }, ...variantsOf(protocol, usual)]);
+    const { changes } = choose([{ changes: {} }, ...setupVariantsOf(protocol, usual)]);
     const run = Run.start(protocol, changeSetup(protocol, { ...usual, seed }, changes), {
       monitors: false,
     });
@@ -55,7 +55,7 @@ export const tests: SharedTests = async (protocol) => {
         ]),
       );
       run.advanceTo(run.nowMicros + choose(WAITS_MICROS));
-      return [...resultsOf(run, phases).values()].map(({ fate }) => fate);
+      return [...requestResultsOf(run, phases).values()].map(({ fate }) => fate);
     }).flat();
     return { run, fates };
   };

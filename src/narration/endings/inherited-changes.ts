@@ -6,12 +6,12 @@ import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { FoundChange, KnownChanges } from './change-log.ts';
+import type { DetectedResultChange, KnownResultChanges } from './change-log.ts';
 
 /** Every change of a request's result that was found in a scenario before `beforeMicros`. */
-export interface Inheritance {
+export interface InheritedResultChanges {
   readonly scenario: Scenario;
-  readonly changes: readonly FoundChange[];
+  readonly changes: readonly DetectedResultChange[];
   readonly beforeMicros: Micros;
 }
 
@@ -27,10 +27,10 @@ const findDivergence = (one: Scenario, other: Scenario): Micros => {
 };
 
 /** Returns the inherited changes that are also true of a run. */
-export const selectInherited = (
+export const selectInheritedResultChanges = (
   run: Run,
-  { beforeMicros, changes, scenario }: Inheritance,
-): KnownChanges => {
+  { beforeMicros, changes, scenario }: InheritedResultChanges,
+): KnownResultChanges => {
   const eventCount = run.events.countUntil(
     Math.min(beforeMicros, findDivergence(scenario, run.scenario)) - 1,
   );

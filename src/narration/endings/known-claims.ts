@@ -5,10 +5,10 @@
 
 import type { ClusterView, Phases } from '../../sim/protocol/phases.ts';
 import type { CaptionClaim } from '../model/claim.ts';
-import { harmOf } from '../model/harm.ts';
-import { judge } from '../model/result.ts';
+import { harmOfClaim } from '../model/harm.ts';
+import { judgeRequestResult } from '../model/result.ts';
 import type { NarrationStop } from '../model/stop.ts';
-import { conditionOf } from './fates.ts';
+import { clusterConditionOf } from './fates.ts';
 
 const hasFault = ({ running, servers, world }: ClusterView<never>): boolean =>
   running.length < servers.length ||
@@ -20,7 +20,7 @@ const hasFault = ({ running, servers, world }: ClusterView<never>): boolean =>
  * healthy, since the caption after the first fault should say why that fault is tolerated. Nor does it if steps follow
  * a fault or repair, since they may have brought the condition about anew.
  */
-export const earlierConditionOf = (
+export const clusterConditionBeforeActionOf = (
   phases: Phases<never>,
   before: ClusterView<never>,
   [firstStop, step]: readonly NarrationStop[],
@@ -29,8 +29,8 @@ export const earlierConditionOf = (
   // Some conditions, such as Casper's, are reported only once there has been progress since the last action. So try
   // again, counting from the first action.
   return (
-    conditionOf(phases, before) ??
-    conditionOf(phases, { ...before, actedAtMicros: before.firstActedAtMicros })
+    clusterConditionOf(phases, before) ??
+    clusterConditionOf(phases, { ...before, actedAtMicros: before.firstActedAtMicros })
   );
 };
 
@@ -41,12 +41,18 @@ export const earlierConditionOf = (
 const identify = (claim: CaptionClaim): string => {
   const { request, result, text } = claim;
   return request
-    ? [request.id, result?.reply, judge(result).status, harmOf(claim), result?.isIncomplete].join()
+    ? [
+        request.id,
+        result?.reply,
+        judgeRequestResult(result).status,
+        harmOfClaim(claim),
+        result?.isIncomplete,
+      ].join()
     : text;
 };
 
 /** Returns the claims that repeat one of the `fates` or the `condition` from before the action. */
-export const findKnown = (
+export const findUnchangedClaims = (
   claims: readonly CaptionClaim[],
   fates: readonly CaptionClaim[],
   condition: CaptionClaim | null,
@@ -60,7 +66,7 @@ export const findKnown = (
  * condition next to a refused request, unless that condition reports a block or gives advice. Other repetitions stay,
  * since a split brain that persists alongside a success is the lesson.
  */
-export const withoutKnown = (
+export const withoutUnchangedClaims = (
   claims: readonly CaptionClaim[],
   known: readonly CaptionClaim[],
 ): readonly CaptionClaim[] => {
@@ -69,6 +75,6 @@ export const withoutKnown = (
     ({ result }) => result?.effect === 'refused' && result.reply === 'fail',
   );
   const isDispensable = (claim: CaptionClaim): boolean =>
-    claim.request ? hasReturn : isRefused && harmOf(claim) !== 'blocked' && !claim.advice;
+    claim.request ? hasReturn : isRefused && harmOfClaim(claim) !== 'blocked' && !claim.advice;
   return claims.filter((claim) => !(known.includes(claim) && isDispensable(claim)));
 };

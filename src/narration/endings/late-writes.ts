@@ -6,8 +6,8 @@ import { isRequest } from '../../sim/machine/wire.ts';
 import type { ClusterView } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
-import { holdingsOf, requestCopies } from '../cluster/copies.ts';
-import { causesOf } from '../lookahead/causes.ts';
+import { copiesWrittenByRequest, storedCopiesOf } from '../cluster/copies.ts';
+import { causalChainOf } from '../lookahead/causes.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { CaptionClaim } from '../model/claim.ts';
 import { hasTakenEffect, type RequestResult } from '../model/result.ts';
@@ -19,7 +19,7 @@ const USUAL_DELAYS = 8;
  * The writes that took effect only after a heal. For each, `isByRetry` says whether it took a retry to get it
  * acknowledged.
  */
-export type LateWrites = ReadonlyMap<OperationId, { readonly isByRetry: boolean }>;
+export type WritesDelayedByPartition = ReadonlyMap<OperationId, { readonly isByRetry: boolean }>;
 
 /**
  * Whether a request owes its success to a retry. That a client retried is not enough, since it may retry needlessly
@@ -45,17 +45,19 @@ const succeedsByRetry = (
   const hasFirstFailed = before?.holders?.running.length
     ? isDiscarded || before.needsRetry
     : attempts.every((each) => each.node !== answeredBy || isRetry(each));
-  return (hasFirstFailed ? attempts : causesOf(completedByEvent ?? 0, lookahead)).some(isRetry);
+  return (hasFirstFailed ? attempts : causalChainOf(completedByEvent ?? 0, lookahead)).some(
+    isRetry,
+  );
 };
 
 /**
  * Returns the requests that a partition has delayed until the heal at which the lookahead starts. `earlier` are their
  * results before the heal.
  */
-export const findLateWrites = (
+export const findWritesDelayedByPartition = (
   lookahead: Lookahead,
   earlier: readonly CaptionClaim[],
-): LateWrites => {
+): WritesDelayedByPartition => {
   const { fromEvent, log, requests } = lookahead;
   return new Map(
     requests.flatMap((request): readonly [OperationId, { isByRetry: boolean }][] => {
@@ -75,18 +77,18 @@ export const findLateWrites = (
  * If a running server has more copies of a write than the clients have requested, returns the kind of place that has
  * them, such as `index` for a log.
  */
-export const findDuplicate = (
+export const findDuplicatedWrite = (
   protocol: Protocol,
   { history, requests, running, world }: ClusterView,
   { operation }: OperationRecord,
 ): 'index' | 'key' | 'slot' | undefined => {
-  const [write] = requestCopies(protocol, operation);
+  const [write] = copiesWrittenByRequest(protocol, operation);
   const { length } = (history?.() ?? requests).filter((each) =>
-    requestCopies(protocol, each.operation).some(({ id }) => id === write?.id),
+    copiesWrittenByRequest(protocol, each.operation).some(({ id }) => id === write?.id),
   );
   return running
     .map(({ id }) =>
-      holdingsOf(protocol, world.node(id).state).copies.filter(
+      storedCopiesOf(protocol, world.node(id).state).copies.filter(
         (copy) => copy.id === write?.id && copy.state === 'applied' && !copy.isVariable,
       ),
     )

@@ -10,12 +10,12 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import { streamKey } from '../../sim/data/random.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
-import { episodeAt } from '../index.ts';
-import { wordOf } from '../model/report.ts';
+import { episodeOfLastActionAt } from '../index.ts';
+import { resultWordOf } from '../model/report.ts';
 import type { NarrationStop } from '../model/stop.ts';
-import { describeInability } from '../news/play-captions.ts';
+import { describeWhatClusterCannotDo } from '../news/play-captions.ts';
 import { headlineOf } from './headline.ts';
-import { fatesAt } from './rows.ts';
+import { requestFatesAtEnding } from './rows.ts';
 
 const REGRESSION_SEEDS = {
   'bracha-broadcast': [4],
@@ -77,9 +77,9 @@ export const tests: SharedTests = async (protocol) => {
           captions.push(headlineOf(stop));
           checkAbility(stop, run);
           if (stop.ending) checkStop(stop, run, checks);
-          for (const fate of fatesAt(stop))
+          for (const fate of requestFatesAtEnding(stop))
             if (fate.request.outcome === 'open')
-              expect(wordOf(fate)).not.toMatch(/^(will be )?(lost|discarded)/);
+              expect(resultWordOf(fate)).not.toMatch(/^(will be )?(lost|discarded)/);
         };
         const play = await openFreePlay(protocol, check, drawSetup(protocol, pick));
         try {
@@ -92,7 +92,9 @@ export const tests: SharedTests = async (protocol) => {
             play.look();
             play.follow();
             // A fault that leaves no side able must not read as if nothing had happened.
-            const inability = describeInability(episodeAt(play.run()).stops[0]);
+            const inability = describeWhatClusterCannotDo(
+              episodeOfLastActionAt(play.run()).stops[0],
+            );
             if (count > 0 && inability && play.stop().text === previous.text)
               expect(previous.text.toLowerCase()).toContain(inability.toLowerCase());
           }

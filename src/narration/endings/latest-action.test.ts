@@ -3,10 +3,10 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { Run } from '../../sim/run/run.ts';
 import { parseStory } from '../../story/parse-story.ts';
 import { vocabularyOf } from '../../story/vocabulary.ts';
-import { listRunStops, loadNarrator, outcomesOf } from '../index.ts';
-import { wordOf } from '../model/report.ts';
+import { listRunStops, loadNarrator, narratedOutcomesOf } from '../index.ts';
+import { resultWordOf } from '../model/report.ts';
 import { headlineOf } from './headline.ts';
-import { fatesAt } from './rows.ts';
+import { requestFatesAtEnding } from './rows.ts';
 
 const play = async (id: string, settings: string, ...lines: readonly string[]) => {
   const protocol = await loadProtocol(id);
@@ -77,9 +77,11 @@ describe('an ending', () => {
       '3.338 s crash n2',
       '8.30832 s heal, restart n2',
     );
-    const fates = stops.flatMap(fatesAt).filter(({ request }) => request.operation.value === '4');
-    expect(fates.map(wordOf)).toEqual(['needs a retry', 'committed']);
-    const marks = outcomesOf(run).filter(({ kind }) => kind === 'discarded');
+    const fates = stops
+      .flatMap(requestFatesAtEnding)
+      .filter(({ request }) => request.operation.value === '4');
+    expect(fates.map(resultWordOf)).toEqual(['needs a retry', 'committed']);
+    const marks = narratedOutcomesOf(run).filter(({ kind }) => kind === 'discarded');
     expect(marks.map(({ label }) => label)).toEqual(['copies of 3 writes discarded']);
   });
 

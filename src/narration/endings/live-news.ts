@@ -7,47 +7,54 @@ import { groupBy } from '../../check/replicas/difference.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
-import { isUpdate } from '../cluster/updates.ts';
-import { complete } from '../lookahead/task.ts';
-import type { CaptionClaim, FateClaim } from '../model/claim.ts';
-import { isDropped, judge } from '../model/result.ts';
-import { type NarrationStop, PLAIN_STOP } from '../model/stop.ts';
-import { viewAt } from './current-view.ts';
-import { phasesFor } from './factual-phases.ts';
-import { conditionOf } from './fates.ts';
-import { describeAlike } from './recap.ts';
-import { followResults } from './result-history.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
+import { updatesOneKey } from '../cluster/updates.ts';
+import { runToCompletion } from '../lookahead/task.ts';
+import type { CaptionClaim, RequestFateClaim } from '../model/claim.ts';
+import { isRequestLostOrDiscarded, judgeRequestResult } from '../model/result.ts';
+import { type NarrationStop, UNMARKED_STOP_DEFAULTS } from '../model/stop.ts';
+import { clusterViewAt } from './current-view.ts';
+import { narrationPhasesFor } from './factual-phases.ts';
+import { clusterConditionOf } from './fates.ts';
+import { describeWritesWithSameResult } from './recap.ts';
+import { recordResultChanges } from './result-history.ts';
 
 /** The moment at which some writes were dropped, or at which a failover made their loss certain. */
 export interface WriteLossEvent {
   readonly stop: NarrationStop<'outcome'>;
-  readonly fates: readonly FateClaim[];
+  readonly fates: readonly RequestFateClaim[];
 }
 
-const isNewLoss = ({ request, result }: FateClaim, before: FateClaim | undefined): boolean => {
-  const { status } = judge(result);
+const isNewLoss = (
+  { request, result }: RequestFateClaim,
+  before: RequestFateClaim | undefined,
+): boolean => {
+  const { status } = judgeRequestResult(result);
   // It is no loss if the client is still waiting, since it will send its write again. Nor is it if no server ever had
   // the write, which has then only timed out.
   if (
-    !isUpdate(request) ||
-    !isDropped(result) ||
+    !updatesOneKey(request) ||
+    !isRequestLostOrDiscarded(result) ||
     result.reply === 'open' ||
     !before?.result.holders
   )
     return false;
   const { crashed, running } = before.result.holders;
-  if (status === judge(before.result).status || crashed.length + running.length === 0) return false;
-  return status !== 'will-be-lost' || (result.effect === 'lost' && !isDropped(before.result));
+  if (status === judgeRequestResult(before.result).status || crashed.length + running.length === 0)
+    return false;
+  return (
+    status !== 'will-be-lost' ||
+    (result.effect === 'lost' && !isRequestLostOrDiscarded(before.result))
+  );
 };
 
 /** Returns the losses from an event up to the moment shown. */
-export const findLosses = (
+export const findWriteLossEvents = (
   run: Run,
   phases: Phases<never>,
   fromEvent: number,
 ): readonly WriteLossEvent[] => {
-  const histories = complete(followResults(run, phases, run.eventCount));
+  const histories = runToCompletion(recordResultChanges(run, phases, run.eventCount));
   const losses = [...histories.values()].flatMap((changes) =>
     changes.filter(
       ({ event, fate, foundAtEvent }, index) =>
@@ -58,19 +65,20 @@ export const findLosses = (
   );
   return groupBy(
     losses,
-    ({ event, fate: { result } }) => `${event} ${judge(result).status} ${result.reply}`,
+    ({ event, fate: { result } }) =>
+      `${event} ${judgeRequestResult(result).status} ${result.reply}`,
   ).flatMap((group) => {
     const fates = group.map(({ fate }) => fate);
     return group.slice(0, 1).map(
       ({ atMicros, event }): WriteLossEvent => ({
         fates,
         stop: {
-          ...PLAIN_STOP,
+          ...UNMARKED_STOP_DEFAULTS,
           type: 'outcome',
           kind: 'discarded',
           atMicros,
           event,
-          text: describeAlike(fates),
+          text: describeWritesWithSameResult(fates),
         },
       }),
     );
@@ -82,14 +90,14 @@ export const findSplitBrain = (run: Run, phases: Phases<never>): CaptionClaim | 
   const { protocol, world } = run;
   const leaders = world.nodeIds.filter(isServerId).filter((id) => {
     const { state, status } = world.node(id);
-    return status === 'up' && descriptionOf(protocol, state).leads;
+    return status === 'up' && nodeDescriptionOf(protocol, state).leads;
   });
   if (leaders.length < 2) return null;
-  const cluster = viewAt(run, { world, requests: [], notes: [], eventsBefore: () => [] });
+  const cluster = clusterViewAt(run, { world, requests: [], notes: [], eventsBefore: () => [] });
   // It is not a split brain if two leaders can reach a common server, because the stale leader is then about to step
   // down.
   const reached = leaders.flatMap((id) => cluster.reachableFrom(id));
   if (new Set(reached).size < reached.length) return null;
-  const condition = conditionOf(phasesFor(run, phases), cluster);
+  const condition = clusterConditionOf(narrationPhasesFor(run, phases), cluster);
   return condition?.kind === 'split-brain' ? condition : null;
 };

@@ -5,12 +5,12 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { complete } from '../lookahead/task.ts';
-import { judge } from '../model/result.ts';
+import { runToCompletion } from '../lookahead/task.ts';
+import { judgeRequestResult } from '../model/result.ts';
 import { changeSetup } from '../setup/setup.ts';
-import { findLosses } from './live-news.ts';
-import { MAX_RECENT, RequestSample } from './request-sample.ts';
-import { followResults, resultsOf } from './result-history.ts';
+import { findWriteLossEvents } from './live-news.ts';
+import { MAX_REJUDGED_REQUESTS, SampledRequestJudge } from './request-sample.ts';
+import { recordResultChanges, requestResultsOf } from './result-history.ts';
 
 const STORES = [
   ['raft', {}],
@@ -22,7 +22,7 @@ const STORES = [
   ['chain-replication', {}],
 ];
 const SEEDS = [1, 2];
-const REQUESTS = MAX_RECENT + 40;
+const REQUESTS = MAX_REJUDGED_REQUESTS + 40;
 const WAITS_MICROS = [2_000, 80_000, 120_000, 120_000, 150_000];
 
 const drawFault = ({ world }, servers, choose) => {
@@ -53,7 +53,7 @@ const play = (protocol, phases, parameters, seed) => {
   const act = (actions, waitMicros) => {
     for (const action of actions) run.intervene(action);
     run.advanceTo(run.nowMicros + waitMicros);
-    complete(followResults(run, phases, run.eventCount));
+    runToCompletion(recordResultChanges(run, phases, run.eventCount));
   };
   const firstFault = choose([8, 16, 24]);
   for (let step = 0; step < REQUESTS; step++) {
@@ -76,20 +76,25 @@ const play = (protocol, phases, parameters, seed) => {
 
 /** Returns each request's judgement and the damage that it has suffered, and the whole result of one that has a row. */
 const summarise = (run, phases) => ({
-  results: [...resultsOf(run, phases)].map(([id, { changes, fate }], index, all) => ({
+  results: [...requestResultsOf(run, phases)].map(([id, { changes, fate }], index, all) => ({
     id,
     reply: fate.result.reply,
-    judgement: judge(fate.result),
-    result: (index >= all.length - MAX_RECENT || judge(fate.result).harm !== null) && fate.result,
+    judgement: judgeRequestResult(fate.result),
+    result:
+      (index >= all.length - MAX_REJUDGED_REQUESTS ||
+        judgeRequestResult(fate.result).harm !== null) &&
+      fate.result,
     damage: changes.flatMap(({ event, fate: { result } }) =>
-      judge(result).harm === 'damage' ? `${event} ${judge(result).status}` : [],
+      judgeRequestResult(result).harm === 'damage'
+        ? `${event} ${judgeRequestResult(result).status}`
+        : [],
     ),
   })),
-  losses: findLosses(run, phases, 0).map(({ stop }) => `${stop.event} ${stop.text}`),
+  losses: findWriteLossEvents(run, phases, 0).map(({ stop }) => `${stop.event} ${stop.text}`),
 });
 
 const countChanges = (run, phases) =>
-  [...complete(followResults(run, phases, run.eventCount)).values()].flat().length;
+  [...runToCompletion(recordResultChanges(run, phases, run.eventCount)).values()].flat().length;
 
 describe.each(STORES)('a long run of %s with %j', (id, parameters) => {
   it.each(SEEDS)(
@@ -103,7 +108,7 @@ describe.each(STORES)('a long run of %s with %j', (id, parameters) => {
       expect(summarise(opened, phases)).toEqual(summarise(played, phases));
       expect(countChanges(opened, phases)).toBeLessThan(countChanges(played, phases));
       const unsampled = vi
-        .spyOn(RequestSample.prototype, 'judge')
+        .spyOn(SampledRequestJudge.prototype, 'judge')
         .mockImplementation((requests, judgeTogether) => judgeTogether(requests));
       const reference = Run.start(protocol, played.scenario, { monitors: false });
       reference.advanceTo(played.nowMicros);

@@ -8,21 +8,25 @@ import { formatUserWrite } from '../../protocols/families/stores/fates.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { joinedBy } from '../../text/lists.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
-import type { JudgedCluster } from '../lookahead/durability.ts';
-import type { FateClaim } from '../model/claim.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
+import type { DurabilityCheckedCluster } from '../lookahead/durability.ts';
+import type { RequestFateClaim } from '../model/claim.ts';
 import { formatLossWithCondition } from '../model/report.ts';
-import { judge } from '../model/result.ts';
+import { judgeRequestResult } from '../model/result.ts';
 
 /** Among the servers that lack a write, lists those in the newest epoch (term, view or ballot). */
 const listSuccessors = (
   protocol: Protocol,
-  { servers, world }: JudgedCluster,
+  { servers, world }: DurabilityCheckedCluster,
   holders: readonly NodeId[],
 ) => {
   const lacking = servers
     .filter(({ id, isDestroyed }) => !isDestroyed && !holders.includes(id))
-    .map(({ id, status }) => ({ ...descriptionOf(protocol, world.node(id).state), id, status }));
+    .map(({ id, status }) => ({
+      ...nodeDescriptionOf(protocol, world.node(id).state),
+      id,
+      status,
+    }));
   const newest = Math.max(...lacking.map(({ epoch }) => epoch ?? -1));
   return lacking.filter(({ epoch }) => epoch === newest);
 };
@@ -31,13 +35,14 @@ const listSuccessors = (
  * Rewords the fate of a write that will be lost, to include the condition for that loss, such as “if n3 takes over”.
  * Any other fate is returned unchanged.
  */
-export const withLossCondition = (
+export const withConditionOfFutureLoss = (
   protocol: Protocol,
-  cluster: JudgedCluster,
-  fate: FateClaim,
-): FateClaim => {
+  cluster: DurabilityCheckedCluster,
+  fate: RequestFateClaim,
+): RequestFateClaim => {
   const { cause, request, result: predicted } = fate;
-  if (!protocol.needsLeader || !cause || judge(predicted).status !== 'will-be-lost') return fate;
+  if (!protocol.needsLeader || !cause || judgeRequestResult(predicted).status !== 'will-be-lost')
+    return fate;
   const verdict = cluster.lostWrites?.()?.verdict;
   const { crashed = [], running = [] } = predicted.holders ?? {};
   const successors = listSuccessors(protocol, cluster, [...running, ...crashed]);

@@ -1,7 +1,7 @@
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { CaptionClaim } from '../model/claim.ts';
-import { holdsIn } from '../model/evidence.ts';
-import { harmOf } from '../model/harm.ts';
+import { evidenceHoldsIn } from '../model/evidence.ts';
+import { harmOfClaim } from '../model/harm.ts';
 import type { NarrationStop } from '../model/stop.ts';
 
 /** The facts about an action that its ending (the last stop after it) needs. */
@@ -19,7 +19,7 @@ export interface EndingActionContext {
  * repeats the `earlier` condition does not count: it may describe a cluster that could still write, and so does not say
  * that writes have stopped.
  */
-export const describeLostAbility = (
+export const describeWhatFaultPrevents = (
   { earlierCondition: earlier, isQuiet, firstStop: fault }: EndingActionContext,
   { log: { protocol, scenario }, world }: Lookahead,
   others: readonly CaptionClaim[],
@@ -27,7 +27,7 @@ export const describeLostAbility = (
   const evidence = fault?.claim?.evidence;
   const text = fault?.action?.consequence;
   if (fault?.kind !== 'fault' || evidence?.kind !== 'ability' || !text) return [];
-  const harms = others.filter(harmOf);
+  const harms = others.filter(harmOfClaim);
   const isTold = harms.some((each) => each.text !== earlier?.text);
   const [side, ...rest] = evidence.sides;
   const isAdvised = others.some(({ advice, nodes }) => advice && nodes);
@@ -35,7 +35,7 @@ export const describeLostAbility = (
   // If some side can still make progress, leave it to the protocol's own sentences, unless nothing happens, the
   // protocol has no advice, and the sides differ.
   if (isTold || (evidence.sides.some(({ isAble }) => isAble) && !isUneven)) return [];
-  return holdsIn(evidence, { protocol, scenario, world })
+  return evidenceHoldsIn(evidence, { protocol, scenario, world })
     ? [{ source: 'plain', kind: 'lost-ability', text, ...(harms.length > 0 && { isDirect: true }) }]
     : [];
 };

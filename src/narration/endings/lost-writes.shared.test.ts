@@ -6,15 +6,15 @@ import type { SharedTests } from '../../protocols/testing/every-folder/shared-ru
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
-import { tagReplies } from '../clients/reply-tags.ts';
+import { tagMisleadingReplies } from '../clients/reply-tags.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { lookaheadOf, viewOf } from '../lookahead/lookahead.ts';
-import { complete } from '../lookahead/task.ts';
-import { isDropped, judge } from '../model/result.ts';
-import { fatesOf } from './fates.ts';
-import { describeAlike } from './recap.ts';
-import { resultsOf } from './result-history.ts';
-import { toRow } from './rows.ts';
+import { clusterViewOfLookahead, lookaheadOf } from '../lookahead/lookahead.ts';
+import { runToCompletion } from '../lookahead/task.ts';
+import { isRequestLostOrDiscarded, judgeRequestResult } from '../model/result.ts';
+import { requestFatesOf } from './fates.ts';
+import { describeWritesWithSameResult } from './recap.ts';
+import { requestResultsOf } from './result-history.ts';
+import { toRequestResultRow } from './rows.ts';
 
 const ACTIONS_PER_WALK = 10;
 const START_MICROS = 1_000_000;
@@ -51,16 +51,17 @@ export const tests: SharedTests = async (protocol) => {
   /** Checks the cards, rows and sentences at a run's position, and those of a lookahead of it. Returns the number of lost writes. */
   const checkWords = (run, foreseen = []) => {
     const { ids, verdict } = lostWritesOf(run);
-    const tags = tagReplies(run, phases, run.operations);
-    const shown = [...resultsOf(run, phases).values()].map(({ fate }) => fate);
+    const tags = tagMisleadingReplies(run, phases, run.operations);
+    const shown = [...requestResultsOf(run, phases).values()].map(({ fate }) => fate);
     for (const fate of [...shown, ...foreseen].filter(({ request }) => ids.includes(request.id))) {
-      expect(toRow(protocol, fate, () => false).tone, `${fate.text} ${verdict.sentence}`).not.toBe(
-        'good',
-      );
-      if (judge(fate.result).status === 'inconsistent') continue;
-      expect(isDropped(fate.result), `${fate.text} ${verdict.sentence}`).toBe(true);
+      expect(
+        toRequestResultRow(protocol, fate, () => false).tone,
+        `${fate.text} ${verdict.sentence}`,
+      ).not.toBe('good');
+      if (judgeRequestResult(fate.result).status === 'inconsistent') continue;
+      expect(isRequestLostOrDiscarded(fate.result), `${fate.text} ${verdict.sentence}`).toBe(true);
       expect(tags.get(fate.request.id)?.label).toMatch(/lost|discarded|reversed/);
-      expect(describeAlike([fate])).not.toMatch(/is kept|overwritten/);
+      expect(describeWritesWithSameResult([fate])).not.toMatch(/is kept|overwritten/);
     }
     // The verdict goes by values, so it lets a lost write pass if a rival may have replaced it.
     const hasRival = ({ id, invokedByEvent }) =>
@@ -100,9 +101,9 @@ export const tests: SharedTests = async (protocol) => {
       run.advanceTo(START_MICROS);
       for (let step = 0; step < ACTIONS_PER_WALK; step++) {
         run.intervene(drawAction(run, choose, step));
-        const lookahead = complete(lookaheadOf(run, run.eventCount, choose(WAITS_MICROS)));
+        const lookahead = runToCompletion(lookaheadOf(run, run.eventCount, choose(WAITS_MICROS)));
         lookahead.world.advanceTo(lookahead.untilMicros);
-        const foreseen = fatesOf(protocol, phases, viewOf(lookahead, []));
+        const foreseen = requestFatesOf(protocol, phases, clusterViewOfLookahead(lookahead, []));
         run.advanceTo(lookahead.untilMicros);
         checkWords(run, foreseen);
       }

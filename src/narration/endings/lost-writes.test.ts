@@ -5,9 +5,9 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { Run } from '../../sim/run/run.ts';
-import { tagReplies } from '../clients/reply-tags.ts';
-import { endingOf, loadNarrator } from '../index.ts';
-import { harmAt } from '../violations/choose-harm.ts';
+import { tagMisleadingReplies } from '../clients/reply-tags.ts';
+import { endingOfLastAction, loadNarrator } from '../index.ts';
+import { violationToMarkAt } from '../violations/choose-harm.ts';
 
 /** Leaves the leader with some followers, and writes cocoa on the other side and then milk at that leader. */
 const writeOnBothSides = async (rule, { followers = 1, rulesOffFromMicros = 3_000_000 } = {}) => {
@@ -42,14 +42,18 @@ const writeOnBothSides = async (rule, { followers = 1, rulesOffFromMicros = 3_00
   write('c1', 'cocoa');
   write('c2', 'milk');
   const tags = () =>
-    [...tagReplies(run, phases, run.operations).values()].map((tag) => tag.longLabel ?? tag.label);
+    [...tagMisleadingReplies(run, phases, run.operations).values()].map(
+      (tag) => tag.longLabel ?? tag.label,
+    );
   return { run, write, tags, heal: () => act({ kind: 'heal' }) };
 };
 
 it('says that a minority’s write will be lost, and after the heal that it is', async () => {
   const { heal, run, tags } = await writeOnBothSides('raft/majority');
   const splitMicros = run.nowMicros;
-  expect((await endingOf(run)).text).toContain('x=milk was acknowledged, but will be lost');
+  expect((await endingOfLastAction(run)).text).toContain(
+    'x=milk was acknowledged, but will be lost',
+  );
   heal();
   expect(tags()).toEqual(['milk is lost']);
   run.seekTo(splitMicros - 1);
@@ -67,7 +71,7 @@ it('calls neither branch of a forked log kept or lost, once the verdict lists no
   const { heal, run, tags } = await writeOnBothSides('multi-paxos/majority');
   heal();
   expect([lostWritesOf(run).count, tags()]).toEqual([0, []]);
-  expect((await endingOf(run)).ending.recap).toContain('but the replicas still differ');
+  expect((await endingOfLastAction(run)).ending.recap).toContain('but the replicas still differ');
 });
 
 it('says only that a server has discarded its copy of a write that returns', async () => {
@@ -100,7 +104,7 @@ it('names a lost write whose value the checker takes for a term', async () => {
     300 ms heal`,
   );
   run.advanceTo(1_000_000);
-  expect(harmAt(run, { property: 'no-lost-writes' })).toMatchObject({
+  expect(violationToMarkAt(run, { property: 'no-lost-writes' })).toMatchObject({
     label: 'x=1 is lost',
     evidence: [{ node: 'c1' }],
   });

@@ -2,18 +2,18 @@ import { formatServers } from '../../kit/presentation/words.ts';
 import type { ClusterView } from '../../sim/protocol/phases.ts';
 import { isManualWait } from '../../sim/scenario/manual-timeouts.ts';
 import type { CaptionClaim } from '../model/claim.ts';
-import { harmOf } from '../model/harm.ts';
+import { harmOfClaim } from '../model/harm.ts';
 
 /**
  * If the cluster is blocked while manual timeouts are pending, replaces its condition with one that tells the user to
  * fire a timeout. The protocol's own explanation would assume that its timeouts had fired.
  */
-export const withManualWait = (
+export const withManualTimeoutHint = (
   condition: CaptionClaim,
   { running, world }: ClusterView<never>,
   failure: CaptionClaim | null,
 ): CaptionClaim => {
-  if (harmOf(condition) !== 'blocked') return condition;
+  if (harmOfClaim(condition) !== 'blocked') return condition;
   const timers = running.flatMap(({ id }) =>
     world
       .node(id)

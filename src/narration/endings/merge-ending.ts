@@ -1,7 +1,7 @@
 import type { Run } from '../../sim/run/run.ts';
-import { MIN_GAP_MICROS, type NarrationStop } from '../model/stop.ts';
-import { joinSubjects } from '../model/subjects.ts';
-import { headlineOf, isFutile } from './headline.ts';
+import { MIN_STOP_GAP_MICROS, type NarrationStop } from '../model/stop.ts';
+import { mergeStopSubjects } from '../model/subjects.ts';
+import { headlineOf, isLastStepFutile } from './headline.ts';
 
 /**
  * The stop for a change of state in a user's machine normally waits for the disk write. This moves it back to the time
@@ -26,7 +26,7 @@ const withoutWait = (
  * does not pause twice on the same view. An action, a message's arrival, a violation and an experiment's answer keep
  * their own stops. So do the steps of a `processEvent` action, since they are its whole result.
  */
-export const mergeEnding = (
+export const mergeLastStepIntoEnding = (
   run: Run,
   planned: readonly NarrationStop[],
 ): readonly NarrationStop[] => {
@@ -47,7 +47,7 @@ export const mergeEnding = (
     return stops;
   const text = `${step.text} ${ending.text}`;
   const isStill =
-    ending.atMicros - step.atMicros <= MIN_GAP_MICROS &&
+    ending.atMicros - step.atMicros <= MIN_STOP_GAP_MICROS &&
     scenario.untilMicros >= ending.atMicros &&
     scenario.script.every(
       ({ atMicros }) => atMicros < step.atMicros || atMicros >= ending.atMicros,
@@ -61,7 +61,9 @@ export const mergeEnding = (
     node,
     proof,
     text,
-    subject: isFutile(step, ending) ? ending.subject : joinSubjects(step.subject, ending.subject),
+    subject: isLastStepFutile(step, ending)
+      ? ending.subject
+      : mergeStopSubjects(step.subject, ending.subject),
     lastStep: step,
   };
   // Only the step mentions the machine's change of state, so do not merge if the shortened caption would leave the step

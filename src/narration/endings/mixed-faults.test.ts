@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { playLongSession } from '../../session/testing/long-session.ts';
-import { episodeAt } from '../stops/narrator.ts';
+import { episodeOfLastActionAt } from '../stops/narrator.ts';
 import { headlineOf } from './headline.ts';
 
 /** Plays a seeded session, and returns its endings by the number of their action. */
@@ -13,7 +13,8 @@ const endingsOf = async (id, seed, settings = {}) => {
   await playLongSession(
     protocol,
     seed,
-    ({ run }) => endings.push(headlineOf(episodeAt(run).stops.findLast(({ ending }) => ending))),
+    ({ run }) =>
+      endings.push(headlineOf(episodeOfLastActionAt(run).stops.findLast(({ ending }) => ending))),
     { parameters },
   );
   return endings;

@@ -1,13 +1,13 @@
-import { type CaptionClaim, firstSentenceOf, isAllClear } from '../model/claim.ts';
-import { harmOf, isGrave, selectResult } from '../model/harm.ts';
-import { HEADLINE_CHARACTERS, type NarrationStop } from '../model/stop.ts';
+import { type CaptionClaim, firstSentenceOf, isNoFaultsClaim } from '../model/claim.ts';
+import { harmOfClaim, reportsDamageOrBlock, selectMainRequestClaim } from '../model/harm.ts';
+import { MAX_HEADLINE_CHARACTERS, type NarrationStop } from '../model/stop.ts';
 
 /**
  * Returns the sentence that states a claim's fact. A write at risk gets its full text, because its first sentence says
  * only that it was stored.
  */
 const factOf = (claim: CaptionClaim): string =>
-  harmOf(claim) === 'at-risk' ? (claim.brief ?? claim.text) : firstSentenceOf(claim);
+  harmOfClaim(claim) === 'at-risk' ? (claim.brief ?? claim.text) : firstSentenceOf(claim);
 
 /**
  * Describes a request that did not succeed. If its client gave up, that is added, because the first sentence may say
@@ -29,8 +29,10 @@ export const describeNetworkResult = ({
   ending,
   lastStep,
 }: NarrationStop<'ending'>): readonly string[] => {
-  const { claims, fate } = selectResult(ending.claims.filter((claim) => !isAllClear(claim)));
-  const damage = claims.find((claim) => harmOf(claim) === 'damage');
+  const { claims, fate } = selectMainRequestClaim(
+    ending.claims.filter((claim) => !isNoFaultsClaim(claim)),
+  );
+  const damage = claims.find((claim) => harmOfClaim(claim) === 'damage');
   const broken = ending.violation ?? (damage && factOf(damage));
   // Keep a last step that changes the state of a user's machine, because no claim mentions those states.
   const step = lastStep?.isTransition && lastStep.text;
@@ -45,18 +47,20 @@ export const describeNetworkResult = ({
     const state = claims.find(
       (claim) =>
         !claim.request &&
-        (isGrave(claim) ||
-          (!harmOf(fate) && claim.source === 'condition' && (harmOf(claim) || !claim.isImplied))),
+        (reportsDamageOrBlock(claim) ||
+          (!harmOfClaim(fate) &&
+            claim.source === 'condition' &&
+            (harmOfClaim(claim) || !claim.isImplied))),
     );
     // Also keep the claim about a returning server. That an older request has reached it does not say that it is back.
     const recovery = claims.find(({ source }) => source === 'recovery');
     if (!state) return [step, recovery && factOf(recovery), factOf(fate)];
     const both = [factOf(fate), factOf(state)];
-    if ([...both, ending.messageFault?.recollection].join(' ').length <= HEADLINE_CHARACTERS)
+    if ([...both, ending.messageFault?.recollection].join(' ').length <= MAX_HEADLINE_CHARACTERS)
       return [step, ...both];
-    if (fate.source === 'plain' && fate.request.result?.kind === 'done' && !harmOf(fate))
+    if (fate.source === 'plain' && fate.request.result?.kind === 'done' && !harmOfClaim(fate))
       return [step, factOf(state)];
-    return [step, factOf(fate), harmOf(state) && factOf(state)];
+    return [step, factOf(fate), harmOfClaim(state) && factOf(state)];
   };
   return [...new Set(choose())].flatMap((sentence) => sentence || []);
 };

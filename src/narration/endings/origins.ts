@@ -5,13 +5,17 @@ import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord, NodeState } from '../../sim/run/record.ts';
-import { copiesIn, holdingsOf } from '../cluster/copies.ts';
+import { copiesInMessage, storedCopiesOf } from '../cluster/copies.ts';
 
 /**
  * Returns the request that a server's copy of a value comes from, now or after one of the server's events. Returns
  * undefined if the events do not show it.
  */
-export type FindOrigin = (node: NodeId, copy: Copy, event?: number) => OperationRecord | undefined;
+export type CopyOriginFinder = (
+  node: NodeId,
+  copy: Copy,
+  event?: number,
+) => OperationRecord | undefined;
 
 /** What one server has learned about requests that write the same value. */
 interface Knowledge {
@@ -56,17 +60,17 @@ const groupEqualWrites = (requests: readonly OperationRecord[]) => {
  * Traces equal writes through a run's messages, to find the origin of copies that name no request. Storing a value
  * again may change no state, so a step counts as storing if another step of its kind has been seen to store.
  */
-export const traceOrigins = (
+export const traceCopyOrigins = (
   protocol: Protocol,
   requests: readonly OperationRecord[],
   records: Iterable<EventRecord>,
-): FindOrigin => {
+): CopyOriginFinder => {
   const groups = groupEqualWrites(requests);
   const byServer = new Map<NodeId, Knowledge>();
   const byEvent = new Map<number, Knowledge>();
   const storingKinds = new Set<string>();
   const copiesOf = (state: NodeState | null): readonly Copy[] =>
-    state ? holdingsOf(protocol, state).copies.filter(({ id }) => groups.has(id)) : [];
+    state ? storedCopiesOf(protocol, state).copies.filter(({ id }) => groups.has(id)) : [];
 
   /** Returns the writes that a step may store: the one that caused it, or those that its sender passes on. */
   const broughtBy = (record: EventRecord, sender: Knowledge): Knowledge['heard'] => {
@@ -74,7 +78,7 @@ export const traceOrigins = (
     const message = record.kind === 'deliver' ? record.message.message : null;
     const carries = ({ id, key, value }: Copy): boolean =>
       message !== null &&
-      (copiesIn(protocol, message, cause?.operation).some((copy) => copy.id === id) ||
+      (copiesInMessage(protocol, message, cause?.operation).some((copy) => copy.id === id) ||
         (value !== null && valuesStoredWith(message, key ?? null).has(value)));
     return new Map(
       [...groups].flatMap(([id, { copy, writes }]) => {

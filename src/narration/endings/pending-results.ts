@@ -4,10 +4,14 @@
  */
 import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { lacksOlderLog, readOlderLog } from '../lookahead/older-log.ts';
+import { needsOlderOutcomeLog, readOlderOutcomeLog } from '../lookahead/older-log.ts';
 import type { InterruptibleTask } from '../lookahead/task.ts';
 import { outcomeLogOf } from '../outcomes/run-outcomes.ts';
-import { countFollowedEvents, followResults, resultsOf } from './result-history.ts';
+import {
+  countEventsWithRecordedResults,
+  recordResultChanges,
+  requestResultsOf,
+} from './result-history.ts';
 
 /**
  * Up to this many unprocessed actions and requests are processed synchronously, so that rows do not flicker in ordinary
@@ -24,7 +28,7 @@ interface Backlog {
 const backlogs = new WeakMap<Run, Backlog>();
 
 const isFarBehind = (run: Run): boolean => {
-  const fromEvent = lacksOlderLog(run) ? 0 : countFollowedEvents(run);
+  const fromEvent = needsOlderOutcomeLog(run) ? 0 : countEventsWithRecordedResults(run);
   const isUnread = (event: number): boolean => event >= fromEvent && event < run.eventCount;
   const actions = run.interventions.filter(({ index }) => isUnread(index));
   // Without an unprocessed action there is little to do, because background requests are tracked only near an action.
@@ -35,17 +39,17 @@ const isFarBehind = (run: Run): boolean => {
 
 function* catchUp(run: Run, phases: Phases<never>, backlog: Backlog): InterruptibleTask<void> {
   try {
-    yield* followResults(run, phases, backlog.eventCount);
-    yield* readOlderLog(run, outcomeLogOf(run));
+    yield* recordResultChanges(run, phases, backlog.eventCount);
+    yield* readOlderOutcomeLog(run, outcomeLogOf(run));
     yield;
-    resultsOf(run, phases);
+    requestResultsOf(run, phases);
   } finally {
     backlog.steps = null;
   }
 }
 
 /** Returns a task that finishes computing the results at the moment shown, or null if they can be read at once. */
-export const pendingResultsOf = (
+export const pendingResultsTaskOf = (
   run: Run,
   phases: Phases<never>,
 ): InterruptibleTask<void> | null => {

@@ -9,15 +9,17 @@ import { isRead } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { ClusterView } from '../../sim/protocol/phases.ts';
 import { withoutSlowWrites } from '../../sim/protocol/slow-disks.ts';
-import { isUpdate } from '../cluster/updates.ts';
-import { savedWorldOf } from '../lookahead/saved-world.ts';
-import type { FateClaim } from '../model/claim.ts';
-import { isDropped, type RequestResult } from '../model/result.ts';
+import { updatesOneKey } from '../cluster/updates.ts';
+import { worldWithoutUnsavedSteps } from '../lookahead/saved-world.ts';
+import type { RequestFateClaim } from '../model/claim.ts';
+import { isRequestLostOrDiscarded, type RequestResult } from '../model/result.ts';
 
 /** Returns the cluster without the steps that slow disks are still writing, or null if there are none. */
-export const viewOfDisks = (cluster: ClusterView<never>): ClusterView<never> | null => {
+export const clusterViewWithoutPendingWrites = (
+  cluster: ClusterView<never>,
+): ClusterView<never> | null => {
   if (!cluster.servers.some(({ slowWrites }) => slowWrites)) return null;
-  const world = savedWorldOf(cluster.world, withoutSlowWrites);
+  const world = worldWithoutUnsavedSteps(cluster.world, withoutSlowWrites);
   const servers = cluster.servers.map((each) =>
     each.slowWrites ? { ...each, state: world.node(each.id).state.context as never } : each,
   );
@@ -27,7 +29,7 @@ export const viewOfDisks = (cluster: ClusterView<never>): ClusterView<never> | n
   return { ...cluster, world, servers, running, where };
 };
 
-const holdersOf = ({ result: { holders } }: FateClaim): readonly NodeId[] =>
+const holdersOf = ({ result: { holders } }: RequestFateClaim): readonly NodeId[] =>
   holders ? [...holders.running, ...holders.crashed] : [];
 
 const withoutHolders = (result: RequestResult, ids: readonly NodeId[]): RequestResult => ({
@@ -45,10 +47,10 @@ const describeWriters = (writers: readonly NodeId[]): string =>
  * Returns the fate “Being written” for an unanswered request. Judged from the disks alone, without the copies in
  * memory, the protocol would call it discarded.
  */
-const toBeingWritten = (fate: FateClaim, writers: readonly NodeId[]): FateClaim => {
+const toBeingWritten = (fate: RequestFateClaim, writers: readonly NodeId[]): RequestFateClaim => {
   const { request, result, writes } = fate;
   const label = 'Being written';
-  const subject = isUpdate(request) ? formatUserWrite(request) : 'Your request';
+  const subject = updatesOneKey(request) ? formatUserWrite(request) : 'Your request';
   const holders = holdersOf(fate).filter((id) => !writers.includes(id));
   const stored =
     holders.length > 0 ? `stored on ${formatServers(holders)}, and` : 'not stored yet:';
@@ -69,11 +71,14 @@ const toBeingWritten = (fate: FateClaim, writers: readonly NodeId[]): FateClaim 
  * Corrects a fate so that a server counts as a holder only once the write is on its disk, and the write counts as done
  * only if the disks show that. A lost or discarded request keeps its holders, which serve it from memory until they
  * learn of the loss.
- * @param stored the same request's fate in `viewOfDisks`
+ * @param stored the same request's fate in `clusterViewWithoutPendingWrites`
  */
-export const withoutPendingWrites = (fate: FateClaim, stored: FateClaim): FateClaim => {
+export const withoutPendingWrites = (
+  fate: RequestFateClaim,
+  stored: RequestFateClaim,
+): RequestFateClaim => {
   const { request, result } = fate;
-  if (isRead(request.operation.kind) || isDropped(result)) return fate;
+  if (isRead(request.operation.kind) || isRequestLostOrDiscarded(result)) return fate;
   const writers = holdersOf(fate).filter((id) => !holdersOf(stored).includes(id));
   const isUnanswered = request.outcome === 'open' || request.outcome === 'unknown';
   const isSame = stored.result.effect === result.effect;

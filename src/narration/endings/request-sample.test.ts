@@ -3,11 +3,11 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { Run } from '../../sim/run/run.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { complete } from '../lookahead/task.ts';
-import { judge } from '../model/result.ts';
+import { runToCompletion } from '../lookahead/task.ts';
+import { judgeRequestResult } from '../model/result.ts';
 import { changeSetup } from '../setup/setup.ts';
-import { findLosses } from './live-news.ts';
-import { followResults, inheritResults, resultsOf } from './result-history.ts';
+import { findWriteLossEvents } from './live-news.ts';
+import { inheritResultChanges, recordResultChanges, requestResultsOf } from './result-history.ts';
 
 const write = (key, value) => ({
   kind: 'operation',
@@ -53,7 +53,7 @@ it.each(['raft', 'primary-backup', 'dynamo'])(
     const [, early, , late] = [0, 100, 200, 300].map((first) => {
       count = 0;
       for (let step = first; step < first + 100; step++) act(actionAt(step));
-      complete(followResults(run, counting, run.eventCount));
+      runToCompletion(recordResultChanges(run, counting, run.eventCount));
       return count;
     });
     expect(early).toBeGreaterThan(100);
@@ -74,13 +74,16 @@ it.each([
     const { scenario } = run;
     // These lose writes, which the earlier scenario must not inherit.
     act(...SERVERS.map((node) => ({ kind: 'kill', node, destroys: true })));
-    resultsOf(run, phases);
+    requestResultsOf(run, phases);
     const [heir, fresh] = [true, false].map((inherits) => {
       const undone = Run.start(run.protocol, scenario, { monitors: false });
-      if (inherits) inheritResults(undone, run);
+      if (inherits) inheritResultChanges(undone, run);
       undone.advanceTo(run.nowMicros);
       const fate = vi.fn(phases.fate);
-      return { results: resultsOf(undone, { ...phases, fate }), count: fate.mock.calls.length };
+      return {
+        results: requestResultsOf(undone, { ...phases, fate }),
+        count: fate.mock.calls.length,
+      };
     });
     expect(heir.results).toEqual(fresh.results);
     expect(heir.count).toBeLessThan(fresh.count / 5);
@@ -100,13 +103,14 @@ it.each([
     // Only a write in the middle of its group tests the sample.
     for (const key of ['first', 'old', 'last']) act(write(key, 'kept'));
     for (let step = 0; step < 300; step++) act(actionAt(step));
-    const statusOf = () => judge(resultsOf(run, phases).get('c1#2').fate.result).status;
+    const statusOf = () =>
+      judgeRequestResult(requestResultsOf(run, phases).get('c1#2').fate.result).status;
     expect(statusOf()).toBe('applied');
     const { eventCount } = run;
     act(...SERVERS.map((node) => ({ kind: 'kill', node, ...how })));
     if (!how.destroys) act(...SERVERS.map((node) => ({ kind: 'restart', node })));
     expect(statusOf()).toBe('lost');
-    const told = findLosses(run, phases, eventCount).flatMap(({ fates }) => fates);
+    const told = findWriteLossEvents(run, phases, eventCount).flatMap(({ fates }) => fates);
     expect(told.map(({ request }) => request.id)).toContain('c1#2');
   },
 );

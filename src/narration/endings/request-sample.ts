@@ -4,15 +4,15 @@
  */
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import type { OperationId } from '../../sim/data/identifiers.ts';
-import type { FateClaim } from '../model/claim.ts';
-import { hasTakenEffect, judge } from '../model/result.ts';
-import { assignedKey } from './overwrites.ts';
+import type { RequestFateClaim } from '../model/claim.ts';
+import { hasTakenEffect, judgeRequestResult } from '../model/result.ts';
+import { keyReplacedByRequest } from './overwrites.ts';
 
 /**
  * This many of the latest requests are judged again at the moment shown, which keeps their holders and sentences up to
  * date. A run with no more requests than this needs no sample.
  */
-export const MAX_RECENT = 50;
+export const MAX_REJUDGED_REQUESTS = 50;
 /** This many of the latest requests are in every sample. */
 const LATEST_COUNT = 10;
 
@@ -25,9 +25,9 @@ interface Finding {
   readonly isCurrent: boolean;
 }
 
-const toFinding = ({ kind, request, result, source }: FateClaim): Finding => {
+const toFinding = ({ kind, request, result, source }: RequestFateClaim): Finding => {
   const { holders, isIncomplete, missing, reply } = result;
-  const { harm, status } = judge(result);
+  const { harm, status } = judgeRequestResult(result);
   // Merge the running and crashed holders, so that a crash alone does not move a request to another group.
   const servers = holders && [...holders.running, ...holders.crashed].sort();
   const state = `${reply} ${status} ${harm} ${isIncomplete}`;
@@ -42,7 +42,7 @@ const toFinding = ({ kind, request, result, source }: FateClaim): Finding => {
  * Judges a long run's requests by a sample: the latest requests, and the oldest and newest of each group with the same
  * result and holders. If either of those two has a new status, or they no longer agree, their whole group is judged.
  */
-export class RequestSample {
+export class SampledRequestJudge {
   readonly #findings = new Map<OperationId, Finding>();
 
   /** Puts a request into the next sample. */
@@ -61,9 +61,9 @@ export class RequestSample {
    */
   judge(
     requests: readonly OperationRecord[],
-    judgeTogether: (requests: readonly OperationRecord[]) => readonly FateClaim[],
-  ): readonly FateClaim[] {
-    if (requests.length <= MAX_RECENT) return judgeTogether(requests);
+    judgeTogether: (requests: readonly OperationRecord[]) => readonly RequestFateClaim[],
+  ): readonly RequestFateClaim[] {
+    if (requests.length <= MAX_REJUDGED_REQUESTS) return judgeTogether(requests);
     const chosen = new Set(requests.slice(-LATEST_COUNT));
     const groups = new Map<string, OperationRecord[]>();
     for (const request of requests.slice(0, -LATEST_COUNT)) {
@@ -79,13 +79,13 @@ export class RequestSample {
     const revived = new Set(
       fates.flatMap(({ request }) =>
         found.get(request.id)?.isCurrent && this.#findings.get(request.id)?.isCurrent === false
-          ? (assignedKey(request) ?? [])
+          ? (keyReplacedByRequest(request) ?? [])
           : [],
       ),
     );
     // A write that seems current again may have been replaced by one outside the sample.
     if (revived.size > 0)
-      doubted.push(...requests.filter((each) => revived.has(assignedKey(each) ?? '')));
+      doubted.push(...requests.filter((each) => revived.has(keyReplacedByRequest(each) ?? '')));
     if (doubted.some(({ id }) => !found.has(id)))
       fates = judgeTogether(this.#withCurrentWrites(requests, new Set([...chosen, ...doubted])));
     for (const fate of fates) this.#findings.set(fate.request.id, toFinding(fate));
@@ -115,11 +115,11 @@ export class RequestSample {
     requests: readonly OperationRecord[],
     chosen: ReadonlySet<OperationRecord>,
   ): readonly OperationRecord[] {
-    const keys = new Set([...chosen].flatMap((request) => assignedKey(request) ?? []));
+    const keys = new Set([...chosen].flatMap((request) => keyReplacedByRequest(request) ?? []));
     return requests.filter(
       (each) =>
         chosen.has(each) ||
-        (keys.has(assignedKey(each) ?? '') && this.#findings.get(each.id)?.isCurrent),
+        (keys.has(keyReplacedByRequest(each) ?? '') && this.#findings.get(each.id)?.isCurrent),
     );
   }
 }

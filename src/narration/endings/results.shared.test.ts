@@ -7,13 +7,13 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { withoutUnsavedSteps } from '../../sim/protocol/unsaved-steps.ts';
 import { Run } from '../../sim/run/run.ts';
-import { holdingsOf } from '../cluster/copies.ts';
-import { namedOperationsOf, operationFor } from '../cluster/named-operations.ts';
+import { storedCopiesOf } from '../cluster/copies.ts';
+import { namedOperationsOf, operationForButton } from '../cluster/named-operations.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
 import { hasTakenEffect } from '../model/result.ts';
-import { variantsOf } from '../setup/modes.ts';
-import { canChange, changeSetup } from '../setup/setup.ts';
-import { resultsOf } from './result-history.ts';
+import { setupVariantsOf } from '../setup/modes.ts';
+import { changeSetup, isSetupChangeValid } from '../setup/setup.ts';
+import { requestResultsOf } from './result-history.ts';
 
 const ACTIONS_PER_WALK = 12;
 const WAITS_MICROS = [3_000, 12_000, 25_000, 60_000, 400_000];
@@ -50,7 +50,7 @@ const findFaults = ({ operations, protocol, world }, { request, result }) => {
       isTraced &&
       isServerId(id) &&
       !isDown(id) &&
-      holdingsOf(protocol, world.node(id).state).copies.some(
+      storedCopiesOf(protocol, world.node(id).state).copies.some(
         (copy) => copy.value === value && copy.state === 'applied',
       ),
   );
@@ -104,7 +104,7 @@ export const tests: SharedTests = async (protocol) => {
         ? { kind: 'heal' }
         : { kind: 'partition', groups: [[node]] };
     const tool = choose([named[0], ...named]);
-    const operation = operationFor(run, tool, node);
+    const operation = operationForButton(run, tool, node);
     const isTraced = TRACED.includes(tool.kind) && tool.value === undefined;
     return {
       kind: 'operation',
@@ -120,12 +120,12 @@ export const tests: SharedTests = async (protocol) => {
     const mode = changeSetup(
       protocol,
       { ...usual, seed },
-      choose([{ changes: {} }, ...variantsOf(protocol, usual)]).changes,
+      choose([{ changes: {} }, ...setupVariantsOf(protocol, usual)]).changes,
     );
     const size = { nodes: usual.nodes + choose([0, 0, 1, 2]) };
     const run = Run.start(
       protocol,
-      canChange(protocol, mode, size) ? changeSetup(protocol, mode, size) : mode,
+      isSetupChangeValid(protocol, mode, size) ? changeSetup(protocol, mode, size) : mode,
       { monitors: false },
     );
     run.advanceTo(1_000_000);
@@ -133,7 +133,7 @@ export const tests: SharedTests = async (protocol) => {
       run.intervene(drawAction(run, choose, step));
       for (const waitMicros of [choose(WAITS_MICROS), choose(WAITS_MICROS)]) {
         run.advanceTo(run.nowMicros + waitMicros);
-        for (const { fate } of resultsOf(run, phases).values())
+        for (const { fate } of requestResultsOf(run, phases).values())
           expect(
             findFaults(run, fate).join(),
             `Walk ${seed}: ${fate.text} ${JSON.stringify([fate.result, run.scenario.parameters])}`,

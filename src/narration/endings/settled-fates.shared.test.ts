@@ -6,12 +6,12 @@ import type { SharedTests } from '../../protocols/testing/every-folder/shared-ru
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
-import { namedOperationsOf, operationFor } from '../cluster/named-operations.ts';
+import { namedOperationsOf, operationForButton } from '../cluster/named-operations.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { createRunJudge } from '../lookahead/durability.ts';
-import { currentView } from './current-view.ts';
-import { fatesOf } from './fates.ts';
-import { resultsOf } from './result-history.ts';
+import { createLostWritesFinderForRun } from '../lookahead/durability.ts';
+import { currentClusterView } from './current-view.ts';
+import { requestFatesOf } from './fates.ts';
+import { requestResultsOf } from './result-history.ts';
 
 const FIRST_REQUESTS = 8;
 const ACTIONS = 16;
@@ -27,11 +27,13 @@ export const tests: SharedTests = async (protocol) => {
 
   const check = (run) => {
     const requested = new Set(run.operations.map(({ id }) => id));
-    const cluster = currentView(run, requested, { judgeDurability: createRunJudge(run) });
-    const fresh = cluster ? fatesOf(protocol, phases, cluster, cluster.requests) : [];
-    expect([...resultsOf(run, phases).values()].map(({ fate }) => fate).map(describe)).toEqual(
-      fresh.map(describe),
-    );
+    const cluster = currentClusterView(run, requested, {
+      judgeDurability: createLostWritesFinderForRun(run),
+    });
+    const fresh = cluster ? requestFatesOf(protocol, phases, cluster, cluster.requests) : [];
+    expect(
+      [...requestResultsOf(run, phases).values()].map(({ fate }) => fate).map(describe),
+    ).toEqual(fresh.map(describe));
   };
 
   randomSearch(
@@ -53,7 +55,7 @@ export const tests: SharedTests = async (protocol) => {
           const request = {
             kind: 'operation',
             client: 'c1',
-            operation: operationFor(run, choose([named[0], ...named]), null),
+            operation: operationForButton(run, choose([named[0], ...named]), null),
           };
           const faults = [
             { kind: world.node(node).status === 'down' ? 'restart' : 'kill', node },

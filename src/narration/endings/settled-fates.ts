@@ -2,14 +2,14 @@ import type { OperationId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { ClusterView } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { holdingsOf } from '../cluster/copies.ts';
-import type { FateClaim } from '../model/claim.ts';
+import { storedCopiesOf } from '../cluster/copies.ts';
+import type { RequestFateClaim } from '../model/claim.ts';
 
 interface Cached {
   readonly eventCount: number;
   readonly revision: number;
   readonly basis: unknown;
-  readonly fates: Map<OperationId, FateClaim>;
+  readonly fates: Map<OperationId, RequestFateClaim>;
 }
 
 const cache = new WeakMap<Run, Cached>();
@@ -26,15 +26,18 @@ const basisOf = (
   cluster.requests.map(({ completedByEvent }) => completedByEvent),
   cluster.servers.map(({ id, status }) => [
     status,
-    holdingsOf(protocol, world.node(id).state).copies,
+    storedCopiesOf(protocol, world.node(id).state).copies,
   ]),
 ];
 
 /**
- * Returns the cache of settled requests' fates (results) for `fatesOf` to use and extend. It is emptied if the fates
+ * Returns the cache of settled requests' fates (results) for `requestFatesOf` to use and extend. It is emptied if the fates
  * may no longer be true at the moment shown.
  */
-export const settledFatesOf = (run: Run, cluster: ClusterView): Map<OperationId, FateClaim> => {
+export const settledRequestFatesOf = (
+  run: Run,
+  cluster: ClusterView,
+): Map<OperationId, RequestFateClaim> => {
   const { eventCount, records } = run;
   const last = cache.get(run);
   const basis = basisOf(run, cluster);
@@ -42,7 +45,7 @@ export const settledFatesOf = (run: Run, cluster: ClusterView): Map<OperationId,
     last !== undefined &&
     last.eventCount <= Math.min(eventCount, records.keptSince(last.revision)) &&
     isSameValue(last.basis, basis);
-  const fates = isValid ? last.fates : new Map<OperationId, FateClaim>();
+  const fates = isValid ? last.fates : new Map<OperationId, RequestFateClaim>();
   cache.set(run, { eventCount, revision: records.revision, basis, fates });
   return fates;
 };

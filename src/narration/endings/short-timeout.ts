@@ -1,7 +1,7 @@
 import { shortTimeoutsOf } from '../../scenario/timeout-notices.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { CaptionClaim } from '../model/claim.ts';
-import { needsScaling } from '../setup/timeouts.ts';
+import { needsLongerTimeouts } from '../setup/timeouts.ts';
 
 /**
  * Returns a claim that names a timeout which is too short for a run's setup, if there is one. It advises scaling the
@@ -17,5 +17,5 @@ export const describeShortTimeout = (
       source: 'plain',
       kind: 'short-timeout',
       text: fact,
-      advice: !hasFault && needsScaling(protocol, scenario) ? { kind: 'scale' } : undefined,
+      advice: !hasFault && needsLongerTimeouts(protocol, scenario) ? { kind: 'scale' } : undefined,
     }));

@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { judgeRun } from '../../check/run/judge-run.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
-import { endingOf } from '../index.ts';
-import { fatesAt, headlineOf } from '../results.ts';
+import { endingOfLastAction } from '../index.ts';
+import { headlineOf, requestFatesAtEnding } from '../results.ts';
 
 const play = async (id: string, story: string) => {
   const run = storyRun(await loadProtocol(id), `# (ends 5 s)\nwith free-play, nodes 3, ${story}`);
-  const ending = await endingOf(run);
-  const labels = fatesAt(ending).map(({ result }) => result.label);
+  const ending = await endingOfLastAction(run);
+  const labels = requestFatesAtEnding(ending).map(({ result }) => result.label);
   return { run, labels, headline: headlineOf(ending) };
 };
 

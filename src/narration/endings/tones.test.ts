@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { summarise } from './summary.ts';
+import { summariseEnding } from './summary.ts';
 
 const toneOf = (result, more = {}) =>
-  summarise({
+  summariseEnding({
     fates: [
       {
         request: { operation: { kind: 'put' } },

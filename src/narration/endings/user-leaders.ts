@@ -9,7 +9,7 @@ import type { ClusterView } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
 import { sentencesOf } from '../../text/prose.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
 import type { CaptionClaim } from '../model/claim.ts';
 import type { NarrationStop } from '../model/stop.ts';
 
@@ -23,13 +23,13 @@ export interface UserProtocolLeader {
 }
 
 /** Lists the leaders in a user's protocol. Returns an empty list for any other protocol. */
-export const listUserLeaders = (
+export const listLeadersOfUserProtocol = (
   protocol: Protocol,
   { servers, world }: ClusterView,
 ): readonly UserProtocolLeader[] =>
   (isUserProtocol(protocol) ? servers : []).flatMap(({ id, status }) => {
     if (status === 'down') return [];
-    const { epoch, leads, role } = descriptionOf(protocol, world.node(id).state);
+    const { epoch, leads, role } = nodeDescriptionOf(protocol, world.node(id).state);
     return leads ? { id, epoch, role: role.toLowerCase(), isPaused: status === 'paused' } : [];
   });
 
@@ -62,7 +62,7 @@ export const describeLeaderChange = (
   before: readonly UserProtocolLeader[],
   cluster: ClusterView,
 ): readonly CaptionClaim[] => {
-  const leaders = listUserLeaders(protocol, cluster);
+  const leaders = listLeadersOfUserProtocol(protocol, cluster);
   const remaining = leaders.filter(({ epoch, id }) =>
     before.some((each) => each.id === id && each.epoch === epoch),
   );
@@ -90,7 +90,7 @@ export const describeLeaderChange = (
  * In an ending (the last stop after an action), replaces the sentence about a new leader with the first sentence of its
  * election's caption, if there is one. That sentence also names the voters.
  */
-export const recallElection = (stops: readonly NarrationStop[]): readonly NarrationStop[] =>
+export const addElectionToEnding = (stops: readonly NarrationStop[]): readonly NarrationStop[] =>
   stops.map((stop, index) => {
     if (stop.type !== 'ending') return stop;
     const claim = stop.ending.claims.find(

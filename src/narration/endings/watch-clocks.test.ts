@@ -2,8 +2,8 @@ import { expect, it, vi } from 'vitest';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { Run } from '../../sim/run/run.ts';
-import { viewOf } from '../lookahead/lookahead.ts';
-import { watchClocks } from './watch-clocks.ts';
+import { clusterViewOfLookahead } from '../lookahead/lookahead.ts';
+import { withClockReadListener } from './watch-clocks.ts';
 
 it.each([
   ['the time', true, ({ world }) => world.nowMicros],
@@ -13,8 +13,8 @@ it.each([
 ])('reports whether reading %s depends on time: %s', (_, depends, read) => {
   const run = Run.start(raft, freePlayOf(raft).scenario);
   run.advanceTo(1_000);
-  const cluster = viewOf({ world: run.world, notes: [], requests: [] }, []);
+  const cluster = clusterViewOfLookahead({ world: run.world, notes: [], requests: [] }, []);
   const onRead = vi.fn();
-  expect(read(watchClocks(cluster, onRead))).toEqual(read(cluster));
+  expect(read(withClockReadListener(cluster, onRead))).toEqual(read(cluster));
   expect(onRead.mock.calls.length > 0).toBe(depends);
 });

@@ -1,11 +1,14 @@
 import type { NodeView, WorldView } from '../../sim/protocol/world-view.ts';
-import type { JudgedCluster } from '../lookahead/durability.ts';
+import type { DurabilityCheckedCluster } from '../lookahead/durability.ts';
 
 /**
  * Wraps a cluster so that `onRead` is called whenever the time or a server's clock is read. It is also called at once
  * if the Durability verdict is waiting for its deadline.
  */
-export const watchClocks = (cluster: JudgedCluster, onRead: () => void): JudgedCluster => {
+export const withClockReadListener = (
+  cluster: DurabilityCheckedCluster,
+  onRead: () => void,
+): DurabilityCheckedCluster => {
   const watch = <Node extends Pick<NodeView, 'localMicros'>>(node: Node): Node => ({
     ...node,
     get localMicros() {

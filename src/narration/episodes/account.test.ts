@@ -10,21 +10,21 @@ import { HALF_QUORUMS, startScript, writeWith } from '../../session/testing/chan
 import { withoutStoryId } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import {
-  currentOutcome,
-  episodeAt,
+  currentCaptionStop,
+  episodeOfLastActionAt,
   outcomeLogOf,
-  pendingTallies,
+  pendingQuorumTallies,
   playCaptionsSince,
   previousStop,
 } from '../index.ts';
-import { planTable } from '../what-if/plan-table.ts';
-import { DEFAULT_QUESTION } from '../what-if.ts';
+import { planWhatIfTable } from '../what-if/plan-table.ts';
+import { DEFAULT_WHAT_IF_QUESTION } from '../what-if.ts';
 
 const SAME_TERM = { 'newer-leader': 'term ≥ currentTerm' };
 const BOTH_RESULTS = 'is true; the paper’s result is false.';
 
 const tell = async (scenario: Scenario): Promise<readonly string[]> =>
-  episodeAt(await startScript(scenario))?.stops.map(({ text }) => text) ?? [];
+  episodeOfLastActionAt(await startScript(scenario))?.stops.map(({ text }) => text) ?? [];
 
 describe('the account of a changed script', () => {
   it('folds deliveries under Next and Back, ends with what broke and offers the original', async () => {
@@ -33,11 +33,11 @@ describe('the account of a changed script', () => {
     session.open((await startScript(HALF_QUORUMS)).protocol, HALF_QUORUMS, 0, {
       isPausePressed: true,
     });
-    const stops = episodeAt(theRun())?.stops ?? [];
+    const stops = episodeOfLastActionAt(theRun())?.stops ?? [];
     for (const [index, stop] of stops.slice(1).entries()) {
       session.nextMoment();
       while (session.store.getState().pendingSeek !== null || isDriven()) session.frame(100);
-      expect([previousStop(theRun()), currentOutcome(theRun())]).toEqual([stops[index], stop]);
+      expect([previousStop(theRun()), currentCaptionStop(theRun())]).toEqual([stops[index], stop]);
     }
     expect(stops.length).toBeLessThan(HALF_QUORUMS.script.length);
     expect(stops.filter(({ decidingEvent }) => decidingEvent)).toHaveLength(4);
@@ -49,7 +49,7 @@ describe('the account of a changed script', () => {
   });
 
   it('lists only the learners of a learned value', async () => {
-    const ending = episodeAt(await startScript(HALF_QUORUMS))?.stops.at(-1);
+    const ending = episodeOfLastActionAt(await startScript(HALF_QUORUMS))?.stops.at(-1);
     expect(ending?.ending?.allClaims[0]?.result).toMatchObject({
       label: 'Learned',
       holders: { running: ['n3'] },
@@ -81,13 +81,14 @@ describe('the account of a changed script', () => {
       isPausePressed: true,
     });
     const run = session.playback.theRun();
-    const held = new Set([currentOutcome(run)]);
+    const held = new Set([currentCaptionStop(run)]);
     while (session.store.getState().mode === 'playing') {
       session.frame(100);
       expect(session.store.getState().playCaption).toBeNull();
-      if (session.playback.player.getSnapshot().value !== 'playing') held.add(currentOutcome(run));
+      if (session.playback.player.getSnapshot().value !== 'playing')
+        held.add(currentCaptionStop(run));
     }
-    expect([...held]).toEqual(episodeAt(run)?.stops);
+    expect([...held]).toEqual(episodeOfLastActionAt(run)?.stops);
   });
 
   it('tells the step that blocks a stalled request', async () => {
@@ -122,7 +123,7 @@ describe('a changed algorithm', () => {
     expect(outcomeLogOf(run).quorums.past).toMatchObject([
       { status: 'complete', counts: [{ needed: 2 }] },
     ]);
-    expect(pendingTallies(run.protocol, run.world.node('n3').state)).toEqual([]);
+    expect(pendingQuorumTallies(run.protocol, run.world.node('n3').state)).toEqual([]);
   });
 
   it('keeps none of a copied library story’s captions unqualified, and stops at the deciding step', async () => {
@@ -137,7 +138,11 @@ describe('a changed algorithm', () => {
   it('has a table without “must”', async () => {
     const reasonsWith = async (changes: Partial<Scenario>) => {
       const setup = { ...freePlayOf(raft).scenario, ...changes };
-      const { rows } = await planTable(raft, { setup, question: DEFAULT_QUESTION }, 1);
+      const { rows } = await planWhatIfTable(
+        raft,
+        { setup, question: DEFAULT_WHAT_IF_QUESTION },
+        1,
+      );
       return rows.flatMap(({ cells }) => cells.map(({ reason }) => reason));
     };
     expect((await reasonsWith({})).some((reason) => reason?.must)).toBe(true);

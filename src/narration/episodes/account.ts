@@ -8,33 +8,37 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { delayOf } from '../cluster/delay.ts';
-import { describeEffectOfChange } from '../endings/change-claims.ts';
-import { wordEnding } from '../endings/ending-caption.ts';
-import { phasesFor } from '../endings/factual-phases.ts';
-import { conditionOf, fatesOf, plainCondition } from '../endings/fates.ts';
-import { createRunJudge } from '../lookahead/durability.ts';
-import { haltClaimOf } from '../lookahead/halt.ts';
-import { horizonOf, viewOf } from '../lookahead/lookahead.ts';
-import { advanceInSteps, complete, type InterruptibleTask } from '../lookahead/task.ts';
-import { createShadow } from '../messages/shadow.ts';
-import type { CaptionClaim, FateClaim } from '../model/claim.ts';
-import { harmOf } from '../model/harm.ts';
+import { usualMessageDelayOf } from '../cluster/delay.ts';
+import { describeEffectOfAlgorithmChange } from '../endings/change-claims.ts';
+import { composeEndingCaption } from '../endings/ending-caption.ts';
+import { narrationPhasesFor } from '../endings/factual-phases.ts';
+import { clusterConditionOf, conditionListingFaults, requestFatesOf } from '../endings/fates.ts';
+import { createLostWritesFinderForRun } from '../lookahead/durability.ts';
+import { userCodeErrorClaimOf } from '../lookahead/halt.ts';
+import { clusterViewOfLookahead, lookaheadHorizonOf } from '../lookahead/lookahead.ts';
 import {
-  type Episode,
-  FLIGHT_SHARE,
-  MIN_GAP_MICROS,
+  advanceIncrementally,
+  type InterruptibleTask,
+  runToCompletion,
+} from '../lookahead/task.ts';
+import { optionsToCompareWithOriginal } from '../messages/shadow.ts';
+import type { CaptionClaim, RequestFateClaim } from '../model/claim.ts';
+import { harmOfClaim } from '../model/harm.ts';
+import {
+  type ActionEpisode,
+  MESSAGE_PROGRESS_AT_STOP,
+  MIN_STOP_GAP_MICROS,
   type NarrationStop,
-  PLAIN_STOP,
+  UNMARKED_STOP_DEFAULTS,
 } from '../model/stop.ts';
-import { joinSubjects, subjectOfClaim } from '../model/subjects.ts';
+import { mergeStopSubjects, subjectOfClaim } from '../model/subjects.ts';
 import { OutcomeLog } from '../outcomes/outcome-log.ts';
-import { hasWorkload, violationsOf } from '../outcomes/run-outcomes.ts';
-import { formatAsEarlier } from '../stops/current-stop.ts';
-import type { Episodes } from '../stops/narrator.ts';
-import { formatFailure } from '../text/failure.ts';
-import { type Clause, listClauses, toClause } from './account-clauses.ts';
-import { findTurningPoint, foldClauses, formatClauses } from './fold-clauses.ts';
+import { hasWorkload, violationOutcomesOf } from '../outcomes/run-outcomes.ts';
+import { formatAsPastSentence } from '../stops/current-stop.ts';
+import type { EpisodeSource } from '../stops/narrator.ts';
+import { formatChangedAlgorithmFailure } from '../text/failure.ts';
+import { listNarrationClauses, type NarrationClause, stopToClause } from './account-clauses.ts';
+import { findDecisiveClause, formatClauses, groupClausesIntoStops } from './fold-clauses.ts';
 
 const MAX_NAMED_CHANGES = 3;
 /** The replies to the last step are expected within this many message delays, so the final caption waits that long. */
@@ -45,7 +49,7 @@ function* replay(shown: Run, phases: Phases<never>) {
   const { protocol, scenario } = shown;
   const log = new OutcomeLog(protocol, scenario);
   const records: EventRecord[] = [];
-  const { options, steps: pairs } = createShadow(protocol, scenario);
+  const { options, steps: pairs } = optionsToCompareWithOriginal(protocol, scenario);
   const run = Run.start(protocol, scenario, {
     ...options,
     onNewRecord(record) {
@@ -56,9 +60,9 @@ function* replay(shown: Run, phases: Phases<never>) {
   });
   const lastMicros = Math.max(0, ...scenario.script.map(({ atMicros }) => atMicros));
   try {
-    yield* advanceInSteps(
+    yield* advanceIncrementally(
       run,
-      hasWorkload(run) ? scenario.untilMicros : lastMicros + horizonOf(phases, shown),
+      hasWorkload(run) ? scenario.untilMicros : lastMicros + lookaheadHorizonOf(phases, shown),
     );
     return { log, pairs, records, run, halt: undefined };
   } catch (error) {
@@ -73,13 +77,15 @@ const findViolation = (run: Run): NarrationStop<'outcome'> | undefined => {
   if (failure?.kind !== 'unsafe') return undefined;
   const { atMicros } = failure;
   return {
-    ...PLAIN_STOP,
+    ...UNMARKED_STOP_DEFAULTS,
     type: 'outcome',
     kind: 'violated',
     atMicros,
     event: run.events.countUntil(atMicros) - 1,
-    text: formatFailure(failure),
-    subject: joinSubjects(violationsOf(run).find((each) => each.atMicros === atMicros)?.subject),
+    text: formatChangedAlgorithmFailure(failure),
+    subject: mergeStopSubjects(
+      violationOutcomesOf(run).find((each) => each.atMicros === atMicros)?.subject,
+    ),
   };
 };
 
@@ -88,20 +94,32 @@ const describeOpening = ({ firstEventCount, protocol, scenario }: Run): Narratio
     ({ blank, formula }) => `“${blank.title}” is now “${formula}” instead of “${blank.original}”`,
   );
   const text = `${formatTruncatedList(changes, MAX_NAMED_CHANGES)}.`;
-  return { ...PLAIN_STOP, type: 'outcome', atMicros: 0, event: firstEventCount - 1, text };
+  return {
+    ...UNMARKED_STOP_DEFAULTS,
+    type: 'outcome',
+    atMicros: 0,
+    event: firstEventCount - 1,
+    text,
+  };
 };
 
 /**
  * Creates one stop from a group of clauses. Its time is slightly after the last clause, so that the messages sent are
  * visibly in flight, but that delay does not pass `limitMicros`.
  */
-const toStop = (run: Run, clauses: readonly Clause[], limitMicros: Micros): NarrationStop => {
+const toStop = (
+  run: Run,
+  clauses: readonly NarrationClause[],
+  limitMicros: Micros,
+): NarrationStop => {
   const { atMicros: lastMicros = 0, subject } = clauses.at(-1) ?? {};
-  const turningPoint = findTurningPoint(clauses);
-  const flightMicros = turningPoint ? 0 : Math.floor(FLIGHT_SHARE * delayOf(run.scenario));
+  const turningPoint = findDecisiveClause(clauses);
+  const flightMicros = turningPoint
+    ? 0
+    : Math.floor(MESSAGE_PROGRESS_AT_STOP * usualMessageDelayOf(run.scenario));
   const atMicros = Math.max(lastMicros, Math.min(lastMicros + flightMicros, limitMicros));
   return {
-    ...PLAIN_STOP,
+    ...UNMARKED_STOP_DEFAULTS,
     type: 'outcome',
     kind: turningPoint?.kind ?? 'step',
     decidingEvent: turningPoint?.decidingEvent,
@@ -110,7 +128,7 @@ const toStop = (run: Run, clauses: readonly Clause[], limitMicros: Micros): Narr
     node: subject?.nodes[0] ?? null,
     text: formatClauses(clauses),
     subject: {
-      ...joinSubjects(...clauses.map((each) => each.subject).reverse()),
+      ...mergeStopSubjects(...clauses.map((each) => each.subject).reverse()),
       messages: subject?.messages ?? [],
     },
   };
@@ -120,11 +138,14 @@ const toStop = (run: Run, clauses: readonly Clause[], limitMicros: Micros): Narr
  * Marks a successful read as inconsistent if its reply is what violates a requirement, even though the read looks
  * correct by itself.
  */
-const blameRead = (fate: FateClaim, violation: NarrationStop | undefined): FateClaim => {
+const blameRead = (
+  fate: RequestFateClaim,
+  violation: NarrationStop | undefined,
+): RequestFateClaim => {
   const { completedAtMicros, operation, outcome } = fate.request;
   const isCause =
     isRead(operation.kind) && outcome === 'ok' && completedAtMicros === violation?.atMicros;
-  return isCause && harmOf(fate) === null
+  return isCause && harmOfClaim(fate) === null
     ? {
         ...fate,
         text: violation.text,
@@ -145,7 +166,7 @@ const describeEnding = (
 ): NarrationStop<'ending'> => {
   const { eventCount, nowMicros, operations, protocol, world } = run;
   const start = { firstActedAtMicros: 0, firstActionEvent: 0, fromMicros: 0 };
-  const cluster = viewOf(
+  const cluster = clusterViewOfLookahead(
     {
       ...start,
       world,
@@ -153,24 +174,24 @@ const describeEnding = (
       notes: [],
       history: operations,
       requests: operations,
-      judgeDurability: createRunJudge(run),
+      judgeDurability: createLostWritesFinderForRun(run),
     },
     [],
   );
   const results = [
-    ...fatesOf(protocol, phases, cluster).map((fate) => blameRead(fate, violation)),
-    conditionOf(phases, cluster) ?? plainCondition(protocol, cluster),
+    ...requestFatesOf(protocol, phases, cluster).map((fate) => blameRead(fate, violation)),
+    clusterConditionOf(phases, cluster) ?? conditionListingFaults(protocol, cluster),
   ];
-  const isFinal = violation !== undefined || verdicts.some(harmOf);
-  const { claims, text } = wordEnding(isFinal ? verdicts : [...results, ...verdicts]);
+  const isFinal = violation !== undefined || verdicts.some(harmOfClaim);
+  const { claims, text } = composeEndingCaption(isFinal ? verdicts : [...results, ...verdicts]);
   return {
-    ...PLAIN_STOP,
+    ...UNMARKED_STOP_DEFAULTS,
     type: 'ending',
     kind: violation ? 'violated' : 'step',
     atMicros: nowMicros,
     event: eventCount - 1,
     text: violation?.text ?? text,
-    subject: violation?.subject ?? joinSubjects(...claims.map(subjectOfClaim)),
+    subject: violation?.subject ?? mergeStopSubjects(...claims.map(subjectOfClaim)),
     ending: {
       claims,
       allClaims: results,
@@ -181,7 +202,7 @@ const describeEnding = (
   };
 };
 
-function* computeAccount(shown: Run, phases: Phases<never>): InterruptibleTask<Episode> {
+function* computeAccount(shown: Run, phases: Phases<never>): InterruptibleTask<ActionEpisode> {
   const { halt, log, pairs, records, run } = yield* replay(shown, phases);
   const { firstEventCount, interventions, operations, protocol, scenario } = run;
   // If an error halted the run, stop one microsecond earlier, since the events of that instant are incomplete.
@@ -195,15 +216,15 @@ function* computeAccount(shown: Run, phases: Phases<never>): InterruptibleTask<E
     ? { event: found.event, nodes: found.subject.nodes }
     : { stalledEvent: operations.findLast(({ outcome }) => outcome !== 'ok')?.invokedByEvent };
   const clauses = [
-    toClause(describeOpening(run)),
-    ...listClauses(
+    stopToClause(describeOpening(run)),
+    ...listNarrationClauses(
       log,
       phases,
       isLast ? records.slice(0, found.event + 1) : records,
       failure,
       pairs,
     ),
-    ...(found && !isLast ? [toClause(found)] : []),
+    ...(found && !isLast ? [stopToClause(found)] : []),
   ]
     .filter(({ atMicros }) => atMicros <= toldMicros)
     .sort((one, other) => one.atMicros - other.atMicros);
@@ -211,22 +232,22 @@ function* computeAccount(shown: Run, phases: Phases<never>): InterruptibleTask<E
     Math.max(actedAtMicros, clauses.at(-1)?.atMicros ?? 0) + DELAYS_TO_SETTLE * log.delayMicros;
   const endMicros = Math.min(
     limitMicros,
-    isLast ? toldMicros + MIN_GAP_MICROS : halt ? limitMicros : settledMicros,
+    isLast ? toldMicros + MIN_STOP_GAP_MICROS : halt ? limitMicros : settledMicros,
   );
   // Clauses are not merged across the start or the last action, because an action that the user has just taken needs a
   // caption at once.
   const breaksMicros = [0, actedAtMicros];
-  const steps = foldClauses(clauses, breaksMicros).map((group, index, all) => {
+  const steps = groupClausesIntoStops(clauses, breaksMicros).map((group, index, all) => {
     const nextMicros = all[index + 1]?.[0]?.atMicros ?? endMicros;
     const isFixed = breaksMicros.includes(group.at(-1)?.atMicros ?? 0);
-    return toStop(run, group, isFixed ? 0 : nextMicros - MIN_GAP_MICROS);
+    return toStop(run, group, isFixed ? 0 : nextMicros - MIN_STOP_GAP_MICROS);
   });
   yield;
   const verdicts = found
     ? []
     : halt
-      ? [haltClaimOf(halt)]
-      : describeEffectOfChange(protocol, {
+      ? [userCodeErrorClaimOf(halt)]
+      : describeEffectOfAlgorithmChange(protocol, {
           scenario,
           hasDecidingStep: log.hasDecidingStep,
           hasUnansweredRequest: operations.some(({ outcome }) => outcome !== 'ok'),
@@ -234,9 +255,9 @@ function* computeAccount(shown: Run, phases: Phases<never>): InterruptibleTask<E
   run.seekToMoment({ atMicros: endMicros, eventCount: run.events.countUntil(endMicros) });
   const recalled = found && {
     ...found,
-    text: isLast ? found.text : formatAsEarlier(found, found.text),
+    text: isLast ? found.text : formatAsPastSentence(found, found.text),
   };
-  const ending = describeEnding(run, phasesFor(run, phases), recalled, verdicts);
+  const ending = describeEnding(run, narrationPhasesFor(run, phases), recalled, verdicts);
   // If the run ends at the same instant as its last step, the two share a stop.
   const last = steps.find(({ atMicros }) => atMicros === endMicros);
   const text = `${last?.text} ${ending.text}`;
@@ -261,9 +282,9 @@ function* computeAccount(shown: Run, phases: Phases<never>): InterruptibleTask<E
  * Creates a source of accounts. An account narrates the whole script of a run with a changed algorithm as one list of
  * stops, in which a stop may cover several actions.
  */
-export const createAccountSource = (phases: Phases<never>): Episodes => {
-  const cache = new WeakMap<Scenario, Episode>();
-  function* prepareEpisode(run: Run): InterruptibleTask<Episode> {
+export const createWholeScriptEpisodeSource = (phases: Phases<never>): EpisodeSource => {
+  const cache = new WeakMap<Scenario, ActionEpisode>();
+  function* prepareEpisode(run: Run): InterruptibleTask<ActionEpisode> {
     const { scenario } = run;
     const account = cache.get(scenario) ?? (yield* computeAccount(run, phases));
     if (!cache.has(scenario)) cache.set(scenario, account);
@@ -271,7 +292,7 @@ export const createAccountSource = (phases: Phases<never>): Episodes => {
   }
   return {
     prepareEpisode,
-    episodeFrom: (run) => complete(prepareEpisode(run)),
+    episodeFrom: (run) => runToCompletion(prepareEpisode(run)),
     firstActionOf: () => undefined,
     hasEpisode: ({ scenario }) => cache.has(scenario),
     beginEpisode: (run, { outcomes }) => ({

@@ -6,7 +6,7 @@ import { createPick, walkAtRandom } from '../../session/testing/walks.ts';
 import { isChanged } from '../../sim/changes/changes.ts';
 import { Run } from '../../sim/run/run.ts';
 import { withoutOrigin } from '../../sim/scenario/origin.ts';
-import { episodeAt } from '../index.ts';
+import { episodeOfLastActionAt } from '../index.ts';
 
 const SEEDS = [
   ...drawSeeds(
@@ -43,7 +43,7 @@ describe.each(['raft', 'paxos', 'two-phase-commit', 'abd'])('%s with random chan
     checkFacts(play.run());
 
     const script = Run.start(protocol, { ...withoutOrigin(scenario), untilMicros: nowMicros });
-    const stops = episodeAt(script)?.stops ?? [];
+    const stops = episodeOfLastActionAt(script)?.stops ?? [];
     expect(stops.at(-1)?.type).toBe('ending');
     for (const stop of stops) {
       script.advanceTo(stop.atMicros);

@@ -4,11 +4,11 @@ import type { InterventionRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { ExperimentProgress } from '../experiments/experiment.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
-import type { Episode } from '../model/stop.ts';
-import type { TransitionFinder } from '../phases/transitions.ts';
+import type { ActionEpisode } from '../model/stop.ts';
+import type { StateChangeFinder } from '../phases/transitions.ts';
 
 /** What an episode (the stops that follow one action) needs to know about the actions that led to it. */
-export interface EpisodeContext extends Pick<Episode, 'firstAction'> {
+export interface EpisodeContext extends Pick<ActionEpisode, 'firstAction'> {
   /**
    * The progress of the current experiment, if any. `isDisturbed` is true if the user has done more than the experiment
    * asks.
@@ -20,7 +20,7 @@ export interface EpisodeContext extends Pick<Episode, 'firstAction'> {
   /** The actions so far, without those that set up an experiment. */
   readonly ownActions: readonly InterventionRecord[];
   /** Finds the changes of state to narrate. Set only for a user's machine that declares no phases. */
-  readonly findTransitions?: TransitionFinder | undefined;
+  readonly findTransitions?: StateChangeFinder | undefined;
 }
 
 /**

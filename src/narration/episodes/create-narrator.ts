@@ -1,19 +1,19 @@
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { stateChangesOf } from '../../sim/protocol/state-changes.ts';
-import { tagReplies } from '../clients/reply-tags.ts';
+import { tagMisleadingReplies } from '../clients/reply-tags.ts';
 import { headlineOf } from '../endings/headline.ts';
-import { findLosses, findSplitBrain } from '../endings/live-news.ts';
-import { mergeEnding } from '../endings/merge-ending.ts';
-import { pendingResultsOf } from '../endings/pending-results.ts';
-import { inheritResults } from '../endings/result-history.ts';
-import { recallElection } from '../endings/user-leaders.ts';
+import { findSplitBrain, findWriteLossEvents } from '../endings/live-news.ts';
+import { mergeLastStepIntoEnding } from '../endings/merge-ending.ts';
+import { pendingResultsTaskOf } from '../endings/pending-results.ts';
+import { inheritResultChanges } from '../endings/result-history.ts';
+import { addElectionToEnding } from '../endings/user-leaders.ts';
 import { loadExperiments } from '../experiments/experiment.ts';
 import { toEndingPlayCaption } from '../news/ending-play-caption.ts';
-import { listViolationRows, recallEarlierViolations } from '../news/user-violations.ts';
+import { addEarlierViolationsToEnding, listViolationRows } from '../news/user-violations.ts';
 import type { Narrator } from '../stops/narrator.ts';
-import { withViolations } from '../stops/violation-stops.ts';
+import { stopsWithViolations } from '../stops/violation-stops.ts';
 import { createEpisodeSource } from './episodes.ts';
-import { createMoveSource } from './moves.ts';
+import { createByHandEpisodeSource } from './moves.ts';
 
 /**
  * Loads a protocol's phases and experiments, and creates its narrator: the object that computes the stops and captions
@@ -30,31 +30,33 @@ export const createNarrator = async (protocol: Protocol): Promise<Narrator> => {
   const episodes = createEpisodeSource(
     phases,
     experiments,
-    changes && transitions?.createTransitionFinder(changes),
+    changes && transitions?.createStateChangeFinder(changes),
   );
   return {
     phases,
     experiments,
-    tagReplies,
-    withViolations,
+    tagReplies: tagMisleadingReplies,
+    withViolations: stopsWithViolations,
     headlineOf,
     mergeEnding: (run, stops) =>
-      recallElection(
-        mergeEnding(
+      addElectionToEnding(
+        mergeLastStepIntoEnding(
           run,
-          stops.map((stop) => (stop.type === 'ending' ? recallEarlierViolations(run, stop) : stop)),
+          stops.map((stop) =>
+            stop.type === 'ending' ? addEarlierViolationsToEnding(run, stop) : stop,
+          ),
         ),
       ),
     listViolationRows,
     toEndingPlayCaption: (stop, run) => ({
-      ...toEndingPlayCaption(recallEarlierViolations(run, stop), run),
+      ...toEndingPlayCaption(addEarlierViolationsToEnding(run, stop), run),
       stop,
     }),
-    inheritResults,
-    pendingResultsOf: (run) => pendingResultsOf(run, phases),
-    lossesSince: (run, fromEvent) => findLosses(run, phases, fromEvent),
+    inheritResults: inheritResultChanges,
+    pendingResultsOf: (run) => pendingResultsTaskOf(run, phases),
+    lossesSince: (run, fromEvent) => findWriteLossEvents(run, phases, fromEvent),
     splitBrainIn: (run) => findSplitBrain(run, phases),
     ...episodes,
-    moves: createMoveSource({ ...episodes, phases }),
+    moves: createByHandEpisodeSource({ ...episodes, phases }),
   };
 };

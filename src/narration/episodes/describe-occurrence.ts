@@ -4,14 +4,14 @@ import type { StopSubject } from '../../scenario/stories/subject.ts';
 import type { ClusterView, Phases } from '../../sim/protocol/phases.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { RecordedNote } from '../lookahead/notes.ts';
-import type { Outcome } from '../model/outcome.ts';
-import type { Proof } from '../model/proof.ts';
-import { type NarrationStop, PLAIN_STOP } from '../model/stop.ts';
-import { joinSubjects, messagesOfStep, subjectOfNote } from '../model/subjects.ts';
+import type { NarratedOutcome } from '../model/outcome.ts';
+import type { DecidingQuorumProof } from '../model/proof.ts';
+import { type NarrationStop, UNMARKED_STOP_DEFAULTS } from '../model/stop.ts';
+import { mergeStopSubjects, messagesOfStep, subjectOfNote } from '../model/subjects.ts';
 import type { PhaseOccurrence } from '../phases/occurrences.ts';
-import { wordWithDisks } from '../phases/pending-steps.ts';
+import { captionWithPendingDiskWrites } from '../phases/pending-steps.ts';
 
-const proofOf = ({ notes }: PhaseOccurrence, { log }: Lookahead): Proof | undefined =>
+const proofOf = ({ notes }: PhaseOccurrence, { log }: Lookahead): DecidingQuorumProof | undefined =>
   notes.flatMap(({ record }) => log.proofs.get(record.index) ?? []).at(-1);
 
 const subjectOf = (
@@ -22,7 +22,7 @@ const subjectOf = (
   const writes = records.filter(
     ({ cause, kind }) => kind === 'diskDone' && steps.some(({ index }) => index === cause),
   );
-  return joinSubjects(
+  return mergeStopSubjects(
     ...notes.map(({ effect, node, operation }) =>
       subjectOfNote(node, effect, requests.find(({ id }) => id === operation)?.operation),
     ),
@@ -41,7 +41,7 @@ const toStep = (notes: readonly RecordedNote[], last: RecordedNote) => ({
  * Creates the stop, with its caption, for one occurrence of a phase, at the current moment of `cluster`. Returns null
  * if the phase has no text for it.
  */
-export const describeOccurrence = (
+export const describePhaseOccurrence = (
   one: PhaseOccurrence,
   phases: Phases<never>,
   cluster: ClusterView<never>,
@@ -59,15 +59,15 @@ export const describeOccurrence = (
   if (text === null) return null;
   const { eventCount, nowMicros } = cluster.world;
   const sentence = phase?.sentence?.({ ...step, cluster });
-  const outcome: Outcome = {
-    ...PLAIN_STOP,
+  const outcome: NarratedOutcome = {
+    ...UNMARKED_STOP_DEFAULTS,
     kind: effect.outcome ?? 'step',
     label: effect.label ?? '',
     event: eventCount - 1,
     atMicros: nowMicros,
     beganAtMicros: notes[0].atMicros,
     node,
-    text: wordWithDisks(one, word, phases, lookahead) ?? text,
+    text: captionWithPendingDiskWrites(one, word, phases, lookahead) ?? text,
     subject: subjectOf(one, lookahead),
     proof: proofOf(one, lookahead),
   };

@@ -1,9 +1,9 @@
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { ClusterView, Phases } from '../../sim/protocol/phases.ts';
-import { type Lookahead, viewOf } from '../lookahead/lookahead.ts';
-import { isMootRefusal } from '../phases/election-steps.ts';
-import { createClassifier, type PhaseOccurrence } from '../phases/occurrences.ts';
-import { describeOccurrence } from './describe-occurrence.ts';
+import { clusterViewOfLookahead, type Lookahead } from '../lookahead/lookahead.ts';
+import { isIrrelevantVoteRefusal } from '../phases/election-steps.ts';
+import { createNoteClassifier, type PhaseOccurrence } from '../phases/occurrences.ts';
+import { describePhaseOccurrence } from './describe-occurrence.ts';
 
 /**
  * Returns the view of the cluster for a phase's caption in By hand mode. Held messages do not make a server unreachable
@@ -11,7 +11,7 @@ import { describeOccurrence } from './describe-occurrence.ts';
  */
 const viewByHand = (lookahead: Lookahead): ClusterView<never> => {
   const { world } = lookahead;
-  const cluster = viewOf(lookahead, []);
+  const cluster = clusterViewOfLookahead(lookahead, []);
   const reachableFrom = (from: NodeId): readonly NodeId[] =>
     cluster.running
       .map(({ id }) => id)
@@ -23,12 +23,12 @@ const viewByHand = (lookahead: Lookahead): ClusterView<never> => {
  * Returns Play's sentence about the refusals that keep the latest election undecided, such as a split vote.
  * It is undefined if there are none from `fromEvent` on, or if a server has since won or started another election.
  */
-export const describeRefusals = (
+export const describeVoteRefusals = (
   phases: Phases<never>,
   lookahead: Lookahead,
   fromEvent: number,
 ): string | undefined => {
-  const classify = createClassifier(phases);
+  const classify = createNoteClassifier(phases);
   const { log, notes, world } = lookahead;
   const steps = notes.map((note) => ({ note, ...classify(note) }));
   const since = steps.findLastIndex(
@@ -40,7 +40,7 @@ export const describeRefusals = (
       ({ note, phase }) =>
         note.record.index >= fromEvent &&
         phase?.election === 'refusal' &&
-        !isMootRefusal(note, phase, log, world.nodeIds.filter(isServerId).length),
+        !isIrrelevantVoteRefusal(note, phase, log, world.nodeIds.filter(isServerId).length),
     );
   const { id, note: last, phase, subject = null } = refusals.at(-1) ?? {};
   if (!id || !last || !phase) return undefined;
@@ -48,5 +48,5 @@ export const describeRefusals = (
     each.id === id && each.subject === subject ? each.note : [],
   );
   const occurrence: PhaseOccurrence = { id, phase, subject, notes: [first, ...others], last };
-  return describeOccurrence(occurrence, phases, viewByHand(lookahead), lookahead)?.text;
+  return describePhaseOccurrence(occurrence, phases, viewByHand(lookahead), lookahead)?.text;
 };

@@ -1,55 +1,58 @@
 import { isPlaced } from '../../sim/scenario/regions.ts';
 import type { InterruptibleTask } from '../lookahead/task.ts';
 import {
-  followsBadNetwork,
-  withLateMessages,
-  withLongFlights,
+  adjustStopsForLateMessages,
+  adjustStopsForLongLatency,
+  hasLossyOrSlowNetwork,
 } from '../message-faults/late-messages.ts';
 import {
   beginMessageFaultSearch,
   findMessageFaultStop,
 } from '../message-faults/message-fault-stops.ts';
 import { hasMessageFaultStops } from '../message-faults/message-faults.ts';
-import { type ElectionFold, foldElections } from '../message-faults/repeated-elections.ts';
+import {
+  foldRepeatedElections,
+  type StepsWithFoldedElections,
+} from '../message-faults/repeated-elections.ts';
 import type { NarrationStop } from '../model/stop.ts';
-import { findOccurrences, type PhaseOccurrence } from '../phases/occurrences.ts';
+import { findPhaseOccurrences, type PhaseOccurrence } from '../phases/occurrences.ts';
 import { findRetryStops } from '../phases/retries.ts';
-import type { TransitionFinder } from '../phases/transitions.ts';
+import type { StateChangeFinder } from '../phases/transitions.ts';
 
 import type { EpisodeContext, LookaheadContext } from './context.ts';
 
 /** The occurrences of the protocol's phases in a lookahead. */
-export interface Steps {
+export interface LookaheadPhaseSteps {
   readonly occurrences: readonly PhaseOccurrence[];
-  readonly fold: ElectionFold;
-  readonly narrated: ReturnType<typeof findOccurrences>['events'];
-  readonly recurring: ReturnType<typeof findOccurrences>['recurring'];
+  readonly fold: StepsWithFoldedElections;
+  readonly narrated: ReturnType<typeof findPhaseOccurrences>['events'];
+  readonly recurring: ReturnType<typeof findPhaseOccurrences>['recurring'];
 }
 
 /** Returns the occurrences of phases from `firstEvent` on. Repeated elections are taken out, to be counted instead. */
-export const findSteps = (
+export const findPhaseSteps = (
   { lookahead, phases, run }: LookaheadContext,
   firstEvent: number,
-): Steps => {
+): LookaheadPhaseSteps => {
   const {
     events: narrated,
     occurrences: all,
     recurring,
-  } = findOccurrences(phases, lookahead, firstEvent);
-  const fold = foldElections(phases, lookahead, all);
-  const isBad = followsBadNetwork(lookahead);
+  } = findPhaseOccurrences(phases, lookahead, firstEvent);
+  const fold = foldRepeatedElections(phases, lookahead, all);
+  const isBad = hasLossyOrSlowNetwork(lookahead);
   const occurrences = fold.occurrences.map((one) => {
-    if (isBad) return withLateMessages(one, phases, lookahead);
-    return isPlaced(run.scenario) ? withLongFlights(one, phases, lookahead) : one;
+    if (isBad) return adjustStopsForLateMessages(one, phases, lookahead);
+    return isPlaced(run.scenario) ? adjustStopsForLongLatency(one, phases, lookahead) : one;
   });
   return { fold, narrated, occurrences, recurring };
 };
 
 /** What happens in a lookahead besides the protocol's phases. */
-export interface Incidents {
+export interface NonPhaseEvents {
   readonly retries: readonly NarrationStop[];
   readonly transitions:
-    | (ReturnType<TransitionFinder> extends InterruptibleTask<infer Found> ? Found : never)
+    | (ReturnType<StateChangeFinder> extends InterruptibleTask<infer Found> ? Found : never)
     | undefined;
   readonly search: ReturnType<typeof beginMessageFaultSearch>;
   /**
@@ -61,12 +64,12 @@ export interface Incidents {
 }
 
 /** Finds the clients' retries, the changes of state in a user's machine, and the effects of lost or late messages. */
-export function* findIncidents(
+export function* findNonPhaseEvents(
   { lookahead, run }: LookaheadContext,
   occurrences: readonly PhaseOccurrence[],
   firstEvent: number,
   findTransitions: EpisodeContext['findTransitions'],
-): InterruptibleTask<Incidents> {
+): InterruptibleTask<NonPhaseEvents> {
   const retries = findRetryStops(lookahead);
   const transitions = findTransitions && (yield* findTransitions(run, lookahead, firstEvent));
   const search = beginMessageFaultSearch(run, lookahead);

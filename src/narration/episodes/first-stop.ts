@@ -2,15 +2,15 @@ import type { WorldView } from '../../sim/protocol/world-view.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { outgoingMessages } from '../cluster/broadcast.ts';
-import { withoutRoutine } from '../cluster/routine-messages.ts';
-import { withTurn } from '../endings/ending-caption.ts';
+import { withoutRoutineMessages } from '../cluster/routine-messages.ts';
+import { withUserTurnPrompt } from '../endings/ending-caption.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
-import { type NarrationStop, PLAIN_STOP } from '../model/stop.ts';
-import { joinSubjects } from '../model/subjects.ts';
+import { type NarrationStop, UNMARKED_STOP_DEFAULTS } from '../model/stop.ts';
+import { mergeStopSubjects } from '../model/subjects.ts';
 import type { OutcomeLog } from '../outcomes/outcome-log.ts';
-import { describeInterruption } from '../phases/interruption.ts';
-import { joinActions } from '../phases/join-actions.ts';
-import { describeBriefCut } from '../phases/net-actions.ts';
+import { describeInterruptedBroadcast } from '../phases/interruption.ts';
+import { mergeActionsIntoStop } from '../phases/join-actions.ts';
+import { describeMessagesLostInBriefCut } from '../phases/net-actions.ts';
 
 import type { EpisodeContext } from './context.ts';
 
@@ -18,7 +18,7 @@ import type { EpisodeContext } from './context.ts';
  * Returns a list with the one stop (captioned moment) for the actions from `firstEvent` on, or an empty list if there
  * are none. `world` must be just after those actions.
  */
-export const actionStops = (
+export const stopsForActions = (
   run: Run,
   firstEvent: number,
   log: OutcomeLog,
@@ -34,9 +34,9 @@ export const actionStops = (
     ({ event }) =>
       run.interventions.find(({ index }) => index === event)?.selected?.isDone !== false,
   );
-  const joined = joinActions(done.length > 0 ? done : actions);
+  const joined = mergeActionsIntoStop(done.length > 0 ? done : actions);
   if (joined === undefined) return [];
-  const reach = describeInterruption(run, firstEvent, world);
+  const reach = describeInterruptedBroadcast(run, firstEvent, world);
   // Emphasise the message that an action targets or, for an interrupted broadcast, its remaining copies.
   const touched = actions.flatMap(({ action }) =>
     action && 'message' in action.intervention ? action.intervention.message : [],
@@ -58,8 +58,8 @@ export const actionStops = (
     {
       ...joined,
       ...(reach && { isRoutine: false }),
-      text: `${text} ${describeBriefCut(run, actions, world)}`.trimEnd(),
-      subject: joinSubjects(joined.subject, { messages }),
+      text: `${text} ${describeMessagesLostInBriefCut(run, actions, world)}`.trimEnd(),
+      subject: mergeStopSubjects(joined.subject, { messages }),
     },
   ];
 };
@@ -74,7 +74,7 @@ export const firstStopOfEpisode = (
   { firstAction, progress }: EpisodeContext,
 ): readonly NarrationStop[] => {
   const { fromEvent, fromMicros, log } = lookahead;
-  const action = actionStops(run, firstAction?.index ?? 0, log, lookahead.world);
+  const action = stopsForActions(run, firstAction?.index ?? 0, log, lookahead.world);
   if (!progress?.scene) return action;
   const { atMicros, text, turn } = progress.scene;
   const event =
@@ -86,9 +86,12 @@ export const firstStopOfEpisode = (
     (each) =>
       each.sentAtMicros <= atMicros && atMicros < (each.diesAtMicros ?? each.arrivesAtMicros),
   );
-  const subject = joinSubjects({ messages: withoutRoutine(log.protocol, inFlight) });
+  const subject = mergeStopSubjects({ messages: withoutRoutineMessages(log.protocol, inFlight) });
   return [
     ...(atMicros > fromMicros ? action : []),
-    withTurn({ ...PLAIN_STOP, type: 'scene', subject, atMicros, event, text }, turn),
+    withUserTurnPrompt(
+      { ...UNMARKED_STOP_DEFAULTS, type: 'scene', subject, atMicros, event, text },
+      turn,
+    ),
   ];
 };

@@ -2,27 +2,31 @@ import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { CommonStop, Phases } from '../../sim/protocol/phases.ts';
 import type { InterventionRecord } from '../../sim/run/record.ts';
-import { causesOf } from '../lookahead/causes.ts';
-import { type Lookahead, viewOf } from '../lookahead/lookahead.ts';
+import { causalChainOf } from '../lookahead/causes.ts';
+import { clusterViewOfLookahead, type Lookahead } from '../lookahead/lookahead.ts';
 import type { InterruptibleTask } from '../lookahead/task.ts';
-import { joinArrival } from '../messages/arrivals.ts';
-import { FLIGHT_SHARE, MIN_GAP_MICROS, type NarrationStop } from '../model/stop.ts';
+import { mergeArrivalIntoStep } from '../messages/arrivals.ts';
+import {
+  MESSAGE_PROGRESS_AT_STOP,
+  MIN_STOP_GAP_MICROS,
+  type NarrationStop,
+} from '../model/stop.ts';
 import type { PhaseOccurrence } from '../phases/occurrences.ts';
-import { withPendingSteps } from '../phases/pending-steps.ts';
-import { isPassingWait } from '../phases/retries.ts';
-import { scheduleArrivals } from '../phases/schedule-arrivals.ts';
-import type { recoveryOf } from '../recovery/returns.ts';
+import { rewordStopForPendingDiskWrites } from '../phases/pending-steps.ts';
+import { isTemporaryWaitStop } from '../phases/retries.ts';
+import { scheduleArrivalStops } from '../phases/schedule-arrivals.ts';
+import type { recoveringServersOf } from '../recovery/returns.ts';
 import { findRecoveryStops } from '../recovery/steps.ts';
 
 import type { LookaheadContext } from './context.ts';
-import { describeOccurrence } from './describe-occurrence.ts';
-import type { Incidents, Steps } from './find-steps.ts';
+import { describePhaseOccurrence } from './describe-occurrence.ts';
+import type { LookaheadPhaseSteps, NonPhaseEvents } from './find-steps.ts';
 
 /**
  * The least time between a stop (a moment at which Next pauses) and the next step, which leaves room for several more
  * stops.
  */
-const MARGIN_MICROS = 4 * MIN_GAP_MICROS;
+const MARGIN_MICROS = 4 * MIN_STOP_GAP_MICROS;
 const COMMON_STOPS: readonly CommonStop[] = ['waiting', 'lost', 'diverged', 'discarded'];
 /**
  * The kinds of shared stop for a protocol that declares no phases. It gets more, because only the comparison of its
@@ -43,7 +47,7 @@ interface Scheduled {
 }
 
 /** Returns the scripted action that comes next, if there is one. */
-export const nextActionOf = ({ records }: Lookahead) =>
+export const nextScriptedActionOf = ({ records }: Lookahead) =>
   records.find(({ kind }) => kind === 'intervention');
 
 /**
@@ -64,7 +68,9 @@ const stopTimeOf = (
     ...sent.map((each) => (each.diesAtMicros ?? each.arrivesAtMicros) - atMicros),
   );
   const waitMicros =
-    sent.length === 0 || one.phase === null ? 0 : Math.floor(flightMicros * FLIGHT_SHARE);
+    sent.length === 0 || one.phase === null
+      ? 0
+      : Math.floor(flightMicros * MESSAGE_PROGRESS_AT_STOP);
   const nextMicros = Math.min(
     next?.notes.find((each) => each.atMicros > record.atMicros)?.atMicros ?? lookahead.untilMicros,
     one.overtakenAtMicros ?? lookahead.untilMicros,
@@ -85,7 +91,7 @@ const scheduleStops = (
   }
   // A scripted action that waits for a message happens as that message is sent, which is before the phase's usual stop.
   // Move such a stop ahead of the action.
-  const nextAction = nextActionOf(lookahead);
+  const nextAction = nextScriptedActionOf(lookahead);
   return planned.map(({ atMicros, one }) => ({
     one,
     atMicros:
@@ -104,7 +110,7 @@ const afterItsCauses = (
   scheduled: readonly Scheduled[],
   lookahead: Lookahead,
 ): NarrationStop => {
-  const chain = causesOf(stop.event, lookahead);
+  const chain = causalChainOf(stop.event, lookahead);
   const before = scheduled.filter(
     ({ one }) =>
       one.last.record.index < stop.event || one.notes.some(({ record }) => chain.includes(record)),
@@ -143,18 +149,18 @@ interface PlanStart {
   readonly firstEvent: number;
   readonly afterMicros: Micros;
   readonly untoldActions: readonly InterventionRecord[];
-  readonly recovery: ReturnType<typeof recoveryOf>;
+  readonly recovery: ReturnType<typeof recoveringServersOf>;
 }
 
 /** Lists every candidate for a stop, in order of time. */
 export const planStops = (
   { lookahead, phases }: LookaheadContext,
-  { narrated, occurrences }: Pick<Steps, 'narrated' | 'occurrences'>,
+  { narrated, occurrences }: Pick<LookaheadPhaseSteps, 'narrated' | 'occurrences'>,
   {
     messageFaults,
     retries,
     transitions,
-  }: Pick<Incidents, 'messageFaults' | 'retries' | 'transitions'>,
+  }: Pick<NonPhaseEvents, 'messageFaults' | 'retries' | 'transitions'>,
   { afterMicros, firstEvent, recovery, untoldActions }: PlanStart,
 ): readonly (Scheduled | NarrationStop)[] => {
   const scheduled = scheduleStops(occurrences, lookahead);
@@ -165,13 +171,13 @@ export const planStops = (
   ]
     .filter(({ event }) => event >= firstEvent)
     .map((stop) => afterItsCauses(stop, scheduled, lookahead));
-  const arrivals = scheduleArrivals(lookahead, untoldActions, scheduled);
+  const arrivals = scheduleArrivalStops(lookahead, untoldActions, scheduled);
   return [
     ...lookahead.log.outcomes.filter(({ decidingEvent = -1 }) => decidingEvent >= firstEvent),
     ...arrivals,
     ...scheduled,
     ...commonStopsOf(phases, lookahead, afterMicros).filter(
-      (stop) => !isPassingWait(stop, lookahead),
+      (stop) => !isTemporaryWaitStop(stop, lookahead),
     ),
     ...derived.filter(
       (each) => !each.recovery || !arrivals.some(({ event }) => event === each.event),
@@ -212,7 +218,7 @@ const isOutdatedAt = (each: Scheduled | NarrationStop, atMicros: Micros): boolea
 
 /** Advances the lookahead's world to a time, but not past a scripted action at that time. */
 const advanceTo = (lookahead: Lookahead, atMicros: Micros): void => {
-  const [{ world }, action] = [lookahead, nextActionOf(lookahead)];
+  const [{ world }, action] = [lookahead, nextScriptedActionOf(lookahead)];
   if (action?.atMicros === atMicros)
     while (world.eventCount < action.index && world.step(atMicros));
   else world.advanceTo(atMicros);
@@ -227,7 +233,7 @@ const withStop = (
   if (stops.some((other) => isSameValue(contentOf(other), contentOf(stop)))) return stops;
   const previous = stops.at(-1);
   return previous?.type === 'arrival' && previous.event === stepEvent
-    ? [...stops.slice(0, -1), joinArrival(previous, stop)]
+    ? [...stops.slice(0, -1), mergeArrivalIntoStep(previous, stop)]
     : [...stops, stop];
 };
 
@@ -235,11 +241,11 @@ const withStop = (
  * Words the planned stops before `untilMicros`, advancing the world to each stop's moment. Returns them appended to the
  * `firstStop` stops.
  */
-export function* wordStops(
+export function* captionPlannedStops(
   { lookahead, phases }: LookaheadContext,
   firstStop: readonly NarrationStop[],
   planned: readonly (Scheduled | NarrationStop)[],
-  recurring: Steps['recurring'],
+  recurring: LookaheadPhaseSteps['recurring'],
   untilMicros: Micros,
 ): InterruptibleTask<readonly NarrationStop[]> {
   let stops = firstStop;
@@ -248,7 +254,7 @@ export function* wordStops(
     const lastMicros = stops.at(-1)?.atMicros ?? lookahead.fromMicros;
     const atMicros = Math.max(
       each.atMicros,
-      lastMicros + MIN_GAP_MICROS,
+      lastMicros + MIN_STOP_GAP_MICROS,
       lookahead.world.nowMicros,
     );
     if (atMicros >= untilMicros) break;
@@ -256,8 +262,13 @@ export function* wordStops(
     advanceTo(lookahead, atMicros);
     const stop =
       'one' in each
-        ? describeOccurrence(each.one, phases, viewOf(lookahead, recurring), lookahead)
-        : withPendingSteps({ ...each, atMicros }, lookahead);
+        ? describePhaseOccurrence(
+            each.one,
+            phases,
+            clusterViewOfLookahead(lookahead, recurring),
+            lookahead,
+          )
+        : rewordStopForPendingDiskWrites({ ...each, atMicros }, lookahead);
     if (stop !== null)
       stops = withStop(stops, stop, 'one' in each ? each.one.last.record.index : null);
   }

@@ -2,10 +2,10 @@ import { formatServers } from '../../kit/presentation/words.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { type NodeId, operationIdOf } from '../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
-import { isUpdate } from '../cluster/updates.ts';
+import { updatesOneKey } from '../cluster/updates.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { CaptionClaim } from '../model/claim.ts';
-import { harmOf } from '../model/harm.ts';
+import { harmOfClaim } from '../model/harm.ts';
 
 /**
  * Returns the nodes that a request's client has heard from by the last event, directly or indirectly, after those nodes
@@ -44,16 +44,16 @@ const listAnswerers = ({ client, id }: OperationRecord, records: readonly EventR
  * Says which servers acknowledged a write, and which of the servers that store it the client did not wait for. Returns
  * undefined unless the `claims` report just that write's success.
  */
-export const describeReply = (
+export const describeWriteAcknowledgement = (
   claims: readonly CaptionClaim[],
   { fromEvent, log, records }: Lookahead,
 ): string | undefined => {
   const [fate, other] = claims.filter(({ request }) => request);
-  if (other || fate?.source !== 'fate' || claims.some(harmOf)) return undefined;
+  if (other || fate?.source !== 'fate' || claims.some(harmOfClaim)) return undefined;
   const { request, result } = fate;
   // In the generals' problems an order is also sent as a write, but it is not stored data.
   if (request?.result?.kind !== 'done' || log.protocol.readsReturn === 'beliefs') return undefined;
-  if (!isUpdate(request) && request.operation.kind !== 'transaction') return undefined;
+  if (!updatesOneKey(request) && request.operation.kind !== 'transaction') return undefined;
   const { client, completedByEvent, invokedByEvent } = request;
   if (invokedByEvent < fromEvent || completedByEvent === null) return undefined;
   const during = records.slice(invokedByEvent - fromEvent, completedByEvent + 1 - fromEvent);

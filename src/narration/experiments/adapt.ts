@@ -7,16 +7,22 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { InvariantError, ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { notesOf } from '../lookahead/notes.ts';
-import { type Counterparts, findCounterparts } from '../replay/counterparts.ts';
-import { rolesOf } from '../replay/roles.ts';
-import { readStep } from '../replay/step.ts';
-import { takeSteps } from '../replay/take-steps.ts';
-import { differencesOf, type SettingDifference } from '../setup/differences.ts';
-import { changeSetup, setupOf } from '../setup/setup.ts';
-import { describeInterventionIn } from '../text/interventions.ts';
+import { notesOfEvent } from '../lookahead/notes.ts';
+import { matchReplayServersByRole, type ReplayServerMapping } from '../replay/counterparts.ts';
+import { serverRolesOf } from '../replay/roles.ts';
+import { toReplayableIntervention } from '../replay/step.ts';
+import { applyReplayedInterventions } from '../replay/take-steps.ts';
+import { type SettingDifference, settingDifferencesOf } from '../setup/differences.ts';
+import { changeSetup, scenarioWithoutActions } from '../setup/setup.ts';
+import { describeInterventionInScenario } from '../text/interventions.ts';
 import { linkGroupText } from '../text/link-group.ts';
-import { openSetup, ownSetupOf, parseActions, performStep, setUpExperiment } from './set-up.ts';
+import {
+  originalSetupOfExperiment,
+  parseStoryActions,
+  performExperimentSetupStep,
+  setUpExperiment,
+  startFreePlayRun,
+} from './set-up.ts';
 
 /**
  * An experiment whose opening text and requested actions have been adapted to a setup, with a run that has completed
@@ -36,7 +42,7 @@ const QUANTITY = /\b(?:two|three|four|five|half|majority|quorum)\b/i;
 const MAX_SCENE_ACTIONS = 4;
 
 /** Whether an experiment declares that it needs its own value of the setting that differs. */
-export const isRequired = (
+export const isSettingRequiredByExperiment = (
   { needs = [], parameters = {}, placement }: FreePlayExperiment,
   { id }: SettingDifference,
 ): boolean =>
@@ -52,21 +58,21 @@ const performInBoth = (
   { setup }: FreePlayExperiment,
   original: Run,
   run: Run,
-): Counterparts | null => {
-  const rolesIn = ({ protocol, world }: Run) => rolesOf(protocol, world);
-  let counterparts: Counterparts = new Map(rolesIn(run).map(({ id }) => [id, id]));
+): ReplayServerMapping | null => {
+  const rolesIn = ({ protocol, world }: Run) => serverRolesOf(protocol, world);
+  let counterparts: ReplayServerMapping = new Map(rolesIn(run).map(({ id }) => [id, id]));
   for (const step of setup) {
     if (typeof step === 'string') {
-      const steps = parseActions(original, step).map((each) =>
-        readStep(each, () => original.world, true),
+      const steps = parseStoryActions(original, step).map((each) =>
+        toReplayableIntervention(each, () => original.world, true),
       );
       const action = { roles: rolesIn(original), steps };
       const roles = rolesIn(run);
       if (action.roles.some(({ leads }) => leads) && !roles.some(({ leads }) => leads)) return null;
-      counterparts = findCounterparts(action, roles, counterparts);
-      if (takeSteps(run, action, roles, counterparts).length > 0) return null;
-    } else performStep(run, step);
-    performStep(original, step);
+      counterparts = matchReplayServersByRole(action, roles, counterparts);
+      if (applyReplayedInterventions(run, action, roles, counterparts).length > 0) return null;
+    } else performExperimentSetupStep(run, step);
+    performExperimentSetupStep(original, step);
   }
   return counterparts;
 };
@@ -78,7 +84,7 @@ const performInBoth = (
 const adaptTurns = (
   turns: readonly UserTurn[],
   { world }: Run,
-  counterparts: Counterparts,
+  counterparts: ReplayServerMapping,
 ): readonly UserTurn[] | null => {
   const find = (id: string): string | undefined =>
     [...counterparts.keys(), ...world.nodeIds].find(
@@ -96,18 +102,18 @@ const adaptTurns = (
  */
 const factsOf = ({ eventCount, interventions, protocol, records, world }: Run): unknown => {
   const first = interventions.find(({ atMicros }) => atMicros > 0)?.index ?? eventCount;
-  const notes = [...records.between(first, eventCount)].flatMap(notesOf);
+  const notes = [...records.between(first, eventCount)].flatMap(notesOfEvent);
   return [
     interventions.map(({ entry }) => entry.intervention),
     [...new Set(notes.map(({ id, node }) => `${node} ${id}`))].sort(),
-    rolesOf(protocol, world).map(({ name, status, value }) => [name, status, value]),
+    serverRolesOf(protocol, world).map(({ name, status, value }) => [name, status, value]),
   ];
 };
 
 /** Returns a generic opening text that lists the latest actions, and is therefore true in any setup. */
 const describeScene = ({ interventions, protocol, scenario, world }: Run): string => {
   const actions = interventions.filter(({ atMicros }) => atMicros > 0);
-  const [leader, rival] = rolesOf(protocol, world).filter(({ leads }) => leads);
+  const [leader, rival] = serverRolesOf(protocol, world).filter(({ leads }) => leads);
   const groups = groupBy(actions, ({ atMicros, entry: { intervention }, index }) =>
     intervention.kind === 'cut' ? `cut ${atMicros}` : `${index}`,
   ).slice(-MAX_SCENE_ACTIONS);
@@ -124,7 +130,7 @@ const describeScene = ({ interventions, protocol, scenario, world }: Run): strin
       intervention.kind === 'kill' && intervention.node === leader?.id && !rival
         ? `the ${leader.name.toLowerCase()} `
         : '';
-    return `${role}${describeInterventionIn(scenario, intervention)}`;
+    return `${role}${describeInterventionInScenario(scenario, intervention)}`;
   });
   return clauses.length === 0
     ? 'The cluster is running, and no request has been made.'
@@ -137,8 +143,8 @@ const adaptByRole = (
   setup: Scenario,
   differences: readonly SettingDifference[],
 ): AdaptedExperiment | null => {
-  const original = openSetup(protocol, ownSetupOf(protocol, experiment));
-  const run = openSetup(protocol, setup);
+  const original = startFreePlayRun(protocol, originalSetupOfExperiment(protocol, experiment));
+  const run = startFreePlayRun(protocol, setup);
   const counterparts = performInBoth(experiment, original, run);
   const turns = counterparts && adaptTurns(experiment.turns ?? [], run, counterparts);
   // A question about a completed request makes no sense if that request has not completed.
@@ -174,8 +180,8 @@ export const adaptExperiment = (
   scenario: Scenario,
 ): AdaptedExperiment | null => {
   const label = labelExperiment(scenario, experiment);
-  const own = ownSetupOf(protocol, experiment);
-  const differences = differencesOf(protocol, scenario, own);
+  const own = originalSetupOfExperiment(protocol, experiment);
+  const differences = settingDifferencesOf(protocol, scenario, own);
   if (differences.length === 0) {
     const run = setUpExperiment(protocol, experiment);
     run.annotate(label);
@@ -185,12 +191,19 @@ export const adaptExperiment = (
     .filter(({ byHand }) => !byHand)
     .map(({ workload, ...client }) => client);
   try {
-    const setup = changeSetup(protocol, { ...setupOf(scenario), ...label }, { clients });
+    const setup = changeSetup(
+      protocol,
+      { ...scenarioWithoutActions(scenario), ...label },
+      { clients },
+    );
     // Compare the regions again without the clients that were added during the run. Such a client has a region, but
     // does not count as a change of placement.
-    const isMoved = differencesOf(protocol, setup, own).some(({ id }) => id === 'regions');
+    const isMoved = settingDifferencesOf(protocol, setup, own).some(({ id }) => id === 'regions');
     if (
-      differences.some((each) => isRequired(experiment, each) && (each.id !== 'regions' || isMoved))
+      differences.some(
+        (each) =>
+          isSettingRequiredByExperiment(experiment, each) && (each.id !== 'regions' || isMoved),
+      )
     )
       return null;
     return adaptByRole(protocol, experiment, setup, differences);

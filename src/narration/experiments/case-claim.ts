@@ -30,7 +30,7 @@ const checksumOf = (protocol: Protocol, scenario: Scenario, untilMicros = Infini
 };
 
 /** Labels a scenario as a case of a table's question, so that the last caption after its last action is `claim`. */
-export const endOnClaim = (
+export const labelScenarioAsWhatIfCase = (
   protocol: Protocol,
   scenario: Scenario,
   labels: Readonly<Record<'question' | 'title' | 'claim', string>>,
@@ -43,7 +43,7 @@ export const endOnClaim = (
  * Presents a table's case as an experiment whose answer is the case's claim. Returns null unless the scenario's
  * settings, and its actions up to `atMicros`, are exactly those of the case.
  */
-export const progressOfCase = (
+export const experimentProgressOfWhatIfCase = (
   protocol: Protocol,
   scenario: Scenario,
   atMicros: Micros,

@@ -5,11 +5,11 @@ import type { FreePlayExperiment, UserTurn } from '../../sim/protocol/free-play.
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { type AdaptedExperiment, adaptExperiment } from './adapt.ts';
-import { withLetteredSetup } from './lettered.ts';
-import { parseActions } from './set-up.ts';
-import { isAskedAtOnce, remainingTurns } from './turns.ts';
+import { withLettersAsSetupValues } from './lettered.ts';
+import { parseStoryActions } from './set-up.ts';
+import { promptsFirstTurnAtOnce, remainingExperimentTurns } from './turns.ts';
 
-export { parseActions };
+export { parseStoryActions };
 
 /**
  * How far a run has got through an experiment. An experiment has setup actions, followed by turns: the actions that it
@@ -33,7 +33,7 @@ export interface ExperimentProgress {
 }
 
 /** Returns the question that is shown beside an experiment's captions, or null. */
-export const shownQuestionOf = (progress: ExperimentProgress | null): string | null =>
+export const experimentQuestionOf = (progress: ExperimentProgress | null): string | null =>
   progress === null || progress.isCase ? null : progress.experiment.question;
 
 /** The experiments for a protocol that defines none. */
@@ -73,7 +73,9 @@ export const findExperiment = (
   // If no experiment has the run's ID, try them all. An ID that was derived from a title stops matching when the title
   // is reworded, but the setup actions still identify the experiment.
   const candidates = named.length > 0 ? named : experiments;
-  const forms = new Set(candidates.flatMap((each) => [withLetteredSetup(protocol, each), each]));
+  const forms = new Set(
+    candidates.flatMap((each) => [withLettersAsSetupValues(protocol, each), each]),
+  );
   for (const written of forms) {
     const adapted = adaptExperiment(protocol, written, scenario);
     const script = adapted?.run.scenario.script ?? [];
@@ -92,7 +94,7 @@ export const findExperiment = (
  * Returns the progress, after `eventCount` events, of the experiment that a run began with. Returns null if its setup
  * is not complete, or if the user's actions have made its remaining turns pointless.
  */
-export const progressOf = (
+export const experimentProgressOf = (
   run: Run,
   eventCount: number,
   experiments: readonly FreePlayExperiment[],
@@ -103,7 +105,7 @@ export const progressOf = (
   const actions = run.interventions.filter(({ index }) => index < eventCount);
   if (actions.length < setup.interventions.length) return null;
   const own = actions.slice(setup.interventions.length);
-  const turns = remainingTurns(run, experiment.turns ?? [], own);
+  const turns = remainingExperimentTurns(run, experiment.turns ?? [], own);
   if (turns === null) return null;
   const [turn] = turns;
   if (own.length > 0) return { experiment, turn, scene: null };
@@ -120,7 +122,7 @@ export const progressOf = (
     scene: {
       atMicros: setup.nowMicros,
       text: experiment.scene,
-      turn: isAskedAtOnce(run, turn) ? turn : undefined,
+      turn: promptsFirstTurnAtOnce(run, turn) ? turn : undefined,
     },
   };
 };

@@ -8,7 +8,7 @@ const letterOf = (digit: string): string => 'ABCDEFGHI'.charAt(Number(digit) - 1
  * returns the same object. The experiment as written keeps its numbers, because links that name it must keep giving the
  * same run.
  */
-export const withLetteredSetup = (
+export const withLettersAsSetupValues = (
   { freePlay }: Protocol,
   experiment: FreePlayExperiment,
 ): FreePlayExperiment => {

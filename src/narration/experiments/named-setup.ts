@@ -9,13 +9,13 @@ import { loadExperiments } from './experiment.ts';
 import { setUpExperiment } from './set-up.ts';
 
 /** Free play, prepared for an experiment or as the model of a real system. */
-export interface NamedSetup {
+export interface ExperimentOrRealSystemSetup {
   readonly scenario: Scenario;
   readonly atMicros: Micros;
   readonly isExperiment: boolean;
 }
 
-const setUpSystem = (protocol: Protocol, typed: string): NamedSetup | string => {
+const setUpSystem = (protocol: Protocol, typed: string): ExperimentOrRealSystemSetup | string => {
   const ids = REAL_SYSTEMS.filter((each) => each.protocol === protocol.id).map(({ id }) => id);
   const id = findName(typed, ids);
   if (id === undefined)
@@ -26,7 +26,10 @@ const setUpSystem = (protocol: Protocol, typed: string): NamedSetup | string => 
   return { scenario: systemSetupOf(protocol, id), atMicros, isExperiment: false };
 };
 
-const loadExperiment = async (protocol: Protocol, typed: string): Promise<NamedSetup | string> => {
+const loadExperiment = async (
+  protocol: Protocol,
+  typed: string,
+): Promise<ExperimentOrRealSystemSetup | string> => {
   const experiments = await loadExperiments(protocol);
   const experiment = experiments.find((each) => findName(typed, [experimentId(each)]));
   if (experiment === undefined)
@@ -43,10 +46,10 @@ const loadExperiment = async (protocol: Protocol, typed: string): Promise<NamedS
  * Loads the real system or experiment that a link to free play names. Returns null if the link names none, and an error
  * message if it cannot be loaded.
  */
-export const loadNamedSetup = async (
+export const loadExperimentOrRealSystemSetup = async (
   protocol: Protocol,
   link: string,
-): Promise<NamedSetup | string | null> => {
+): Promise<ExperimentOrRealSystemSetup | string | null> => {
   const query = new URLSearchParams(/\/free-play\/?\?(.*)/.exec(link.toLowerCase())?.[1]);
   const [system, experiment] = [query.get('system'), query.get('try')];
   if (system !== null) return setUpSystem(protocol, system);

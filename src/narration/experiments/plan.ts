@@ -6,11 +6,11 @@ import type { FreePlayExperiment } from '../../sim/protocol/free-play.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { changePlacedSetup } from '../setup/change-placement.ts';
-import { differencesOf, type SettingDifference } from '../setup/differences.ts';
-import { setupOf } from '../setup/setup.ts';
-import { type AdaptedExperiment, adaptExperiment, isRequired } from './adapt.ts';
-import { ownSetupOf, setUpExperiment } from './set-up.ts';
+import { changeSetupWithRegions } from '../setup/change-placement.ts';
+import { type SettingDifference, settingDifferencesOf } from '../setup/differences.ts';
+import { scenarioWithoutActions } from '../setup/setup.ts';
+import { type AdaptedExperiment, adaptExperiment, isSettingRequiredByExperiment } from './adapt.ts';
+import { originalSetupOfExperiment, setUpExperiment } from './set-up.ts';
 
 /** How an experiment can start from the user's setup. */
 interface ExperimentPlan {
@@ -32,8 +32,8 @@ const revertSettings = (
   ids: readonly string[],
 ): Scenario =>
   ids.reduce((current, id) => {
-    const difference = differencesOf(protocol, current, base).find((each) => each.id === id);
-    return difference ? changePlacedSetup(protocol, current, difference.revert) : current;
+    const difference = settingDifferencesOf(protocol, current, base).find((each) => each.id === id);
+    return difference ? changeSetupWithRegions(protocol, current, difference.revert) : current;
   }, scenario);
 
 /**
@@ -50,7 +50,12 @@ const userSetupOf = (
   const { parameters = {}, placement } =
     experiments.find((each) => beganWith(scenario, each)) ?? {};
   const brought = [...Object.keys(parameters), ...(placement ? ['regions', 'nodes'] : [])];
-  return revertSettings(protocol, setupOf(scenario), systemSetupOf(protocol, system), brought);
+  return revertSettings(
+    protocol,
+    scenarioWithoutActions(scenario),
+    systemSetupOf(protocol, system),
+    brought,
+  );
 };
 
 /** Adapts an experiment to a setup, overriding only the settings that prevent it from running. */
@@ -59,8 +64,8 @@ const adaptClosely = (
   experiment: FreePlayExperiment,
   setup: Scenario,
 ): AdaptedExperiment => {
-  const own = ownSetupOf(protocol, experiment);
-  const differences = differencesOf(protocol, setup, own);
+  const own = originalSetupOfExperiment(protocol, experiment);
+  const differences = settingDifferencesOf(protocol, setup, own);
   const without = (some: readonly SettingDifference[]): AdaptedExperiment | null =>
     adaptExperiment(
       protocol,
@@ -72,7 +77,9 @@ const adaptClosely = (
         some.map(({ id }) => id),
       ),
     );
-  const direct = without(differences.filter((each) => isRequired(experiment, each)));
+  const direct = without(
+    differences.filter((each) => isSettingRequiredByExperiment(experiment, each)),
+  );
   if (direct !== null) return direct;
   const givenUp = differences.reduce((needed, difference) => {
     const fewer = needed.filter((each) => each !== difference);
@@ -92,12 +99,12 @@ export const planExperiment = (
   const planned = adapted.run.scenario;
   const system = setup.freePlay?.system;
   const isChosenIn = (chosen: Scenario, { id }: SettingDifference): boolean =>
-    differencesOf(protocol, chosen).some((each) => each.id === id);
+    settingDifferencesOf(protocol, chosen).some((each) => each.id === id);
   // A model of a real system, such as etcd, can depend on a value that is also the protocol's default.
   const definesSystem = (difference: SettingDifference): boolean =>
     difference.id in (findSystem(protocol.id, system)?.settings.parameters ?? {}) ||
     isChosenIn(systemSetupOf(protocol, system), difference);
-  const needs = differencesOf(protocol, setup, planned).filter(
+  const needs = settingDifferencesOf(protocol, setup, planned).filter(
     (each) => isChosenIn(setup, each) || definesSystem(each),
   );
   // If one of the system's defining settings is overridden, drop the system's label, because the cluster no longer
@@ -106,6 +113,6 @@ export const planExperiment = (
   return {
     adapted,
     needs,
-    changed: isFreePlay(scenario) ? differencesOf(protocol, planned, scenario) : [],
+    changed: isFreePlay(scenario) ? settingDifferencesOf(protocol, planned, scenario) : [],
   };
 };

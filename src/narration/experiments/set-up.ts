@@ -12,14 +12,14 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { regionsFor } from '../../sim/scenario/world-regions.ts';
 import { parseStory } from '../../story/parse-story.ts';
 import { vocabularyOf } from '../../story/vocabulary.ts';
-import { changePlacedSetup } from '../setup/change-placement.ts';
+import { changeSetupWithRegions } from '../setup/change-placement.ts';
 import { freePlayStartMicrosOf } from '../setup/timeouts.ts';
 
 /** An experiment's setup fails if a message or note that it waits for takes longer than this to appear. */
 const LONGEST_WAIT_MICROS = seconds(10);
 
 /** Parses actions in the story language. Throws if they are invalid. */
-export const parseActions = (
+export const parseStoryActions = (
   { protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>,
   text: string,
 ): readonly Intervention[] => {
@@ -49,18 +49,21 @@ const waitFor = (run: Run, step: Exclude<SetupStep, string | { waitMillis: numbe
 };
 
 /** Returns the setup that an experiment was written for. */
-export const ownSetupOf = (protocol: Protocol, experiment: FreePlayExperiment): Scenario => {
+export const originalSetupOfExperiment = (
+  protocol: Protocol,
+  experiment: FreePlayExperiment,
+): Scenario => {
   const { scenario } = freePlayOf(protocol);
   const { parameters, placement } = experiment;
   const changed = parameters && { parameters: { ...scenario.parameters, ...parameters } };
   const setup = { ...scenario, ...changed, ...labelExperiment({}, experiment) };
   if (placement === undefined) return setup;
   const nodes = Object.keys(placement).filter(isServerId).length;
-  return changePlacedSetup(protocol, setup, { nodes, regions: regionsFor(placement) });
+  return changeSetupWithRegions(protocol, setup, { nodes, regions: regionsFor(placement) });
 };
 
 /** Starts a run, and advances it to the time at which free play opens. */
-export const openSetup = (protocol: Protocol, setup: Scenario): Run => {
+export const startFreePlayRun = (protocol: Protocol, setup: Scenario): Run => {
   const run = Run.start(protocol, setup, runOptions);
   // Advance at least 1 ms, because an action at time 0 would count as part of the setup.
   run.advanceTo(Math.max(freePlayStartMicrosOf(protocol, setup), milliseconds(1)));
@@ -68,8 +71,9 @@ export const openSetup = (protocol: Protocol, setup: Scenario): Run => {
 };
 
 /** Performs one step of an experiment's setup as written. Throws if what it waits for does not happen. */
-export const performStep = (run: Run, step: SetupStep): void => {
-  if (typeof step === 'string') for (const each of parseActions(run, step)) run.intervene(each);
+export const performExperimentSetupStep = (run: Run, step: SetupStep): void => {
+  if (typeof step === 'string')
+    for (const each of parseStoryActions(run, step)) run.intervene(each);
   else if ('waitMillis' in step) run.advanceTo(run.nowMicros + milliseconds(step.waitMillis));
   else waitFor(run, step);
   run.advanceTo(run.nowMicros);
@@ -80,7 +84,7 @@ export const performStep = (run: Run, step: SetupStep): void => {
  * fails.
  */
 export const setUpExperiment = (protocol: Protocol, experiment: FreePlayExperiment): Run => {
-  const run = openSetup(protocol, ownSetupOf(protocol, experiment));
-  for (const step of experiment.setup) performStep(run, step);
+  const run = startFreePlayRun(protocol, originalSetupOfExperiment(protocol, experiment));
+  for (const step of experiment.setup) performExperimentSetupStep(run, step);
   return run;
 };

@@ -11,17 +11,22 @@ import { isManualWait } from '../../sim/scenario/manual-timeouts.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import { World } from '../../sim/world/world.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { complete } from '../lookahead/task.ts';
-import { differencesOf } from '../setup/differences.ts';
-import { applicableRulesOf, sizesOf, variantsOf } from '../setup/modes.ts';
-import { canChange, changeSetup, setRule, setupOf } from '../setup/setup.ts';
-import { manualValuesOf, setManualTimeouts } from '../setup/timeouts.ts';
-import { episodeAt } from '../stops/narrator.ts';
+import { runToCompletion } from '../lookahead/task.ts';
+import { settingDifferencesOf } from '../setup/differences.ts';
+import { applicableRulesOf, setupVariantsOf, validClusterSizesOf } from '../setup/modes.ts';
+import {
+  changeSetup,
+  isSetupChangeValid,
+  ruleSwitchChange,
+  scenarioWithoutActions,
+} from '../setup/setup.ts';
+import { manualTimeoutsChange, manualTimeoutValuesOf } from '../setup/timeouts.ts';
+import { episodeOfLastActionAt } from '../stops/narrator.ts';
 import { advanceToEnding, sendRequest } from '../what-if/baseline.ts';
-import { requestsOf } from '../what-if/question.ts';
-import { askAgainInSteps } from './ask-again.ts';
+import { whatIfRequestsOf } from '../what-if/question.ts';
+import { replayInOtherSetupIncrementally } from './ask-again.ts';
 import { planExperiment } from './plan.ts';
-import { openSetup, parseActions } from './set-up.ts';
+import { parseStoryActions, startFreePlayRun } from './set-up.ts';
 
 const checkFiles = import.meta.glob('../../protocols/*/testing/claims.testing.ts');
 
@@ -31,8 +36,8 @@ export const tests: SharedTests = async (protocol) => {
     (await checkFiles[`../../protocols/${protocol.id}/testing/claims.testing.ts`]?.()) ?? {};
   const { scenario: base } = freePlayOf(protocol);
   const neighboursOf = (scenario, steps) => [
-    ...variantsOf(protocol, scenario),
-    ...sizesOf(protocol, scenario)
+    ...setupVariantsOf(protocol, scenario),
+    ...validClusterSizesOf(protocol, scenario)
       .filter((nodes) => steps.includes(nodes - scenario.nodes))
       .map((nodes) => ({ id: 'nodes', phrase: `${nodes} servers`, changes: { nodes } })),
   ];
@@ -44,38 +49,38 @@ export const tests: SharedTests = async (protocol) => {
       for (const written of experiments) {
         const { adapted, needs } = planExperiment({ protocol, scenario }, written, experiments);
         const { experiment, run } = adapted;
-        const isKept = differencesOf(protocol, run.scenario, scenario).every(
+        const isKept = settingDifferencesOf(protocol, run.scenario, scenario).every(
           (each) => each.id !== id,
         );
         expect(needs.map((each) => each.id)).toEqual(isKept ? [] : [id]);
         if (!isKept) continue;
         expect(
-          episodeAt(run).stops.some(({ text }) => text.includes(experiment.scene)),
+          episodeOfLastActionAt(run).stops.some(({ text }) => text.includes(experiment.scene)),
           written.title,
         ).toBe(true);
         for (const turn of experiment.turns ?? []) {
-          const stop = episodeAt(run).stops.find((each) => each.turn);
+          const stop = episodeOfLastActionAt(run).stops.find((each) => each.turn);
           expect(stop.turn).toEqual(turn);
           run.advanceTo(stop.atMicros);
-          for (const each of parseActions(run, turn.action)) run.intervene(each);
+          for (const each of parseStoryActions(run, turn.action)) run.intervene(each);
         }
-        const ending = episodeAt(run).stops.at(-1);
+        const ending = episodeOfLastActionAt(run).stops.at(-1);
         run.advanceTo(ending.atMicros);
         checkStop(ending, run, checks);
       }
     },
   );
 
-  const toManual = setManualTimeouts(protocol, base, true);
-  const { request } = requestsOf(protocol);
+  const toManual = manualTimeoutsChange(protocol, base, true);
+  const { request } = whatIfRequestsOf(protocol);
   if (
     request &&
-    Object.keys(manualValuesOf(protocol)).length > 0 &&
+    Object.keys(manualTimeoutValuesOf(protocol)).length > 0 &&
     !protocol.checkTimeouts?.(parametersOf(protocol, { ...base, ...toManual })) &&
-    canChange(protocol, base, toManual)
+    isSetupChangeValid(protocol, base, toManual)
   )
     it('never tells the length of a manual timeout', () => {
-      const run = openSetup(protocol, changeSetup(protocol, base, toManual));
+      const run = startFreePlayRun(protocol, changeSetup(protocol, base, toManual));
       const fire = () => {
         const { id, timers } = run.world.node('n1');
         const timer = timers.find((each) => isManualWait(each.firesAtMicros - each.setAtMicros));
@@ -85,7 +90,7 @@ export const tests: SharedTests = async (protocol) => {
       const ask = () => sendRequest(run, request, 'c1', []);
       for (const act of [fire, isolate, ask, fire]) {
         act();
-        for (const { text } of episodeAt(run).stops)
+        for (const { text } of episodeOfLastActionAt(run).stops)
           expect(text).not.toMatch(/[\d,]{5}(\.\d+)? s\b|[\d,]{7}(\.\d+)? ms/);
         advanceToEnding(run);
       }
@@ -104,11 +109,11 @@ export const tests: SharedTests = async (protocol) => {
     for (const { rule, scenario } of protocol.ruleScenarios?.() ?? []) {
       const applies = (setup) => applicableRulesOf(protocol, setup).some(({ id }) => id === rule);
       expect(applies(scenario), rule).toBe(true);
-      for (const { changes, phrase } of variantsOf(protocol, scenario)) {
+      for (const { changes, phrase } of setupVariantsOf(protocol, scenario)) {
         const setup = { ...scenario, ...changes };
         if (applies(setup)) continue;
         const [on, off] = [true, false].map((isOn) =>
-          fingerprintOf({ ...setup, ...setRule(setup, rule, isOn) }),
+          fingerprintOf({ ...setup, ...ruleSwitchChange(setup, rule, isOn) }),
         );
         expect(off, `${rule} with ${phrase}`).toBe(on);
       }
@@ -121,8 +126,8 @@ export const tests: SharedTests = async (protocol) => {
     async (seeds) => {
       for (const seed of seeds) {
         const run = (await walkAtRandom(protocol, seed, () => {})).run();
-        const setup = setupOf(run.scenario);
-        const same = complete(askAgainInSteps(run, setup));
+        const setup = scenarioWithoutActions(run.scenario);
+        const same = runToCompletion(replayInOtherSetupIncrementally(run, setup));
         // A step such as "drop the next multicast" may find its message after the last action.
         same.run.seekTo(same.atMicros);
         const actionsOf = ({ interventions }) =>
@@ -133,8 +138,11 @@ export const tests: SharedTests = async (protocol) => {
           [],
         ]);
         const others = [...neighboursOf(setup, [-1, 2]), { changes: { seed } }].reverse();
-        const other = complete(
-          askAgainInSteps(run, changeSetup(protocol, setup, others[seed % others.length].changes)),
+        const other = runToCompletion(
+          replayInOtherSetupIncrementally(
+            run,
+            changeSetup(protocol, setup, others[seed % others.length].changes),
+          ),
         );
         const kindsOf = ({ scenario }) =>
           scenario.script

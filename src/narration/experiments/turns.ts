@@ -5,7 +5,7 @@ import type { UserTurn } from '../../sim/protocol/free-play.ts';
 import type { InterventionRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
-import { parseActions } from './set-up.ts';
+import { parseStoryActions } from './set-up.ts';
 
 /**
  * Whether the user's action is the one that an experiment asked for. For a request, the user may choose another value,
@@ -45,19 +45,19 @@ const preempts = (done: Intervention, asked: Intervention): boolean =>
  * Whether an experiment asks for its first turn (an action for the user to take) right at the end of its setup. It does
  * for a request or a timeout, since the decisive moment would otherwise pass.
  */
-export const isAskedAtOnce = (run: Run, turn: UserTurn | undefined): boolean =>
+export const promptsFirstTurnAtOnce = (run: Run, turn: UserTurn | undefined): boolean =>
   turn !== undefined &&
-  ['operation', 'fireTimer'].includes(parseActions(run, turn.action)[0]?.kind ?? '');
+  ['operation', 'fireTimer'].includes(parseStoryActions(run, turn.action)[0]?.kind ?? '');
 
 /**
  * Returns the turns that the user has not yet taken, or null if one of the user's actions has made a turn pointless.
  */
-export const remainingTurns = (
+export const remainingExperimentTurns = (
   run: Run,
   turns: readonly UserTurn[],
   actions: readonly InterventionRecord[],
 ): readonly UserTurn[] | null => {
-  const asked = turns.map(({ action }) => parseActions(run, action));
+  const asked = turns.map(({ action }) => parseStoryActions(run, action));
   let taken = 0;
   for (const action of actions) {
     const done = action.entry.intervention;

@@ -3,24 +3,24 @@ import { subsetsOf } from '../../sim/data/subsets.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { currentLeader } from '../cluster/leader.ts';
-import { hasAwaitedTimeout } from './contacts.ts';
+import { wasAnsweredAfterTimeout } from './contacts.ts';
 import type { RegionOrServerFailure } from './failure.ts';
 import {
+  advanceRunBy,
+  dropMessagesBetween,
   type EntryServer,
   type FailureTrialSetup,
-  fail,
-  longestTrip,
-  nextWrite,
-  openRun,
-  send,
-  silence,
+  injectFailure,
+  longestRoundTrip,
+  nextUniqueWrite,
+  roundTripBetween,
+  sendClientRequest,
+  startTrialRun,
   stepUntil,
-  tripBetween,
-  wait,
 } from './trial-setup.ts';
 
 /** The write that comes just before a failure. */
-export interface LastWrite {
+export interface WriteBeforeFailure {
   readonly client: NodeId;
   readonly key: string;
   /** How long the write is known to take. */
@@ -32,7 +32,7 @@ export interface LastWrite {
 }
 
 /** Adds to the latency of the links from some servers to others. */
-export const slowDown = (
+export const addLinkLatency = (
   run: Run,
   senders: readonly NodeId[],
   receivers: readonly NodeId[],
@@ -53,25 +53,25 @@ export const slowDown = (
 const saveAndFail = (
   trialSetup: FailureTrialSetup,
   failure: RegionOrServerFailure,
-  { client, entry, key, onTimeout, writeMicros }: LastWrite,
+  { client, entry, key, onTimeout, writeMicros }: WriteBeforeFailure,
   deaf: readonly NodeId[],
 ): Run | null => {
   const { leader, servers, setup, stepMicros, tripMicros } = trialSetup;
-  const run = openRun(trialSetup);
-  const journeyMicros = Math.floor(tripBetween(setup, client, entry.server) / 2);
+  const run = startTrialRun(trialSetup);
+  const journeyMicros = Math.floor(roundTripBetween(setup, client, entry.server) / 2);
   // For a distant client, cut the links only when its request arrives. Otherwise the servers could notice the silence
   // while the request is on its way.
-  const isDistant = journeyMicros > longestTrip(setup, servers);
+  const isDistant = journeyMicros > longestRoundTrip(setup, servers);
   const cut = (): void => {
-    silence(run, failure.servers, deaf);
+    dropMessagesBetween(run, failure.servers, deaf);
     // If the servers are allowed to notice the silence, it is a failure in its own right. Cut both directions then,
     // which is what the stage shows as a cut link.
-    if (!onTimeout) silence(run, deaf, failure.servers);
+    if (!onTimeout) dropMessagesBetween(run, deaf, failure.servers);
   };
   if (!isDistant) cut();
-  const write = send(run, client, nextWrite(run, key), entry.server);
+  const write = sendClientRequest(run, client, nextUniqueWrite(run, key), entry.server);
   if (isDistant) {
-    wait(run, journeyMicros - 1);
+    advanceRunBy(run, journeyMicros - 1);
     cut();
   }
   // Give up if the leader is replaced, because the failure would then no longer be the first one.
@@ -84,11 +84,11 @@ const saveAndFail = (
   if (isDistant && !isOver()) stepUntil(run, journeyMicros, isOver);
   const reply = write();
   if (reply?.outcome !== 'ok') return null;
-  if (onTimeout && hasAwaitedTimeout(trialSetup, run, reply, entry)) {
+  if (onTimeout && wasAnsweredAfterTimeout(trialSetup, run, reply, entry)) {
     onTimeout();
     return null;
   }
-  fail(trialSetup, run, failure);
+  injectFailure(trialSetup, run, failure);
   return run;
 };
 
@@ -97,10 +97,10 @@ const saveAndFail = (
  * only the fewest other servers that the reply needs, for every choice of those servers. If the leader fails, each
  * server that lacks the write also tries to succeed it.
  */
-export function* listBadMoments(
+export function* listWorstTimedFailureRuns(
   trialSetup: FailureTrialSetup,
   failure: RegionOrServerFailure,
-  write: LastWrite,
+  write: WriteBeforeFailure,
 ): Generator<Run> {
   const { leader, protocol, servers, stepMicros } = trialSetup;
   const others = servers.filter((id) => !failure.servers.includes(id));
@@ -140,9 +140,9 @@ export function* listBadMoments(
       // delaying the servers that have the write, until those without it elect a leader.
       const slowed = 2 * lacking.length > servers.length ? save(receivers) : null;
       if (slowed) {
-        slowDown(slowed, receivers, lacking, 2 * stepMicros);
+        addLinkLatency(slowed, receivers, lacking, 2 * stepMicros);
         stepUntil(slowed, 2 * stepMicros, () => currentLeader(slowed, lacking) !== null);
-        slowDown(slowed, receivers, lacking, -2 * stepMicros);
+        addLinkLatency(slowed, receivers, lacking, -2 * stepMicros);
         yield slowed;
       }
     }

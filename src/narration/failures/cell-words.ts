@@ -1,38 +1,41 @@
 import { capitalised } from '../../scenario/wording.ts';
-import type { Summary } from '../endings/fate-summary.ts';
+import type { ShortResultSummary } from '../endings/fate-summary.ts';
 import {
-  type FailureCell,
-  type FailureHarm,
+  type ClientAnomaly,
+  type ClientServiceLatencies,
+  type FailureTableCell,
   formatLatency,
-  isSameSpeed,
+  hasSameLatencies,
   type RegionOrServerFailure,
-  type Service,
-  type Witness,
+  type WitnessRun,
 } from './failure.ts';
 
 /** The two short lines of a cell in the table of failures, with the run that shows its worst result. */
-interface CellSummary extends Summary {
-  readonly witness: Witness;
+interface CellSummary extends ShortResultSummary {
+  readonly witness: WitnessRun;
 }
 
-const HARM_LABELS: Readonly<Record<FailureHarm, string>> = {
+const HARM_LABELS: Readonly<Record<ClientAnomaly, string>> = {
   lost: 'Saved write lost',
   discarded: 'Saved write discarded',
   stale: 'Stale read',
 };
 
 /** Names what a client cannot do, such as `No writes`. Returns the empty string if it can both write and read. */
-const formatGap = ({ readMicros, writeMicros }: Service): string => {
+const formatGap = ({ readMicros, writeMicros }: ClientServiceLatencies): string => {
   if (writeMicros === null) return readMicros === null ? 'No service' : 'No writes';
   return readMicros === null ? 'No reads' : '';
 };
 
-const formatTimes = ({ readMicros, writeMicros }: Service): readonly string[] => [
+const formatTimes = ({ readMicros, writeMicros }: ClientServiceLatencies): readonly string[] => [
   ...(writeMicros === null ? [] : [`writes in ${formatLatency(writeMicros)}`]),
   ...(readMicros === null ? [] : [`reads in ${formatLatency(readMicros)}`]),
 ];
 
-const formatUntil = (kind: RegionOrServerFailure['kind'], { awaitsOperator }: Service): string => {
+const formatUntil = (
+  kind: RegionOrServerFailure['kind'],
+  { awaitsOperator }: ClientServiceLatencies,
+): string => {
   if (kind === 'cut-off') return `until the heal${awaitsOperator ? ' or a promotion' : ''}`;
   return awaitsOperator ? 'until an operator promotes a backup' : '';
 };
@@ -40,10 +43,10 @@ const formatUntil = (kind: RegionOrServerFailure['kind'], { awaitsOperator }: Se
 /**
  * Returns the text of a cell. Times are compared with `healthy`, the same client's cell in the row without a failure.
  */
-export const summariseCell = (
+export const summariseFailureCell = (
   { kind }: RegionOrServerFailure,
-  { harms, service }: FailureCell,
-  healthy: FailureCell,
+  { harms, service }: FailureTableCell,
+  healthy: FailureTableCell,
 ): CellSummary => {
   const [worst] = harms;
   const gap = formatGap(service);
@@ -58,7 +61,7 @@ export const summariseCell = (
   });
   if (kind === 'none' && !gap)
     return words(times[0] ?? '', ...times.slice(1), worst !== undefined && 'can be stale');
-  const changed = isSameSpeed(service, healthy.service) ? [] : times;
+  const changed = hasSameLatencies(service, healthy.service) ? [] : times;
   const until = formatUntil(kind, service);
   const lack = gap && until ? `${gap} ${until}` : gap;
   const outage = service.outageMicros > 0 && `back after ${formatLatency(service.outageMicros)}`;

@@ -13,23 +13,23 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
-import { traceWait } from '../waits/trace-wait.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
+import { traceRequestWait } from '../waits/trace-wait.ts';
 import {
-  ask,
   type EntryServer,
   type FailureTrialSetup,
   latencyOf,
-  listTargets,
-  openRun,
-  tripBetween,
+  listServersTriedByRequest,
+  roundTripBetween,
+  sendAndAwaitSuccess,
+  startTrialRun,
 } from './trial-setup.ts';
 
 /**
  * Keeps one server from each set of interchangeable servers, that is, one for each region. The `special` servers are
  * always kept.
  */
-export const selectDistinct = (
+export const selectNonEquivalentServers = (
   { setup }: FailureTrialSetup,
   servers: readonly NodeId[],
   special: readonly (NodeId | null | undefined)[],
@@ -39,7 +39,7 @@ export const selectDistinct = (
 };
 
 /** Whether a server is a master or controller, which stores no data and only redirects. */
-export const isManager = ({ protocol, world }: Run, id: NodeId): boolean =>
+export const isRedirectOnlyServer = ({ protocol, world }: Run, id: NodeId): boolean =>
   protocol.replicaData?.(world.node(id).state).length === 0;
 
 /** Keeps the servers that store an operation's key and accept its kind. */
@@ -52,14 +52,14 @@ const selectAble = (
     const { protocol, world } = run;
     const { state } = world.node(id);
     return (
-      !isManager(run, id) &&
+      !isRedirectOnlyServer(run, id) &&
       (protocol.replicasOfKey?.(state, keyOf(operation) ?? '').includes(id) ?? true) &&
-      (isRead(operation.kind) || !descriptionOf(protocol, state).isReadOnly)
+      (isRead(operation.kind) || !nodeDescriptionOf(protocol, state).isReadOnly)
     );
   });
 
 /** Lists the equally near servers that a client may contact first, preferring those that can serve its operation. */
-export const listContacts = (
+export const listNearestServers = (
   { setup }: FailureTrialSetup,
   run: Run,
   client: NodeId,
@@ -68,12 +68,12 @@ export const listContacts = (
 ): readonly NodeId[] => {
   const able = selectAble(run, reachable, operation);
   const servers = able.length > 0 ? able : reachable;
-  const trips = servers.map((id) => tripBetween(setup, client, id));
+  const trips = servers.map((id) => roundTripBetween(setup, client, id));
   return servers.filter((_, index) => trips[index] === Math.min(...trips));
 };
 
 const idleMicrosOf = (run: Run, { id }: OperationRecord): Micros =>
-  (traceWait(run, id)?.parts ?? [])
+  (traceRequestWait(run, id)?.parts ?? [])
     .filter(({ kind }) => kind === 'timer' || kind === 'other')
     .reduce((sum, { micros }) => sum + micros, 0);
 
@@ -81,7 +81,7 @@ const idleMicrosOf = (run: Run, { id }: OperationRecord): Micros =>
  * Whether a request was answered only after some node had timed out. `usual` is the same request without a failure,
  * whose normal waits for polling or batching are allowed for.
  */
-export const hasAwaitedTimeout = (
+export const wasAnsweredAfterTimeout = (
   trialSetup: FailureTrialSetup,
   run: Run,
   request: OperationRecord,
@@ -96,7 +96,7 @@ export const hasAwaitedTimeout = (
  * Lists the servers at which a client's write or read of a key can end up when nothing fails. `asked` says whether the
  * client first contacts one of its nearest servers, or any server.
  */
-export const listEntries = (
+export const listEntryServers = (
   trialSetup: FailureTrialSetup,
   client: NodeId,
   kind: 'put' | 'get',
@@ -107,16 +107,16 @@ export const listEntries = (
   const cached = trialSetup.entryCache.get(name);
   if (cached) return cached;
   const operation: Operation = kind === 'put' ? { kind, key, value: 'tea' } : { kind, key };
-  const run = openRun(trialSetup);
+  const run = startTrialRun(trialSetup);
   const contacts =
     asked === 'any'
       ? selectAble(run, trialSetup.servers, operation)
-      : listContacts(trialSetup, run, client, operation, trialSetup.servers);
+      : listNearestServers(trialSetup, run, client, operation, trialSetup.servers);
   const entries: EntryServer[] = [];
   for (const contact of contacts) {
-    const reply = ask(run, client, operation, trialSetup.patienceMicros, contact);
+    const reply = sendAndAwaitSuccess(run, client, operation, trialSetup.patienceMicros, contact);
     if (!reply) break;
-    const server = listTargets(run, reply).at(-1) ?? contact;
+    const server = listServersTriedByRequest(run, reply).at(-1) ?? contact;
     if (entries.every((each) => each.server !== server))
       entries.push({
         server,
@@ -128,13 +128,13 @@ export const listEntries = (
   return entries;
 };
 
-/** Like `selectDistinct`, for entries. The first leader is always kept. */
-export const selectDistinctEntries = (
+/** Like `selectNonEquivalentServers`, for entries. The first leader is always kept. */
+export const selectNonEquivalentEntryServers = (
   trialSetup: FailureTrialSetup,
   entries: readonly EntryServer[],
   special: readonly NodeId[] = [],
 ): readonly EntryServer[] => {
   const servers = entries.map(({ server }) => server);
-  const distinct = selectDistinct(trialSetup, servers, [trialSetup.leader, ...special]);
+  const distinct = selectNonEquivalentServers(trialSetup, servers, [trialSetup.leader, ...special]);
   return entries.filter(({ server }) => distinct.includes(server));
 };

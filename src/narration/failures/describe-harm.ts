@@ -12,14 +12,14 @@ import type { ClusterView } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
-import { holdingsOf, isCopyOf, requestCopies } from '../cluster/copies.ts';
+import { copiesWrittenByRequest, isCopyFromRequest, storedCopiesOf } from '../cluster/copies.ts';
 import { currentLeader } from '../cluster/leader.ts';
-import { hasAwaitedTimeout, isManager, listEntries } from './contacts.ts';
-import { type Caveat, formatLatency, type RegionOrServerFailure } from './failure.ts';
+import { isRedirectOnlyServer, listEntryServers, wasAnsweredAfterTimeout } from './contacts.ts';
+import { formatLatency, type MultiFailureCaveat, type RegionOrServerFailure } from './failure.ts';
 import { type FailureTrialSetup, latencyOf } from './trial-setup.ts';
 
 /** Words a failure for the end of a sentence: ` while Dublin is cut off`. */
-export const formatDuring = ({ kind, name, scope }: RegionOrServerFailure): string => {
+export const formatDuringFailure = ({ kind, name, scope }: RegionOrServerFailure): string => {
   if (kind !== 'destroyed') return kind === 'none' ? '' : ` while ${name} is cut off`;
   // Say that the region's servers are destroyed, because its clients keep running.
   return scope === 'region'
@@ -28,7 +28,7 @@ export const formatDuring = ({ kind, name, scope }: RegionOrServerFailure): stri
 };
 
 /** Names a node with its region, since a design problem shows only the regions: `c1 in Dublin`. */
-export const formatPlaced = ({ setup }: FailureTrialSetup, id: NodeId): string =>
+export const formatNodeWithRegion = ({ setup }: FailureTrialSetup, id: NodeId): string =>
   `${id} in ${regionNameOf(setup.regions, id)}`;
 
 const timeOfFirst = ({ scenario }: Run, kind: Intervention['kind']): Micros =>
@@ -39,7 +39,7 @@ export const endsAfterHeal = (run: Run, { completedAtMicros }: OperationRecord):
   (completedAtMicros ?? 0) > timeOfFirst(run, 'heal');
 
 /** Returns the value that a request writes. */
-export const wordOf = ({ operation }: OperationRecord): string =>
+export const writtenValueOf = ({ operation }: OperationRecord): string =>
   writtenBy(operation)[0]?.value ?? '';
 
 /** Lists the servers that have stored a write at any time. */
@@ -48,7 +48,7 @@ const listPastHolders = (
   run: Run,
   request: OperationRecord,
 ): readonly NodeId[] => {
-  const write = { request, copies: requestCopies(protocol, request.operation) };
+  const write = { request, copies: copiesWrittenByRequest(protocol, request.operation) };
   const events = [...run.records.between(request.invokedByEvent, run.eventCount)];
   return servers.filter((id) =>
     events.some(
@@ -56,7 +56,7 @@ const listPastHolders = (
         node === id &&
         after !== null &&
         after !== before &&
-        holdingsOf(protocol, after).copies.some((copy) => isCopyOf(write, copy)),
+        storedCopiesOf(protocol, after).copies.some((copy) => isCopyFromRequest(write, copy)),
     ),
   );
 };
@@ -71,8 +71,8 @@ export const describeStaleRead = (
 ): string => {
   const { forgotten, missed } = freshnessOf(read, cluster) ?? {};
   const reason = missed
-    ? `the write of ${wordOf(missed)} was already saved${missed.answeredBy ? ` by ${formatPlaced(trialSetup, missed.answeredBy)}` : ''}`
-    : `an earlier read returned ${forgotten ? wordOf(forgotten) : 'a newer value'}`;
+    ? `the write of ${writtenValueOf(missed)} was already saved${missed.answeredBy ? ` by ${formatNodeWithRegion(trialSetup, missed.answeredBy)}` : ''}`
+    : `an earlier read returned ${forgotten ? writtenValueOf(forgotten) : 'a newer value'}`;
   const late = run.scenario.script
     .slice(trialSetup.setup.script.length)
     .flatMap(({ intervention }) =>
@@ -84,8 +84,8 @@ export const describeStaleRead = (
       : '';
   const when = endsAfterHeal(run, read)
     ? ` after ${failure.name} was cut off`
-    : formatDuring(failure);
-  return `${formatPlaced(trialSetup, read.client)} reads ${(read.result && resultText(read.result)) || 'nothing'} at ${read.answeredBy}${when}, although ${reason}.${slow}`;
+    : formatDuringFailure(failure);
+  return `${formatNodeWithRegion(trialSetup, read.client)} reads ${(read.result && resultText(read.result)) || 'nothing'} at ${read.answeredBy}${when}, although ${reason}.${slow}`;
 };
 
 /**
@@ -101,8 +101,9 @@ const describeEarlierCut = (
   const deaf = run.scenario.script.flatMap(({ intervention }) =>
     intervention.kind === 'cut' && servers.includes(intervention.from) ? intervention.to : [],
   );
-  const usual = listEntries(trialSetup, write.client, 'put', keyOf(write.operation) ?? '');
-  return deaf.length > 0 && usual.every((entry) => hasAwaitedTimeout(trialSetup, run, write, entry))
+  const usual = listEntryServers(trialSetup, write.client, 'put', keyOf(write.operation) ?? '');
+  return deaf.length > 0 &&
+    usual.every((entry) => wasAnsweredAfterTimeout(trialSetup, run, write, entry))
     ? `${name} is first cut off from ${formatList([...new Set(deaf)])}, and stops waiting after a timeout. `
     : '';
 };
@@ -111,17 +112,17 @@ const describeEarlierCut = (
  * Words the caveat for a loss that happens only if links are cut before the destruction. It says “cut off” only if the
  * failing region or server reaches no other server.
  */
-export const describeCutCaveat = (
+export const describeEarlierPartitionCaveat = (
   trialSetup: FailureTrialSetup,
   run: Run,
   { name, servers }: RegionOrServerFailure,
-): Pick<Caveat, 'detail' | 'label'> => {
+): Pick<MultiFailureCaveat, 'detail' | 'label'> => {
   const others = trialSetup.servers.filter((id) => !servers.includes(id));
   const reached = others.filter((to) => servers.some((from) => !run.world.isCut(from, to)));
   if (reached.length === 0)
     return { label: `Lost if ${name} is first cut off`, detail: 'and then destroyed' };
   const unreached = others.filter((id) => !reached.includes(id));
-  const names = reached.map((id) => (isManager(run, id) ? 'its controller' : id));
+  const names = reached.map((id) => (isRedirectOnlyServer(run, id) ? 'its controller' : id));
   return {
     label: `Lost if ${name} first loses touch with ${formatList(unreached)}`,
     detail: `but still reaches ${formatList(names)}, and is then destroyed`,
@@ -129,14 +130,14 @@ export const describeCutCaveat = (
 };
 
 /** Says when a lost write was acknowledged, and why it is gone. */
-export const describeLoss = (
+export const describeLostWrite = (
   trialSetup: FailureTrialSetup,
   run: Run,
   failure: RegionOrServerFailure,
   write: OperationRecord,
 ): string => {
   const { clients, kind, name, scope, servers } = failure;
-  const saved = `A write of ${wordOf(write)} was saved in ${formatLatency(latencyOf(write))}`;
+  const saved = `A write of ${writtenValueOf(write)} was saved in ${formatLatency(latencyOf(write))}`;
   if (kind === 'none') return `${saved}, and is lost although nothing failed.`;
   const holders = listPastHolders(trialSetup, run, write);
   const leader = currentLeader(run)?.id;
@@ -159,13 +160,13 @@ export const describeLoss = (
   const cause =
     takeover ||
     (rival
-      ? `${formatPlaced(trialSetup, rival.client)} wrote ${wordOf(rival)} on the other side`
+      ? `${formatNodeWithRegion(trialSetup, rival.client)} wrote ${writtenValueOf(rival)} on the other side`
       : '');
   if (write.invokedAtMicros >= timeOfFirst(run, 'heal'))
     return `${saved} just as ${name} was reconnected, and is lost in the election that the heal caused${cause && `: ${cause}`}.`;
   const isEarlier = (write.completedAtMicros ?? 0) <= timeOfFirst(run, 'partition');
   const fate = endsAfterHeal(run, write)
-    ? `A write of ${wordOf(write)} waited while ${name} was cut off. It is saved after the heal, but discarded`
+    ? `A write of ${writtenValueOf(write)} waited while ${name} was cut off. It is saved after the heal, but discarded`
     : `${saved} ${isEarlier ? 'just before' : 'while'} ${name} was cut off, and the heal discards it`;
   return `${fate}${cause && `: ${cause}`}.`;
 };

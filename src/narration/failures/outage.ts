@@ -4,13 +4,13 @@ import { keyOf, type OperationRecord } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { ClusterView } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
-import { phasesFor } from '../endings/factual-phases.ts';
-import { conditionOf, fatesOf } from '../endings/fates.ts';
-import { formatPartPhrase } from '../model/evidence.ts';
-import { inSentence } from '../setup/parameter-text.ts';
-import type { RegionOrServerFailure, Service } from './failure.ts';
-import { clusterOf } from './findings.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
+import { narrationPhasesFor } from '../endings/factual-phases.ts';
+import { clusterConditionOf, requestFatesOf } from '../endings/fates.ts';
+import { formatSideStatusAsPredicate } from '../model/evidence.ts';
+import { lowerFirstLetterUnlessName } from '../setup/parameter-text.ts';
+import type { ClientServiceLatencies, RegionOrServerFailure } from './failure.ts';
+import { clusterViewWithRequests } from './findings.ts';
 import { type FailureTrialSetup, reachableServers } from './trial-setup.ts';
 
 /**
@@ -34,11 +34,11 @@ const describeLack = (
   const states = side.map((id) => world.node(id).state);
   if (protocol.replicasOfKey?.(world.node('n1').state, key).every((id) => !side.includes(id)))
     return `No replica of ${key} is ${where}.`;
-  if (states.every((state) => descriptionOf(protocol, state).isReadOnly))
+  if (states.every((state) => nodeDescriptionOf(protocol, state).isReadOnly))
     return `No server that accepts writes is ${where}.`;
   const { able, text } = protocol.describePart(side.length, servers.length, states);
   return able === false
-    ? `${where === 'left' ? 'The cluster' : 'That side'} ${formatPartPhrase(text)}.`
+    ? `${where === 'left' ? 'The cluster' : 'That side'} ${formatSideStatusAsPredicate(text)}.`
     : undefined;
 };
 
@@ -48,21 +48,23 @@ export const explainOutage = (
   run: Run,
   failure: RegionOrServerFailure,
   { client, id, operation }: OperationRecord,
-): Pick<Service, 'awaitsOperator' | 'reason'> => {
+): Pick<ClientServiceLatencies, 'awaitsOperator' | 'reason'> => {
   const side = reachableServers(trialSetup, failure, client);
   const where = failure.kind === 'cut-off' ? 'on that side' : 'left';
-  const cluster = clusterOf(run);
+  const cluster = clusterViewWithRequests(run);
   if (side.length === 0 || !cluster) return { reason: `No server is ${where}.` };
-  const phases = phasesFor(run, trialSetup.phases);
-  const condition = conditionOf(phases, viewOfSide(cluster, side));
+  const phases = narrationPhasesFor(run, trialSetup.phases);
+  const condition = clusterConditionOf(phases, viewOfSide(cluster, side));
   if (condition?.harm === 'blocked') {
-    const isGeneral = condition.text === conditionOf(phases, cluster)?.text;
+    const isGeneral = condition.text === clusterConditionOf(phases, cluster)?.text;
     return {
-      reason: isGeneral ? condition.text : `On that side, ${inSentence(condition.text)}`,
+      reason: isGeneral
+        ? condition.text
+        : `On that side, ${lowerFirstLetterUnlessName(condition.text)}`,
       awaitsOperator: condition.advice?.kind === 'promote',
     };
   }
-  const stuck = fatesOf(trialSetup.protocol, phases, cluster).find(
+  const stuck = requestFatesOf(trialSetup.protocol, phases, cluster).find(
     ({ request, source }) => request.id === id && source === 'fate',
   );
   return {

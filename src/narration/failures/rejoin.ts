@@ -6,20 +6,20 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { milliseconds } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
 import { currentLeader } from '../cluster/leader.ts';
-import { slowDown } from './bad-moment.ts';
+import { addLinkLatency } from './bad-moment.ts';
 import type { RegionOrServerFailure } from './failure.ts';
 import {
-  ask,
+  advanceRunBy,
   type FailureTrialSetup,
-  fail,
-  longestTrip,
-  nextWrite,
-  openRun,
-  replay,
-  tripBetween,
-  wait,
+  injectFailure,
+  longestRoundTrip,
+  nextUniqueWrite,
+  roundTripBetween,
+  runScenarioUntil,
+  sendAndAwaitSuccess,
+  startTrialRun,
 } from './trial-setup.ts';
 
 /**
@@ -33,11 +33,11 @@ const awaitCandidate = (
   far: readonly NodeId[],
 ): Run | null => {
   const { protocol, stepMicros } = trialSetup;
-  const run = openRun(trialSetup);
-  fail(trialSetup, run, failure);
-  wait(run, 3 * stepMicros);
+  const run = startTrialRun(trialSetup);
+  injectFailure(trialSetup, run, failure);
+  advanceRunBy(run, 3 * stepMicros);
   const epochOf = (id: NodeId): number =>
-    descriptionOf(protocol, run.world.node(id).state).epoch ?? 0;
+    nodeDescriptionOf(protocol, run.world.node(id).state).epoch ?? 0;
   const dueMicros = far
     .filter((id) => epochOf(id) > epochOf(leader))
     .flatMap((id) => run.world.node(id).timers)
@@ -51,7 +51,7 @@ const awaitCandidate = (
  * Yields, for each writer, a run in which its write at the heal is acknowledged by a minority around the leader, while
  * a returning candidate reaches the other servers first.
  */
-export function* listRejoins(
+export function* listCandidateRejoinRuns(
   trialSetup: FailureTrialSetup,
   failure: RegionOrServerFailure,
   key: string,
@@ -68,18 +68,27 @@ export function* listRejoins(
   const cut = minority.length > 0 && awaitCandidate(trialSetup, failure, leader, far);
   if (!cut) return;
   for (const writer of writers) {
-    const run = replay(trialSetup, cut.scenario, cut.nowMicros);
-    const journeyMicros = Math.ceil(tripBetween(setup, writer, leader) / 2);
-    const delayMicros = journeyMicros + longestTrip(setup, servers) + milliseconds(20);
+    const run = runScenarioUntil(trialSetup, cut.scenario, cut.nowMicros);
+    const journeyMicros = Math.ceil(roundTripBetween(setup, writer, leader) / 2);
+    const delayMicros = journeyMicros + longestRoundTrip(setup, servers) + milliseconds(20);
     const delay = (sign: 1 | -1): void => {
-      slowDown(run, [leader], voters, sign * delayMicros);
-      slowDown(run, voters, minority, sign * delayMicros);
+      addLinkLatency(run, [leader], voters, sign * delayMicros);
+      addLinkLatency(run, voters, minority, sign * delayMicros);
     };
     run.intervene({ kind: 'heal' });
     delay(1);
-    if (!ask(run, writer, nextWrite(run, key), delayMicros + journeyMicros, leader)) continue;
+    if (
+      !sendAndAwaitSuccess(
+        run,
+        writer,
+        nextUniqueWrite(run, key),
+        delayMicros + journeyMicros,
+        leader,
+      )
+    )
+      continue;
     delay(-1);
-    wait(run, 3 * stepMicros);
+    advanceRunBy(run, 3 * stepMicros);
     yield run;
   }
 }

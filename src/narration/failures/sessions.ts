@@ -20,7 +20,7 @@ interface SecondSession {
  * Adds a writing client in the same region as `client`. Returns null if the protocol's clients have no sessions, since
  * one client then represents all those in its region.
  */
-export const addSession = (
+export const addSecondWriter = (
   trialSetup: FailureTrialSetup,
   failure: RegionOrServerFailure,
   client: NodeId,

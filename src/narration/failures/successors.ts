@@ -7,20 +7,20 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { currentLeader } from '../cluster/leader.ts';
-import { selectDistinct } from './contacts.ts';
+import { selectNonEquivalentServers } from './contacts.ts';
 import type { RegionOrServerFailure } from './failure.ts';
 import {
+  advanceRunBy,
+  dropMessagesBetween,
   type FailureTrialSetup,
-  fail,
-  isIdle,
-  longestTrip,
-  nextWrite,
-  openRun,
-  send,
-  silence,
+  injectFailure,
+  isClientIdle,
+  longestRoundTrip,
+  nextUniqueWrite,
+  roundTripBetween,
+  sendClientRequest,
+  startTrialRun,
   stepUntil,
-  tripBetween,
-  wait,
 } from './trial-setup.ts';
 
 /**
@@ -55,14 +55,14 @@ const timeOutFirst = (
   node: NodeId,
   attempt: number,
 ): Run | null => {
-  const run = openRun(trialSetup, Math.round((attempt * trialSetup.stepMicros) / 4));
+  const run = startTrialRun(trialSetup, Math.round((attempt * trialSetup.stepMicros) / 4));
   const timer = trialSetup.protocol.ringTimer;
   const dueMicrosOf = (id: NodeId): Micros =>
     run.world.node(id).timers.find(({ name }) => name === timer)?.firesAtMicros ?? Infinity;
-  const tripMicros = longestTrip(trialSetup.setup, trialSetup.servers);
-  fail(trialSetup, run, failure);
+  const tripMicros = longestRoundTrip(trialSetup.setup, trialSetup.servers);
+  injectFailure(trialSetup, run, failure);
   // Let the leader's last heartbeats arrive first.
-  wait(run, Math.ceil(tripMicros / 2));
+  advanceRunBy(run, Math.ceil(tripMicros / 2));
   if (timer === null || dueMicrosOf(node) === Infinity) return null;
   // Every second attempt gives a longer head start, because a pre-vote takes one more round trip.
   const leadMicros = Math.round((attempt % 2 === 0 ? 0.6 : 1.6) * tripMicros);
@@ -70,7 +70,7 @@ const timeOutFirst = (
   if (dueMicrosOf(node) <= atMicros) return run;
   run.advanceTo(Math.max(run.nowMicros, atMicros));
   run.intervene({ kind: 'fireTimer', node, timer });
-  wait(run, 1);
+  advanceRunBy(run, 1);
   // Reject a server that took over without votes, since firing its timer would have bypassed the protocol's fixed order
   // of succession.
   return currentLeader(run, survivors) === null ? run : null;
@@ -85,19 +85,21 @@ const getAhead = (
     keys: [key = ''],
     setup,
   } = trialSetup;
-  const run = openRun(trialSetup);
-  silence(
+  const run = startTrialRun(trialSetup);
+  dropMessagesBetween(
     run,
     failure.servers,
     survivors.filter((id) => id !== node),
   );
-  send(run, client, nextWrite(run, key), leader);
-  wait(
+  sendClientRequest(run, client, nextUniqueWrite(run, key), leader);
+  advanceRunBy(
     run,
     DISK_MICROS +
-      Math.ceil(tripBetween(setup, client, leader) / 2 + 0.75 * tripBetween(setup, leader, node)),
+      Math.ceil(
+        roundTripBetween(setup, client, leader) / 2 + 0.75 * roundTripBetween(setup, leader, node),
+      ),
   );
-  fail(trialSetup, run, failure);
+  injectFailure(trialSetup, run, failure);
   return run;
 };
 
@@ -121,9 +123,9 @@ const elect = (election: Election, node: NodeId): Run | null => {
   const { client, trialSetup, survivors } = election;
   const hasWon = (run: Run): boolean => {
     if (awaitLeader(election, run) !== node) return false;
-    wait(run, trialSetup.stepMicros);
+    advanceRunBy(run, trialSetup.stepMicros);
     return (
-      stepUntil(run, trialSetup.patienceMicros, () => isIdle(run, client)) &&
+      stepUntil(run, trialSetup.patienceMicros, () => isClientIdle(run, client)) &&
       currentLeader(run, survivors)?.id === node
     );
   };
@@ -138,7 +140,7 @@ const elect = (election: Election, node: NodeId): Run | null => {
  * Returns a run for each region in which the leader's successor can be elected. Each run is positioned after the
  * election.
  */
-export const electSuccessors = (
+export const listSuccessorElectionRuns = (
   trialSetup: FailureTrialSetup,
   failure: RegionOrServerFailure,
 ): readonly Run[] => {
@@ -146,14 +148,18 @@ export const electSuccessors = (
   const client = clients.find((id) => !failure.clients.includes(id));
   const survivors = servers.filter((id) => !failure.servers.includes(id));
   if (!protocol.loadElection || !client || !leader) return [];
-  if (survivors.includes(leader) || selectDistinct(trialSetup, survivors, []).length < 2) return [];
+  if (
+    survivors.includes(leader) ||
+    selectNonEquivalentServers(trialSetup, survivors, []).length < 2
+  )
+    return [];
   const election = { client, trialSetup, failure, leader, survivors };
-  const run = openRun(trialSetup);
-  fail(trialSetup, run, failure);
+  const run = startTrialRun(trialSetup);
+  injectFailure(trialSetup, run, failure);
   const usual = awaitLeader(election, run);
   if (usual === undefined) return [];
   // Include the usual winner's region too, because a client's requests can change who wins.
-  return selectDistinct(trialSetup, [usual, ...survivors], []).flatMap(
+  return selectNonEquivalentServers(trialSetup, [usual, ...survivors], []).flatMap(
     (node) => elect(election, node) ?? [],
   );
 };

@@ -12,11 +12,11 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { MAX_RUN_MICROS } from '../../sim/scenario/scenario.ts';
 import { clientIds, clientSettingsOf, parametersOf, serverIds } from '../../sim/world/nodes.ts';
 import { currentLeader } from '../cluster/leader.ts';
-import { setupOf } from '../setup/setup.ts';
+import { scenarioWithoutActions } from '../setup/setup.ts';
 import {
   freePlayStartMicrosOf,
-  manualValuesOf,
-  scaledValuesOf,
+  manualTimeoutValuesOf,
+  scaledTimeoutValuesOf,
   withAutomaticTimeouts,
 } from '../setup/timeouts.ts';
 import type { RegionOrServerFailure } from './failure.ts';
@@ -72,16 +72,16 @@ const CANDIDATE_KEYS = [
 ];
 
 /** Returns the round-trip time between two nodes, according to their regions. */
-export const tripBetween = ({ regions }: Scenario, one: NodeId, other: NodeId): Micros =>
+export const roundTripBetween = ({ regions }: Scenario, one: NodeId, other: NodeId): Micros =>
   2 * ((regions && latencyByRegion(regions, one, other)?.[1]) ?? 0);
 
 /** Returns the longest round trip between any two of some nodes. */
-export const longestTrip = (setup: Scenario, nodes: readonly NodeId[]): Micros =>
-  Math.max(...nodes.flatMap((one) => nodes.map((other) => tripBetween(setup, one, other))));
+export const longestRoundTrip = (setup: Scenario, nodes: readonly NodeId[]): Micros =>
+  Math.max(...nodes.flatMap((one) => nodes.map((other) => roundTripBetween(setup, one, other))));
 
 /** Returns a scenario's setup without its actions, background traffic and manual timeouts. */
-export const failureSetupOf = (protocol: Protocol, scenario: Scenario): Scenario => {
-  const automatic = withAutomaticTimeouts(protocol, setupOf(scenario));
+export const setupForFailureTrialsOf = (protocol: Protocol, scenario: Scenario): Scenario => {
+  const automatic = withAutomaticTimeouts(protocol, scenarioWithoutActions(scenario));
   const rest = omitFields(automatic, ...STORY_GROUPS);
   return {
     ...withoutOrigin(rest),
@@ -123,13 +123,13 @@ export const prepareFailureTrials = (
   phases: Phases<never>,
   scenario: Scenario,
 ): FailureTrialSetup => {
-  const setup = failureSetupOf(protocol, scenario);
+  const setup = setupForFailureTrialsOf(protocol, scenario);
   const [servers, clients] = [serverIds(setup), clientIds(setup)];
   const values = parametersOf(protocol, setup);
   const stepMicros = Math.max(
     milliseconds(100),
-    4 * longestTrip(setup, servers),
-    ...Object.keys(scaledValuesOf(protocol, 1)).map((name) => Number(values[name])),
+    4 * longestRoundTrip(setup, servers),
+    ...Object.keys(scaledTimeoutValuesOf(protocol, 1)).map((name) => Number(values[name])),
   );
   const patienceMicros =
     (5 + servers.length) * stepMicros + 2 * clientSettingsOf(protocol, setup).timeoutMicros;
@@ -137,7 +137,7 @@ export const prepareFailureTrials = (
   run.advanceTo(Math.max(freePlayStartMicrosOf(protocol, setup), milliseconds(1)));
   if (protocol.needsLeader && currentLeader(run) === null) {
     stepUntil(run, patienceMicros, () => currentLeader(run) !== null);
-    wait(run, stepMicros);
+    advanceRunBy(run, stepMicros);
   }
   return {
     protocol,
@@ -148,19 +148,19 @@ export const prepareFailureTrials = (
     keys: listKeys(run),
     opensAtMicros: run.nowMicros,
     leader: currentLeader(run)?.id,
-    tripMicros: longestTrip(setup, [...servers, ...clients]),
+    tripMicros: longestRoundTrip(setup, [...servers, ...clients]),
     stepMicros,
     patienceMicros,
     timeoutMicros: Math.min(
       clientSettingsOf(protocol, setup).timeoutMicros,
-      ...Object.keys(manualValuesOf(protocol)).map((name) => Number(values[name])),
+      ...Object.keys(manualTimeoutValuesOf(protocol)).map((name) => Number(values[name])),
     ),
     entryCache: new Map(),
   };
 };
 
 /** Runs a scenario of the trial setup's protocol up to `untilMicros`. */
-export const replay = (
+export const runScenarioUntil = (
   { protocol }: FailureTrialSetup,
   scenario: Scenario,
   untilMicros: Micros,
@@ -171,14 +171,15 @@ export const replay = (
 };
 
 /** Starts a run, and advances it until the cluster has finished starting, plus `afterMicros`. */
-export const openRun = (trialSetup: FailureTrialSetup, afterMicros = 0): Run =>
-  replay(trialSetup, trialSetup.setup, trialSetup.opensAtMicros + afterMicros);
+export const startTrialRun = (trialSetup: FailureTrialSetup, afterMicros = 0): Run =>
+  runScenarioUntil(trialSetup, trialSetup.setup, trialSetup.opensAtMicros + afterMicros);
 
 /** Advances a run by `micros`. */
-export const wait = (run: Run, micros: Micros): void => run.advanceTo(run.nowMicros + micros);
+export const advanceRunBy = (run: Run, micros: Micros): void =>
+  run.advanceTo(run.nowMicros + micros);
 
 /** Returns a write to `key` whose value is a word that the run has not used yet. */
-export const nextWrite = ({ operations }: Run, key: string): Operation => {
+export const nextUniqueWrite = ({ operations }: Run, key: string): Operation => {
   const count = operations.filter(({ operation }) => !isRead(operation.kind)).length;
   const round = Math.floor(count / VALUES.length);
   return {
@@ -189,7 +190,7 @@ export const nextWrite = ({ operations }: Run, key: string): Operation => {
 };
 
 /** Makes an idle client send a request. Returns a function that reads the request's current record. */
-export const send = (
+export const sendClientRequest = (
   run: Run,
   client: NodeId,
   operation: Operation,
@@ -202,18 +203,18 @@ export const send = (
 };
 
 /** Whether a client has no open request. */
-export const isIdle = ({ operations }: Run, id: NodeId): boolean =>
+export const isClientIdle = ({ operations }: Run, id: NodeId): boolean =>
   operations.findLast(({ client }) => client === id)?.outcome !== 'open';
 
 /** Sends a request, and returns its record if it succeeds in time. */
-export const ask = (
+export const sendAndAwaitSuccess = (
   run: Run,
   client: NodeId,
   operation: Operation,
   forMicros: Micros,
   to?: NodeId,
 ): OperationRecord | undefined => {
-  const record = send(run, client, operation, to);
+  const record = sendClientRequest(run, client, operation, to);
   stepUntil(run, forMicros, () => record()?.outcome !== 'open');
   return record()?.outcome === 'ok' ? record() : undefined;
 };
@@ -222,16 +223,16 @@ export const ask = (
  * Repeats a request whenever its client gives up, until it succeeds or `patienceMicros` have passed. Returns the
  * successful request's record, if any.
  */
-export const insist = (
+export const retryUntilSuccess = (
   { patienceMicros, stepMicros }: FailureTrialSetup,
   run: Run,
   client: NodeId,
   next: () => Operation,
 ): OperationRecord | undefined => {
   const deadline = run.nowMicros + patienceMicros;
-  while (run.nowMicros < deadline && isIdle(run, client)) {
+  while (run.nowMicros < deadline && isClientIdle(run, client)) {
     const earliest = run.nowMicros + stepMicros;
-    const reply = ask(run, client, next(), deadline - run.nowMicros);
+    const reply = sendAndAwaitSuccess(run, client, next(), deadline - run.nowMicros);
     if (reply) return reply;
     run.advanceTo(Math.max(run.nowMicros, earliest));
   }
@@ -243,7 +244,7 @@ export const latencyOf = ({ completedAtMicros, invokedAtMicros }: OperationRecor
   (completedAtMicros ?? invokedAtMicros) - invokedAtMicros;
 
 /** Lists the server that each attempt of a finished request went to first. */
-export const listTargets = (
+export const listServersTriedByRequest = (
   run: Run,
   { client, completedByEvent, invokedByEvent }: OperationRecord,
 ): readonly NodeId[] =>
@@ -252,7 +253,7 @@ export const listTargets = (
   );
 
 /** Cuts the links from `senders` to `receivers`, in that direction only. */
-export const silence = (
+export const dropMessagesBetween = (
   run: Run,
   senders: readonly NodeId[],
   receivers: readonly NodeId[],
@@ -261,7 +262,7 @@ export const silence = (
 };
 
 /** Applies a failure now. */
-export const fail = (
+export const injectFailure = (
   trialSetup: FailureTrialSetup,
   run: Run,
   { clients, kind, servers }: RegionOrServerFailure,

@@ -2,12 +2,12 @@ import { operationsAfter } from '../../sim/clients/operations-log.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { clientCardOf } from '../clients/card.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
-import { membersOf } from '../cluster/partitions.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
+import { clusterMembersOf } from '../cluster/partitions.ts';
 import type { ObserverTrace } from './trace.ts';
 
 /** How instructive an indistinguishable run is, according to what else differs in it. A higher weight is preferred. */
-export const WEIGHTS = { none: 0, leader: 1, decision: 2, success: 3 } as const;
+export const CONSEQUENCE_WEIGHTS = { none: 0, leader: 1, decision: 2, success: 3 } as const;
 
 /** Describes a success that a client has been told of in the indistinguishable run, but not in the real one. */
 const describeSuccess = (real: Run, indistinguishableRun: Run): string | undefined => {
@@ -47,9 +47,9 @@ const describeDecision = (
  */
 const describeLeader = (real: Run, indistinguishableRun: Run): string | undefined => {
   const descriptionIn = ({ protocol, world }: Run, id: NodeId) =>
-    descriptionOf(protocol, world.node(id).state);
+    nodeDescriptionOf(protocol, world.node(id).state);
   const leadersOf = (run: Run): readonly NodeId[] =>
-    membersOf(run.world).servers.filter(
+    clusterMembersOf(run.world).servers.filter(
       (id) => run.world.node(id).status === 'up' && descriptionIn(run, id).leads,
     );
   const [known, leaders] = [leadersOf(real), leadersOf(indistinguishableRun)];
@@ -67,12 +67,18 @@ const describeLeader = (real: Run, indistinguishableRun: Run): string | undefine
  * Returns the most instructive thing that has happened only in the indistinguishable run, with its weight: `c1 has been
  * told “committed”`.
  */
-export const consequenceOf = (
+export const mainConsequenceInOtherRun = (
   real: ObserverTrace,
   indistinguishableRun: ObserverTrace,
 ): { readonly text?: string | undefined; readonly weight: number } =>
   [
-    { text: describeSuccess(real.run, indistinguishableRun.run), weight: WEIGHTS.success },
-    { text: describeDecision(real, indistinguishableRun), weight: WEIGHTS.decision },
-    { text: describeLeader(real.run, indistinguishableRun.run), weight: WEIGHTS.leader },
-  ].find(({ text }) => text !== undefined) ?? { weight: WEIGHTS.none };
+    {
+      text: describeSuccess(real.run, indistinguishableRun.run),
+      weight: CONSEQUENCE_WEIGHTS.success,
+    },
+    { text: describeDecision(real, indistinguishableRun), weight: CONSEQUENCE_WEIGHTS.decision },
+    {
+      text: describeLeader(real.run, indistinguishableRun.run),
+      weight: CONSEQUENCE_WEIGHTS.leader,
+    },
+  ].find(({ text }) => text !== undefined) ?? { weight: CONSEQUENCE_WEIGHTS.none };

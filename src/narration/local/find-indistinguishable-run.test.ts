@@ -3,10 +3,10 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
-import { namedOperationsOf, operationFor } from '../cluster.ts';
+import { namedOperationsOf, operationForButton } from '../cluster.ts';
 import { findIndistinguishableRun } from './find-indistinguishable-run.ts';
-import { describeLastHeard, HeardLog } from './last-heard.ts';
-import { explainOwnWait, ownWaitOf, watchedPeersOf } from './own-wait.ts';
+import { describeLastHeard, LastHeardLog } from './last-heard.ts';
+import { explainWaitWithGlobalFacts, locallyKnownWaitOf, watchedPeersOf } from './own-wait.ts';
 
 const start = async (id: string, settings = {}): Promise<Run> => {
   const protocol = await loadProtocol(id);
@@ -16,7 +16,7 @@ const start = async (id: string, settings = {}): Promise<Run> => {
 };
 const wait = (run: Run, millis: number) => run.advanceTo(run.nowMicros + millis * 1_000);
 const request = (run: Run, to: string) => {
-  const operation = operationFor(run, namedOperationsOf(run.protocol)[0], to);
+  const operation = operationForButton(run, namedOperationsOf(run.protocol)[0], to);
   run.intervene({ kind: 'operation', client: 'c1', operation, to });
 };
 const indistinguishableRunOf = ({ nowMicros, protocol, scenario }: Run, observer: string) =>
@@ -28,7 +28,7 @@ const stepUntilSent = (run: Run, from: string, to: string) => {
   }
 };
 const heardBy = (run: Run, id: string, peers = watchedPeersOf(run, id)) => {
-  const log = new HeardLog();
+  const log = new LastHeardLog();
   for (const record of run.records.between(0, run.eventCount)) log.observe(record);
   return describeLastHeard(run, log, id, peers)?.summary;
 };
@@ -53,7 +53,9 @@ it.each([3, 4, 5])(
   async (nodes) => {
     for (let seed = 1; seed <= 10; seed++) {
       const run = await block({ nodes, seed });
-      const blocked = run.world.nodeIds.filter((id) => id[0] === 'n' && ownWaitOf(run, id));
+      const blocked = run.world.nodeIds.filter(
+        (id) => id[0] === 'n' && locallyKnownWaitOf(run, id),
+      );
       expect(blocked.length).toBeGreaterThan(1);
       for (const id of blocked) {
         const indistinguishableRun = indistinguishableRunOf(run, id);
@@ -152,9 +154,9 @@ it.each([
 
 it('states a blocked participant’s wait without its cause, which only Why? tells', async () => {
   const run = await block();
-  const own = ownWaitOf(run, 'n3');
+  const own = locallyKnownWaitOf(run, 'n3');
   expect(own).toEqual({ statement: 'for the decision on c1#1', peers: ['n1', 'n2', 'n4'] });
-  expect(explainOwnWait(run, 'n3', own)).toContain('n1 is down');
+  expect(explainWaitWithGlobalFacts(run, 'n3', own)).toContain('n1 is down');
   expect(heardBy(run, 'n3')).toMatch(/^0\.9 s ago from n1; /);
 });
 

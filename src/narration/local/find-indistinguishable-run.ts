@@ -5,15 +5,15 @@ import { ScenarioError } from '../../sim/scenario/errors.ts';
 import { omitFields, STORY_GROUPS } from '../../sim/scenario/fields.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { consequenceOf, WEIGHTS } from './consequences.ts';
+import { CONSEQUENCE_WEIGHTS, mainConsequenceInOtherRun } from './consequences.ts';
 import type { IndistinguishableRun, NodeAtMoment } from './indistinguishable-run.ts';
 import {
   type AlternativeExplanation,
-  replaceFault,
-  substitutionOf,
-  swapLosses,
+  alternativeExplanationOfFault,
+  explainByLostRequestsOrReplies,
+  scriptWithFaultReplaced,
 } from './substitutions.ts';
-import { findDivergence, type ObserverTrace, traceRun } from './trace.ts';
+import { findFirstObservableDifference, type ObserverTrace, traceObserverInputs } from './trace.ts';
 
 /**
  * The most events that one search simulates. The budget is a count and not a time, so that the result is the same on
@@ -55,16 +55,18 @@ function* listCandidates(
       .map(({ entry }) => entry)
       .filter(({ intervention }) => intervention.kind === 'operation');
     const healthy = simulate(requests);
-    if (healthy && findDivergence(real, healthy) !== null) yield* swapLosses(real, past);
+    if (healthy && findFirstObservableDifference(real, healthy) !== null)
+      yield* explainByLostRequestsOrReplies(real, past);
     return;
   }
   for (const record of past.toReversed()) {
     const rest = past.filter((each) => each !== record && isSameFault(each, record));
     if (rest.some(({ index }) => index < record.index)) continue;
     const fault = { real, past, records: [record, ...rest] } as const;
-    const substitute = substitutionOf(fault);
-    const healthy = substitute && simulate(replaceFault(fault, []));
-    if (healthy && findDivergence(real, healthy) !== null) yield* substitute(healthy);
+    const substitute = alternativeExplanationOfFault(fault);
+    const healthy = substitute && simulate(scriptWithFaultReplaced(fault, []));
+    if (healthy && findFirstObservableDifference(real, healthy) !== null)
+      yield* substitute(healthy);
   }
 }
 
@@ -79,7 +81,7 @@ export const findIndistinguishableRun = (
   protocol: Protocol,
   viewpoint: NodeAtMoment,
 ): IndistinguishableRun | null => {
-  const real = traceRun(protocol, viewpoint);
+  const real = traceObserverInputs(protocol, viewpoint);
   if (real instanceof ScenarioError) return null;
   const { run } = real;
   const past = run.interventions.filter(({ index, skipped }) => index < run.eventCount && !skipped);
@@ -89,7 +91,7 @@ export const findIndistinguishableRun = (
     eventsLeft -= run.eventCount;
     if (eventsLeft < 0) return null;
     const script = entries.toSorted((one, other) => one.atMicros - other.atMicros);
-    const trace = traceRun(protocol, {
+    const trace = traceObserverInputs(protocol, {
       ...viewpoint,
       scenario: { ...setup, script },
       eventCount: null,
@@ -103,7 +105,7 @@ export const findIndistinguishableRun = (
   let bestWeight = -1;
   for (const { claim, holds, needsDecision, script } of listCandidates(real, past, simulate)) {
     const other = holds(real) ? null : simulate(script);
-    if (other === null || findDivergence(real, other) !== null) continue;
+    if (other === null || findFirstObservableDifference(real, other) !== null) continue;
     // If the observer has a further input at this very instant in the other run, stop just before it.
     const moment = {
       atMicros: run.nowMicros,
@@ -111,8 +113,8 @@ export const findIndistinguishableRun = (
     };
     other.run.seekToMoment(moment);
     if (!holds(other)) continue;
-    const { text, weight } = consequenceOf(real, other);
-    if (weight <= bestWeight || (needsDecision && weight < WEIGHTS.decision)) continue;
+    const { text, weight } = mainConsequenceInOtherRun(real, other);
+    if (weight <= bestWeight || (needsDecision && weight < CONSEQUENCE_WEIGHTS.decision)) continue;
     const changed = past.findIndex(({ entry }, index) => entry !== script[index]);
     const fork = changed < 0 ? past.length : changed;
     bestWeight = weight;
@@ -124,7 +126,7 @@ export const findIndistinguishableRun = (
       forkMicros: Math.min(...[past, script].map((each) => each[fork]?.atMicros ?? run.nowMicros)),
       fingerprint: other.run.fingerprint(),
     };
-    if (weight === WEIGHTS.success) break;
+    if (weight === CONSEQUENCE_WEIGHTS.success) break;
   }
   return best;
 };

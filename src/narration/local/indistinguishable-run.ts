@@ -2,7 +2,7 @@ import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
 
 /** A run with more events than this is not searched, because every candidate is simulated from the start. */
 const MAX_EVENTS = 50_000;
@@ -52,7 +52,7 @@ export const describeIndistinguishableRun = (
   // A cut-off leader need not keep leading: with CheckQuorum it steps down, in both runs. So its sentence names
   // both choices.
   const conclusion =
-    isServerId(observer) && descriptionOf(protocol, world.node(observer).state).leads
+    isServerId(observer) && nodeDescriptionOf(protocol, world.node(observer).state).leads
       ? 'it must either carry on in both or give up in both'
       : 'it must act the same in both';
   return `${claim ? `Here ${claim}. ` : ''}${observer} cannot tell this run from yours, so ${conclusion}.`;

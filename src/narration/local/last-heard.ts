@@ -3,7 +3,7 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { delayOf } from '../cluster/delay.ts';
+import { usualMessageDelayOf } from '../cluster/delay.ts';
 
 /**
  * A peer counts as silent after this many message delays, and at least `MIN_SILENT_MICROS`. That minimum keeps a
@@ -24,7 +24,7 @@ interface Stopwatch {
 }
 
 /** Records when each node last heard from each of its peers, by its own clock. A restart clears the node's record. */
-export class HeardLog {
+export class LastHeardLog {
   readonly #heard = new Map<NodeId, Map<NodeId, number>>();
   readonly #stopwatches = new Map<NodeId, Stopwatch>();
 
@@ -55,7 +55,7 @@ export class HeardLog {
 }
 
 /** How long some peers have been silent. */
-export interface LastHeard {
+export interface PeerSilence {
   /** The time since each peer was last heard from: `0.9 s ago`. */
   readonly ages: ReadonlyMap<NodeId, string>;
   /** The same times in one line: `0.9 s ago from n1; just now from n2 and n4`. */
@@ -65,11 +65,11 @@ export interface LastHeard {
 /** Describes when a running node last heard from some peers. Returns null until one of them has fallen silent. */
 export const describeLastHeard = (
   { nowMicros, scenario, world }: Run,
-  log: HeardLog,
+  log: LastHeardLog,
   id: NodeId,
   peers: readonly NodeId[],
-): LastHeard | null => {
-  const silentMicros = Math.max(MIN_SILENT_MICROS, SILENT_DELAYS * delayOf(scenario));
+): PeerSilence | null => {
+  const silentMicros = Math.max(MIN_SILENT_MICROS, SILENT_DELAYS * usualMessageDelayOf(scenario));
   const ageOf = (peer: NodeId): number | null => log.ageMicros(id, peer, nowMicros);
   if (world.node(id).status !== 'up' || peers.every((peer) => (ageOf(peer) ?? 0) < silentMicros))
     return null;

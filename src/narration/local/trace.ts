@@ -5,7 +5,7 @@ import { hashOf } from '../../sim/run/fingerprint.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
-import { notesOf } from '../lookahead/notes.ts';
+import { notesOfEvent } from '../lookahead/notes.ts';
 import type { NodeAtMoment } from './indistinguishable-run.ts';
 
 type Timed = Pick<EventRecord, 'index' | 'atMicros'>;
@@ -59,7 +59,7 @@ const contentOf = (record: EventRecord): unknown => {
  * Simulates a scenario up to the viewpoint's moment, and returns its trace. Returns the error instead if the script
  * cannot be run.
  */
-export const traceRun = (
+export const traceObserverInputs = (
   protocol: Protocol,
   viewpoint: NodeAtMoment,
 ): ObserverTrace | ScenarioError => {
@@ -76,7 +76,7 @@ export const traceRun = (
     for (const {
       effect: { outcome },
       node,
-    } of notesOf(record))
+    } of notesOfEvent(record))
       if (outcome === 'committed' || outcome === 'aborted') decisions.push({ node, outcome });
     if (record.kind === 'lost' && record.reason === 'loss') losses.push(record.message);
     if (record.kind !== 'deliver') return;
@@ -98,7 +98,10 @@ export const traceRun = (
  * Returns the time at which the observer could first tell another trace from the real one, or null if it cannot yet.
  * Further inputs at the very last instant do not count, since the other run can stop just before them.
  */
-export const findDivergence = (real: ObserverTrace, other: ObserverTrace): Micros | null => {
+export const findFirstObservableDifference = (
+  real: ObserverTrace,
+  other: ObserverTrace,
+): Micros | null => {
   const { nowMicros } = real.run;
   const index = real.inputs.findIndex(({ hash }, each) => hash !== other.inputs[each]?.hash);
   if (index >= 0)

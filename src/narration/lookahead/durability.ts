@@ -20,7 +20,7 @@ import { Monitoring } from '../../sim/run/monitoring.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { countActionsBefore } from './count-actions.ts';
-import { complete, type InterruptibleTask } from './task.ts';
+import { type InterruptibleTask, runToCompletion } from './task.ts';
 
 /**
  * Returns the writes that are lost at a world's position. Returns null if no write can be lost, so that the protocol's
@@ -28,10 +28,10 @@ import { complete, type InterruptibleTask } from './task.ts';
  * @param asksMonitors if true, a lookahead also runs the protocol's monitors to find a future rollback, which costs a
  * replay of the whole run
  */
-export type DurabilityJudge = (world: WorldView, asksMonitors?: boolean) => LostWrites | null;
+export type LostWritesFinder = (world: WorldView, asksMonitors?: boolean) => LostWrites | null;
 
 /** A cluster whose acknowledged writes can be checked. */
-export interface JudgedCluster extends ClusterView<never> {
+export interface DurabilityCheckedCluster extends ClusterView<never> {
   /** The requests' writes whose values contain a space or punctuation, if those have already been computed. */
   readonly phrases?: readonly Written[] | undefined;
   readonly lostWrites?: (asksMonitors?: boolean) => LostWrites | null;
@@ -76,7 +76,7 @@ const indexes = new WeakMap<Run, { readonly index: DurabilityIndex; readonly rev
  * Indexes a run's events up to `eventCount` for the Durability check, incrementally. Returns null if no write can be
  * lost.
  */
-export function* indexDurability(
+export function* indexEventsForDurability(
   run: Run,
   eventCount: number,
 ): InterruptibleTask<DurabilityIndex | null> {
@@ -97,7 +97,11 @@ export function* indexDurability(
 }
 
 const watchAt = (run: Run, eventCount: number): DurabilityWatch | null =>
-  complete(indexDurability(run, eventCount))?.watchAt(eventCount, run.records, eventCount) ?? null;
+  runToCompletion(indexEventsForDurability(run, eventCount))?.watchAt(
+    eventCount,
+    run.records,
+    eventCount,
+  ) ?? null;
 
 const judgeWorld = (
   {
@@ -117,8 +121,8 @@ const judgeWorld = (
 };
 
 /** Creates a function that finds the lost writes at any position of a run up to the present. */
-export const createRunJudge =
-  (run: Run): DurabilityJudge =>
+export const createLostWritesFinderForRun =
+  (run: Run): LostWritesFinder =>
   (world) =>
     judgeWorld(run, world, watchAt(run, world.eventCount));
 
@@ -132,7 +136,7 @@ export const createLostWritesFinderForLookahead = (
   records: readonly EventRecord[],
   operations: readonly OperationRecord[],
   broken: Run['broken'] = run.broken.filter(({ atEvent }) => atEvent < fromEvent),
-): DurabilityJudge => {
+): LostWritesFinder => {
   const start = watchAt(run, fromEvent)?.clone();
   if (start === undefined) return () => null;
   const { protocol, scenario } = run;

@@ -11,7 +11,7 @@ import type { NarrationStop } from '../model/stop.ts';
 import type { Lookahead } from './lookahead.ts';
 
 /** Returns a claim (a caption's statement) that an error ends the run. */
-export const haltClaimOf = (text: string): CaptionClaim => ({
+export const userCodeErrorClaimOf = (text: string): CaptionClaim => ({
   source: 'plain',
   kind: 'halted',
   harm: 'blocked',
@@ -19,20 +19,28 @@ export const haltClaimOf = (text: string): CaptionClaim => ({
 });
 
 /** If a stop is the last before an error ends the run, returns the error's text. */
-export const haltAfter = (stop: NarrationStop | null | undefined): string | undefined =>
+export const describeErrorAfterEnding = (
+  stop: NarrationStop | null | undefined,
+): string | undefined =>
   stop?.ending?.claims.find(({ kind, source }) => source === 'plain' && kind === 'halted')?.text;
 
 /** Returns the text of the error that cuts short the lookahead of a user's protocol, if there is one. */
-export const userHaltOf = ({ protocol }: Run, { halt }: Lookahead): string | undefined =>
-  isUserProtocol(protocol) ? halt : undefined;
+export const describeUserCodeError = (
+  { protocol }: Run,
+  { halt }: Lookahead,
+): string | undefined => (isUserProtocol(protocol) ? halt : undefined);
 
 /**
  * Throws the error that halted the lookahead of a user's protocol, or an error in one of its monitors. The lookahead's
  * result would otherwise be mistaken for final.
  */
-export const throwIfHalted = (run: Run, lookahead: Lookahead, { failure }: Monitoring): void => {
+export const throwIfUserCodeFailed = (
+  run: Run,
+  lookahead: Lookahead,
+  { failure }: Monitoring,
+): void => {
   if (failure) throw failure;
-  if (userHaltOf(run, lookahead) === undefined) return;
+  if (describeUserCodeError(run, lookahead) === undefined) return;
   const { fromEvent, untilMicros } = lookahead;
   // A lookahead keeps only the error's text, so run another copy into the error to throw the original, with its line
   // number.

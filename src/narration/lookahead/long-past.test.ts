@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
 import { Run } from '../../sim/run/run.ts';
 import { lookaheadOf } from './lookahead.ts';
-import { complete } from './task.ts';
+import { runToCompletion } from './task.ts';
 
 const { scenario } = raft.scenarios[0]!;
 
@@ -23,12 +23,12 @@ it('spreads a longer past over more steps', () => {
 
 it('forgets the part of the past that an action has replaced', () => {
   const run = startAt(3_000_000);
-  complete(lookahead(run));
+  runToCompletion(lookahead(run));
   run.seekTo(1_500_000);
   run.intervene({ kind: 'kill', node: 'n3' });
   run.advanceTo(3_000_000);
   const [kept, fresh] = [run, startAt(3_000_000, run.scenario)].map((each) =>
-    complete(lookahead(each)).log.outcomes.map(({ text }) => text),
+    runToCompletion(lookahead(each)).log.outcomes.map(({ text }) => text),
   );
   expect(kept).toEqual(fresh);
 });

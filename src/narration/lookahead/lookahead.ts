@@ -10,24 +10,28 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import { eventsPerSlice, type Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { World } from '../../sim/world/world.ts';
-import { logBefore, logFrom } from '../outcomes/log-from.ts';
+import { createEmptyOutcomeLogAt, outcomeLogFromRecords } from '../outcomes/log-from.ts';
 import type { OutcomeLog } from '../outcomes/outcome-log.ts';
 import { timeoutScaleOf } from '../setup/timeouts.ts';
 import {
   createLostWritesFinderForLookahead,
-  type DurabilityJudge,
-  indexDurability,
-  type JudgedCluster,
+  type DurabilityCheckedCluster,
+  indexEventsForDurability,
+  type LostWritesFinder,
 } from './durability.ts';
 import {
   notesBetween,
-  notesOf,
+  notesOfEvent,
   notesWithIds,
   type RecordedNote,
   withoutErasedNotes,
 } from './notes.ts';
-import { MAX_PAST_EVENTS, requestedIn, retainedBefore } from './retained-events.ts';
-import { savedWorldOf } from './saved-world.ts';
+import {
+  MAX_PAST_EVENTS,
+  nonWorkloadOperationsIn,
+  requestEventsRetainedBefore,
+} from './retained-events.ts';
+import { worldWithoutUnsavedSteps } from './saved-world.ts';
 import type { InterruptibleTask } from './task.ts';
 
 /** The most events that are simulated after an action. More would block the page. */
@@ -68,7 +72,7 @@ export interface Lookahead {
   readonly history: readonly OperationRecord[];
   /** The IDs of the requests that some server has received and not merely redirected. */
   readonly accepted: ReadonlySet<OperationId>;
-  readonly judgeDurability?: DurabilityJudge;
+  readonly judgeDurability?: LostWritesFinder;
 }
 
 /**
@@ -95,7 +99,7 @@ function* simulate(
 }
 
 /** Returns the horizon: the length of virtual time after an action in which to look for its consequences. */
-export const horizonOf = (
+export const lookaheadHorizonOf = (
   { horizonMicros = seconds(12) }: Phases<never>,
   { protocol, scenario }: Run,
 ): Micros => horizonMicros * timeoutScaleOf(protocol, scenario);
@@ -161,7 +165,7 @@ export function* simulateToHorizon(
   );
   world.recordTo(null);
   world.moveTo(untilMicros);
-  const older = yield* retainedBefore(run, fromEvent - past.length, fromEvent);
+  const older = yield* requestEventsRetainedBefore(run, fromEvent - past.length, fromEvent);
   const all = [...older.map(({ record }) => record), ...past, ...records];
   const operations = new OperationsLog(run.protocol);
   for (const record of all) operations.observe(record);
@@ -183,10 +187,10 @@ export function* simulateToHorizon(
     firstActionEvent: first?.index ?? 0,
     records,
     eventsBefore: (eventCount) => all.filter(({ index }) => index < eventCount),
-    notes: all.flatMap(notesOf),
+    notes: all.flatMap(notesOfEvent),
     requests: history.filter(({ id }) => observed.has(id)),
     history,
-    log: logFrom(run, [], world),
+    log: outcomeLogFromRecords(run, [], world),
     accepted: new Set(all.filter(acceptsRequest).flatMap(({ operation }) => operation ?? [])),
   };
 }
@@ -205,19 +209,19 @@ export function* lookaheadOf(
       intervention.kind === 'operation' &&
       !isRead(intervention.operation.kind),
   );
-  const log = logBefore(run, past, world, writes.at(-COMPARED_WRITES)?.index);
+  const log = createEmptyOutcomeLogAt(run, past, world, writes.at(-COMPARED_WRITES)?.index);
   yield* takeAll(log, past);
   const checkpoint = world.checkpoint();
   const horizonResult = yield* simulateToHorizon(run, world, horizonMicros);
   world.restore(checkpoint);
   yield* takeAll(log, horizonResult.records);
   log.passTime(horizonResult.untilMicros);
-  const requested = requestedIn(run);
+  const requested = nonWorkloadOperationsIn(run);
   const requests = horizonResult.requests.filter(
     ({ id, invokedByEvent }) =>
       log.requested.has(id) || (invokedByEvent < fromEvent && requested.has(id)),
   );
-  yield* indexDurability(run, fromEvent);
+  yield* indexEventsForDurability(run, fromEvent);
   const judgeDurability = createLostWritesFinderForLookahead(
     run,
     fromEvent,
@@ -228,13 +232,14 @@ export function* lookaheadOf(
 }
 
 /** Options that control how the requests in a view of the cluster are judged. */
-export type ViewOptions = Pick<Lookahead, 'judgeDurability'> & Pick<JudgedCluster, 'phrases'>;
+export type ClusterViewOptions = Pick<Lookahead, 'judgeDurability'> &
+  Pick<DurabilityCheckedCluster, 'phrases'>;
 
 /**
  * Returns the view of a lookahead's cluster that the protocol's caption functions receive. The view is valid until the
  * lookahead's world moves.
  */
-export const viewOf = (
+export const clusterViewOfLookahead = (
   lookahead: Pick<
     Lookahead,
     | 'eventsBefore'
@@ -245,14 +250,14 @@ export const viewOf = (
     | 'notes'
     | 'requests'
   > &
-    ViewOptions & { readonly world: WorldView },
+    ClusterViewOptions & { readonly world: WorldView },
   recurring: readonly string[],
-): JudgedCluster => {
+): DurabilityCheckedCluster => {
   const { firstActionEvent, fromMicros, notes, requests } = lookahead;
   const { eventCount, nodeIds } = lookahead.world;
   const nodes = nodeIds.filter(isServerId).map((id) => lookahead.world.node(id));
   const hasUnsaved = nodes.some(({ unsaved }) => unsaved);
-  const world = hasUnsaved ? savedWorldOf(lookahead.world) : lookahead.world;
+  const world = hasUnsaved ? worldWithoutUnsavedSteps(lookahead.world) : lookahead.world;
   const servers = nodes.flatMap((last) => {
     const node = hasUnsaved ? world.node(last.id) : last;
     return node.status === 'removed' ? [] : { ...node, state: node.state.context as never };

@@ -16,7 +16,7 @@ export interface RecordedNote extends EmittedNote<never, never> {
 }
 
 /** Returns the notes that a server emitted in one event. */
-export const notesOf = (record: EventRecord): readonly RecordedNote[] => {
+export const notesOfEvent = (record: EventRecord): readonly RecordedNote[] => {
   const { after, atMicros, effects, node, operation } = record;
   const notes: RecordedNote[] = [];
   if (node === null || after === null || !isServerId(node)) return notes;

@@ -4,10 +4,10 @@
  */
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { logBefore } from '../outcomes/log-from.ts';
+import { createEmptyOutcomeLogAt } from '../outcomes/log-from.ts';
 import type { OutcomeLog } from '../outcomes/outcome-log.ts';
-import { findUsableLog, MOST_EVENTS_READ } from '../outcomes/run-outcomes.ts';
-import { retainedBefore } from './retained-events.ts';
+import { findUsableOutcomeLog, MAX_EVENTS_READ_BACK } from '../outcomes/run-outcomes.ts';
+import { requestEventsRetainedBefore } from './retained-events.ts';
 import type { InterruptibleTask } from './task.ts';
 
 /** An older log, and the records that it has yet to read, in reverse order. */
@@ -19,10 +19,10 @@ interface Reading {
 const cache = new WeakMap<OutcomeLog, Reading>();
 
 function* beginReading(run: Run, log: OutcomeLog): InterruptibleTask<Reading> {
-  const retained = yield* retainedBefore(run, log.fromEvent, run.eventCount);
+  const retained = yield* requestEventsRetainedBefore(run, log.fromEvent, run.eventCount);
   const records = retained.map(({ record }) => record);
   // The history lists only actions and elections, so the replicas need not be compared.
-  const older = logBefore(run, records, run.world, null);
+  const older = createEmptyOutcomeLogAt(run, records, run.world, null);
   return { older, unread: records.toReversed() };
 }
 
@@ -30,7 +30,10 @@ function* beginReading(run: Run, log: OutcomeLog): InterruptibleTask<Reading> {
  * Returns an outcome log of the retained events before `log`, or null if `log` starts at the run's beginning. If an
  * earlier call was abandoned, this one resumes its work.
  */
-export function* readOlderLog(run: Run, log: OutcomeLog): InterruptibleTask<OutcomeLog | null> {
+export function* readOlderOutcomeLog(
+  run: Run,
+  log: OutcomeLog,
+): InterruptibleTask<OutcomeLog | null> {
   if (log.fromEvent === 0) return null;
   const reading = cache.get(log) ?? (yield* beginReading(run, log));
   cache.set(log, reading);
@@ -42,9 +45,9 @@ export function* readOlderLog(run: Run, log: OutcomeLog): InterruptibleTask<Outc
 }
 
 /** Whether the moment shown needs an older log that has not been read. */
-export const lacksOlderLog = (run: Run): boolean => {
-  const log = findUsableLog(run)?.log;
+export const needsOlderOutcomeLog = (run: Run): boolean => {
+  const log = findUsableOutcomeLog(run)?.log;
   return log
     ? log.fromEvent > 0 && cache.get(log)?.unread.length !== 0
-    : run.eventCount > MOST_EVENTS_READ;
+    : run.eventCount > MAX_EVENTS_READ_BACK;
 };

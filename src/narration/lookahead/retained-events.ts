@@ -8,10 +8,10 @@ import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord, InterventionRecord, NodeState } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { holdingsOf } from '../cluster/copies.ts';
+import { storedCopiesOf } from '../cluster/copies.ts';
 import { hasWorkload } from '../outcomes/run-outcomes.ts';
-import { notesBetween, notesOf, type RecordedNote } from './notes.ts';
-import { complete, type InterruptibleTask } from './task.ts';
+import { notesBetween, notesOfEvent, type RecordedNote } from './notes.ts';
+import { type InterruptibleTask, runToCompletion } from './task.ts';
 
 /** The most events that are read before or after an action. More would block the page. */
 export const MAX_PAST_EVENTS = 10_000;
@@ -26,7 +26,7 @@ const MAX_EARLIER_REQUESTS = 50;
 const EVENTS_PER_STEP = 64;
 
 /** Returns the operations that the user or the script has requested, as opposed to those of a workload. */
-export const requestedIn = (run: Run): ReadonlySet<OperationId> => {
+export const nonWorkloadOperationsIn = (run: Run): ReadonlySet<OperationId> => {
   if (!hasWorkload(run)) return new Set(run.operations.map(({ id }) => id));
   const queues = new Map<NodeId, InterventionRecord[]>();
   for (const record of run.interventions) {
@@ -51,7 +51,7 @@ export const requestedIn = (run: Run): ReadonlySet<OperationId> => {
 };
 
 /** An event that concerns a request. */
-export interface RetainedEvent {
+export interface RetainedRequestEvent {
   readonly record: EventRecord;
   readonly notes: readonly RecordedNote[];
   /** True if a request's result can change in this event. Other events are kept only for their notes. */
@@ -59,7 +59,7 @@ export interface RetainedEvent {
 }
 
 interface Reader {
-  readonly events: RetainedEvent[];
+  readonly events: RetainedRequestEvent[];
   /**
    * In a protocol with a leader, the notes of the events that have a note with text. They include every step of an
    * election.
@@ -80,7 +80,7 @@ const changesData = (protocol: Protocol, { after, before, node }: EventRecord): 
   if (!after || !before || after.context === before.context || !isServerId(node ?? ''))
     return false;
   const dataIn = (state: NodeState) =>
-    holdingsOf(protocol, state).copies.filter(({ isVariable }) => !isVariable);
+    storedCopiesOf(protocol, state).copies.filter(({ isVariable }) => !isVariable);
   return !isSameValue(dataIn(before), dataIn(after));
 };
 
@@ -108,7 +108,7 @@ const explainsRequest = ({ effects, operation }: EventRecord): boolean =>
 const listOpenings = (run: Run, fromEvent: number, untilEvent: number): readonly number[] => {
   const isInRange = (index: number): boolean => index >= fromEvent && index < untilEvent;
   const started = run.operations.filter(({ invokedByEvent }) => isInRange(invokedByEvent));
-  const requested = started.length > 0 ? requestedIn(run) : null;
+  const requested = started.length > 0 ? nonWorkloadOperationsIn(run) : null;
   return [
     ...run.interventions.map(({ index }) => index).filter(isInRange),
     ...started.flatMap(({ id, invokedByEvent }) => (requested?.has(id) ? invokedByEvent : [])),
@@ -145,17 +145,18 @@ const isReading = ({ eventCount, events, maxLength, untilEvent }: Reader): boole
 const hasSentence = (effect: EventRecord['effects'][number]): boolean =>
   effect.kind === 'note' && effect.text !== '';
 
-/** Returns the events that `retainEvents` has retained so far, without reading any further. */
-export const retainedSoFar = (run: Run): readonly RetainedEvent[] => readerOf(run).events;
+/** Returns the events that `retainRequestEvents` has retained so far, without reading any further. */
+export const requestEventsRetainedSoFar = (run: Run): readonly RetainedRequestEvent[] =>
+  readerOf(run).events;
 
 /**
  * Returns the events that concern requests, in order and at least up to `eventCount`. The same list keeps growing, and
  * is replaced only if the run's past changes. Its contents do not depend on how the run was played.
  */
-export function* retainEvents(
+export function* retainRequestEvents(
   run: Run,
   eventCount: number,
-): InterruptibleTask<readonly RetainedEvent[]> {
+): InterruptibleTask<readonly RetainedRequestEvent[]> {
   const reader = readerOf(run);
   const { events } = reader;
   const openings = listOpenings(run, reader.eventCount, eventCount);
@@ -173,10 +174,10 @@ export function* retainEvents(
       const matters = mayChangeResult(run, record);
       const isDecisive = matters && (isOpen || index === opening);
       if (matters || explainsRequest(record))
-        events.push({ record, notes: notesOf(record), isDecisive });
+        events.push({ record, notes: notesOfEvent(record), isDecisive });
       reader.eventCount = index + 1;
       if ((isOpen || index === opening) && run.protocol.needsLeader) {
-        if (record.effects.some(hasSentence)) reader.notes.push(...notesOf(record));
+        if (record.effects.some(hasSentence)) reader.notes.push(...notesOfEvent(record));
         if (!isReading(reader)) reader.gaps.push(index + 1);
       }
       if (index % EVENTS_PER_STEP === 0) yield;
@@ -192,19 +193,19 @@ export function* retainEvents(
 export const retainedNotes = (
   run: Run,
 ): { readonly notes: readonly RecordedNote[]; readonly gaps: readonly number[] } => {
-  complete(retainEvents(run, run.eventCount));
+  runToCompletion(retainRequestEvents(run, run.eventCount));
   const { gaps, notes } = readerOf(run);
   return { gaps, notes: notesBetween(notes, 0, run.eventCount) };
 };
 
 /** Returns the retained events before `untilEvent`, as they are known at the later position `eventCount`. */
-export function* retainedBefore(
+export function* requestEventsRetainedBefore(
   run: Run,
   untilEvent: number,
   eventCount: number,
-): InterruptibleTask<readonly RetainedEvent[]> {
+): InterruptibleTask<readonly RetainedRequestEvent[]> {
   if (untilEvent <= 0) return [];
-  const events = yield* retainEvents(run, eventCount);
+  const events = yield* retainRequestEvents(run, eventCount);
   const end = events.findLastIndex(({ record }) => record.index < untilEvent) + 1;
   return events.slice(0, end);
 }

@@ -5,7 +5,7 @@ import type { NodeView, WorldView } from '../../sim/protocol/world-view.ts';
  * Returns a view of the world in which some of the servers' steps are undone. By default these are the steps that a
  * crash kept from reaching the disk.
  */
-export const savedWorldOf = (
+export const worldWithoutUnsavedSteps = (
   world: WorldView,
   revert: (node: NodeView) => NodeView = withoutUnsavedSteps,
 ): WorldView =>

@@ -5,7 +5,7 @@ import { eventsPerSlice, type Run } from '../../sim/run/run.ts';
 export type InterruptibleTask<Result> = Generator<void, Result>;
 
 /** Runs a task to its end synchronously, and returns its result. */
-export const complete = <Result>(steps: InterruptibleTask<Result>): Result => {
+export const runToCompletion = <Result>(steps: InterruptibleTask<Result>): Result => {
   for (;;) {
     const step = steps.next();
     if (step.done) return step.value;
@@ -15,6 +15,6 @@ export const complete = <Result>(steps: InterruptibleTask<Result>): Result => {
 const EVENTS_PER_STEP = 50;
 
 /** Advances a run to a time, incrementally. */
-export function* advanceInSteps(run: Run, toMicros: Micros): InterruptibleTask<void> {
+export function* advanceIncrementally(run: Run, toMicros: Micros): InterruptibleTask<void> {
   while (!run.advanceSome(toMicros, eventsPerSlice(run.protocol, EVENTS_PER_STEP))) yield;
 }

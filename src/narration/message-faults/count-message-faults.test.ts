@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { countSinceFault } from './count-message-faults.ts';
+import { describeNetworkEffectSinceFault } from './count-message-faults.ts';
 
 const sent = [
   ['PREPARE', 10_000],
@@ -28,5 +28,7 @@ it.each([
   [10_000, 'Meanwhile, the lossy network lost 1 of 3 messages (“PREPARE”).'],
   [30_000, 'Meanwhile, the lossy network lost 2 of 3 messages.'],
 ])('counts only the messages that have been lost by %i µs', (endMicros, sentence) => {
-  expect(countSinceFault(lookahead, lossy, { endMicros, isUnharmed: true })).toBe(sentence);
+  expect(describeNetworkEffectSinceFault(lookahead, lossy, { endMicros, isUnharmed: true })).toBe(
+    sentence,
+  );
 });

@@ -14,17 +14,17 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
 import type { BadNetwork } from '../../sim/scenario/link-condition.ts';
-import { causesOf } from '../lookahead/causes.ts';
+import { causalChainOf } from '../lookahead/causes.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import { hasTakenEffect, type RequestResult } from '../model/result.ts';
-import { nameBadLinks } from '../text/bad-network.ts';
-import { isQuery } from '../text/operations.ts';
-import type { HealthyRun } from './healthy-run.ts';
-import { isLost, isMessageFault } from './message-faults.ts';
-import { spreadMicrosOf } from './spread-time.ts';
+import { nameLossyOrSlowLinks } from '../text/bad-network.ts';
+import { isLocalQuery } from '../text/operations.ts';
+import type { HealthyNetworkBaseline } from './healthy-run.ts';
+import { isLostAtRandom, isMessageFault } from './message-faults.ts';
+import { propagationMicrosOf } from './spread-time.ts';
 
 const isLostBy = (message: MessageInFlight, atMicros: Micros): boolean =>
-  isLost(message) && (message.diesAtMicros ?? 0) <= atMicros;
+  isLostAtRandom(message) && (message.diesAtMicros ?? 0) <= atMicros;
 
 /** Lists the messages that were sent on lossy or slow links between the action and `untilMicros`. */
 const listExposed = (
@@ -52,7 +52,7 @@ const describeToll = (
   const sent = listExposed(lookahead, bad, untilMicros);
   const lost = sent.filter((each) => isLostBy(each, untilMicros));
   const late = sent.filter(
-    (each) => !isLost(each) && isMessageFault(lookahead.world.scenario, each),
+    (each) => !isLostAtRandom(each) && isMessageFault(lookahead.world.scenario, each),
   );
   const slowestMicros = late.reduce(
     (most, each) => Math.max(most, each.arrivesAtMicros - each.sentAtMicros),
@@ -68,9 +68,9 @@ const describeToll = (
     sent.length === 1
       ? 'the only message'
       : `${lost.length} of ${formatCount(sent.length, 'message')}`;
-  const loss = `${nameBadLinks(bad)} lost ${share}${other ? '' : ` (“${label}”)`}`;
+  const loss = `${nameLossyOrSlowLinks(bad)} lost ${share}${other ? '' : ` (“${label}”)`}`;
   if (lost.length > 0) return delay ? `${loss}, while others ${delay}` : loss;
-  return delay ? `messages ${delay} on ${nameBadLinks(bad)}` : undefined;
+  return delay ? `messages ${delay} on ${nameLossyOrSlowLinks(bad)}` : undefined;
 };
 
 /** Says what the network did before the action, to explain harm that was already there. */
@@ -97,7 +97,7 @@ interface CountedEnding {
 }
 
 /** Says what the network has done between the action that made it lossy or slow and that action's ending. */
-export const countSinceFault = (
+export const describeNetworkEffectSinceFault = (
   lookahead: Lookahead,
   bad: BadNetwork,
   { endMicros, isUnharmed }: CountedEnding,
@@ -105,7 +105,7 @@ export const countSinceFault = (
   const toll = describeToll(lookahead, bad, endMicros);
   if (toll) return `Meanwhile, ${toll}.`;
   if (!isUnharmed) return recallToll(lookahead, bad);
-  const links = nameBadLinks(bad);
+  const links = nameLossyOrSlowLinks(bad);
   if (listExposed(lookahead, bad, lookahead.untilMicros).length === 0)
     return `So far, no new message has used ${links}.`;
   return listExposed(lookahead, bad, endMicros).length === 0
@@ -116,7 +116,7 @@ export const countSinceFault = (
 interface RequestEnding extends CountedEnding {
   readonly result: RequestResult | undefined;
   /** How the request would have gone on a healthy network. Undefined unless it would have succeeded there. */
-  readonly healthy: HealthyRun | undefined;
+  readonly healthy: HealthyNetworkBaseline | undefined;
 }
 
 /**
@@ -130,10 +130,10 @@ const describeAftermath = (
   request: OperationRecord,
   { endMicros, result }: RequestEnding,
 ): string => {
-  if (isQuery(request.operation))
+  if (isLocalQuery(request.operation))
     return toSentence(`${toll}, but the reply waited for no other server`);
   const past = records.filter(({ atMicros }) => atMicros <= endMicros);
-  const spreadMicros = result && spreadMicrosOf(log.protocol, request, result, past);
+  const spreadMicros = result && propagationMicrosOf(log.protocol, request, result, past);
   if (spreadMicros)
     return toSentence(
       `${toll}, ${bad.loss ? 'but others carried the update to the last server within' : 'and the update reached the last server after'} ${formatDuration(spreadMicros)}`,
@@ -149,7 +149,7 @@ const describeAftermath = (
 };
 
 /** Says what the network did during a request and, if the client was served, what that cost it. */
-export const countDuringRequest = (
+export const describeNetworkEffectOnRequest = (
   lookahead: Lookahead,
   bad: BadNetwork,
   request: OperationRecord,
@@ -158,7 +158,7 @@ export const countDuringRequest = (
   const { completedAtMicros, completedByEvent, invokedAtMicros, outcome } = request;
   const { endMicros, healthy, isUnharmed, result } = ending;
   const missing = result?.missing ?? [];
-  const links = nameBadLinks(bad);
+  const links = nameLossyOrSlowLinks(bad);
   const replyMicros = completedAtMicros ?? endMicros;
   const time = formatDuration(replyMicros - invokedAtMicros);
   const usual = healthy && formatDuration(healthy.replyMicros);
@@ -166,7 +166,7 @@ export const countDuringRequest = (
   const isSlower =
     healthy && replyMicros - invokedAtMicros > healthy.replyMicros + lookahead.log.delayMicros;
   const took = `took ${time}${isSlower && usual !== time ? ` instead of ${usual}` : ''}`;
-  const path = causesOf(completedByEvent ?? -1, lookahead);
+  const path = causalChainOf(completedByEvent ?? -1, lookahead);
   const hops = path.flatMap((each) => (each.kind === 'deliver' ? each.message : []));
   const exposed = listExposed(lookahead, bad, endMicros);
   const late = hops.filter(
@@ -198,7 +198,7 @@ export const countDuringRequest = (
     !hasTakenEffect(result) &&
     result.holders === null &&
     healthy?.result?.effect === 'done' &&
-    !isQuery(request.operation)
+    !isLocalQuery(request.operation)
   )
     return toSentence(
       `${toll}, which changed the result: a healthy network gives “${healthy.result.label}”`,

@@ -3,7 +3,7 @@ import { inNodeOrder } from '../../kit/replica/quorum.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
 import { nameMessage } from '../text/message-name.ts';
-import { isLost } from './message-faults.ts';
+import { isLostAtRandom } from './message-faults.ts';
 
 /** Names some messages by their senders, receivers and labels: `n4’s message “YES” to n1`. */
 export const nameMessages = (protocol: Protocol, messages: readonly MessageInFlight[]): string => {
@@ -29,8 +29,8 @@ export const describePastMessageFaults = (
 ): string => {
   const name = nameMessages(protocol, messages);
   const verb = messages.length === 1 ? 'was' : 'were';
-  if (messages.every(isLost)) return `${name} ${verb} lost`;
-  return `${name} ${verb} ${messages.some(isLost) ? 'lost or delayed' : 'delayed'}`;
+  if (messages.every(isLostAtRandom)) return `${name} ${verb} lost`;
+  return `${name} ${verb} ${messages.some(isLostAtRandom) ? 'lost or delayed' : 'delayed'}`;
 };
 
 /**
@@ -41,7 +41,7 @@ export const describeMessageFaults = (
   protocol: Protocol,
   messages: readonly MessageInFlight[],
 ): string => {
-  if (messages.some(isLost)) return describePastMessageFaults(protocol, messages);
+  if (messages.some(isLostAtRandom)) return describePastMessageFaults(protocol, messages);
   const time = formatDuration(
     Math.max(...messages.map((each) => each.arrivesAtMicros - each.sentAtMicros)),
   );

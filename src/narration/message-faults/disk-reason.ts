@@ -16,17 +16,17 @@ import { hasSlowDisk } from '../../sim/protocol/slow-disks.ts';
 import { underRules } from '../../sim/protocol/under-rules.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { clientSettingsOf } from '../../sim/world/nodes.ts';
-import { delayLimitOf } from '../dial/limit.ts';
-import { causesOf } from '../lookahead/causes.ts';
+import { firstExceededTimeoutOf } from '../dial/limit.ts';
+import { causalChainOf } from '../lookahead/causes.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { CaptionClaim } from '../model/claim.ts';
-import { isGrave, selectResult } from '../model/harm.ts';
-import type { NetworkReason } from '../model/stop.ts';
-import { createClassifier } from '../phases/occurrences.ts';
-import { manualValuesOf } from '../setup/timeouts.ts';
+import { reportsDamageOrBlock, selectMainRequestClaim } from '../model/harm.ts';
+import type { BadNetworkExplanation } from '../model/stop.ts';
+import { createNoteClassifier } from '../phases/occurrences.ts';
+import { manualTimeoutValuesOf } from '../setup/timeouts.ts';
 import { warnOfSlowDisks } from './disk-warning.ts';
-import { hasOtherFault } from './message-faults.ts';
-import { type BlockingDiskWrite, listSlowWrites } from './slow-writes.ts';
+import { hasCrashPauseCutOrHold } from './message-faults.ts';
+import { type BlockingDiskWrite, listBlockingDiskWrites } from './slow-writes.ts';
 
 /** The ending (the last stop after an action) for which a reason is sought. */
 interface DiskReasonInput {
@@ -97,10 +97,10 @@ const listServerExpiries = (
   all: readonly BlockingDiskWrite[],
   eventAt: EventAt,
 ): readonly Expiry[] => {
-  const classify = createClassifier(phases);
+  const classify = createNoteClassifier(phases);
   const { protocol } = lookahead.log;
-  const timeouts = manualValuesOf(protocol);
-  const limit = delayLimitOf(protocol, lookahead.world.scenario);
+  const timeouts = manualTimeoutValuesOf(protocol);
+  const limit = firstExceededTimeoutOf(protocol, lookahead.world.scenario);
   return lookahead.notes.flatMap((note) => {
     const { effect, node, record } = note;
     if (record.kind !== 'timer' || record.index < lookahead.fromEvent || record.index >= eventCount)
@@ -178,7 +178,7 @@ const describeDelay = (
   { completedAtMicros, completedByEvent, invokedAtMicros }: OperationRecord,
   all: readonly BlockingDiskWrite[],
 ): string | undefined => {
-  const chain = causesOf(completedByEvent ?? -1, lookahead);
+  const chain = causalChainOf(completedByEvent ?? -1, lookahead);
   const writes = all.filter(({ done }) => done && chain.includes(done));
   if (completedAtMicros === null || writes.length === 0) return undefined;
   const time = formatDuration(completedAtMicros - invokedAtMicros);
@@ -219,11 +219,11 @@ const describeDisks = (lookahead: Lookahead, input: DiskReasonInput): string | u
   );
   const eventAt: EventAt = (index) =>
     lookahead.records[index - lookahead.fromEvent] ?? events().get(index);
-  const writes = listSlowWrites(lookahead, eventAt);
+  const writes = listBlockingDiskWrites(lookahead, eventAt);
   if (writes.length === 0) return undefined;
-  const { claims, fate } = selectResult(input.claims);
+  const { claims, fate } = selectMainRequestClaim(input.claims);
   const request = fate?.request;
-  const hasFailed = (request?.outcome ?? 'ok') !== 'ok' || claims.some(isGrave);
+  const hasFailed = (request?.outcome ?? 'ok') !== 'ok' || claims.some(reportsDamageOrBlock);
   const relevant = writes.filter(
     ({ node }) => !hasFailed || canServe(lookahead, input.cluster, node),
   );
@@ -238,7 +238,7 @@ const describeDisks = (lookahead: Lookahead, input: DiskReasonInput): string | u
     ...ofServers.filter(({ givesUp }) => givesUp),
     ...ofClient,
     ...ofServers,
-  ].filter((each) => !hasOtherFault(lookahead) || isOutlasted(each));
+  ].filter((each) => !hasCrashPauseCutOrHold(lookahead) || isOutlasted(each));
   const first = expiries.find(isOutlasted) ?? expiries[0];
   if (first === undefined) return request && describeDelay(lookahead, request, writes);
   const reason = describeExpiry(lookahead, first, expiries);
@@ -253,11 +253,11 @@ const describeDisks = (lookahead: Lookahead, input: DiskReasonInput): string | u
  * Adds a sentence about slow disks, if they mattered, to the reason that the network gives for an ending. A network
  * reason that only counts lost or late messages is replaced.
  */
-export const withDiskReason = (
-  network: NetworkReason | undefined,
+export const withSlowDiskReason = (
+  network: BadNetworkExplanation | undefined,
   lookahead: Lookahead,
   input: DiskReasonInput,
-): NetworkReason | undefined => {
+): BadNetworkExplanation | undefined => {
   const disks = describeDisks(lookahead, input) ?? warnOfSlowDisks(lookahead, input.claims);
   if (disks === undefined) return network;
   return network && network.kind !== 'count'

@@ -12,19 +12,22 @@ import type { Run } from '../../sim/run/run.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { InterruptibleTask } from '../lookahead/task.ts';
 import type { CaptionClaim } from '../model/claim.ts';
-import { harmOf, isGrave, selectResult } from '../model/harm.ts';
-import type { MessageFault, NetworkReason } from '../model/stop.ts';
-import { countDuringRequest, countSinceFault } from './count-message-faults.ts';
-import { findHealthyRun, type ResultJudge } from './healthy-run.ts';
-import { hasOtherFault, isLost, isMessageFault } from './message-faults.ts';
+import { harmOfClaim, reportsDamageOrBlock, selectMainRequestClaim } from '../model/harm.ts';
+import type { BadNetworkExplanation, MessageFault } from '../model/stop.ts';
+import {
+  describeNetworkEffectOnRequest,
+  describeNetworkEffectSinceFault,
+} from './count-message-faults.ts';
+import { findHealthyNetworkBaseline, type SingleRequestJudge } from './healthy-run.ts';
+import { hasCrashPauseCutOrHold, isLostAtRandom, isMessageFault } from './message-faults.ts';
 import { findOutlastedTimeout } from './outlasted-timeout.ts';
-import { findRequestCause } from './request-cause.ts';
+import { findMessagesThatDelayedRequest } from './request-cause.ts';
 import type { MessageFaultSearch } from './timeout-cause.ts';
 
 /** The ending for which to find a reason, and the means to search for one. */
 interface ReasonInput {
   readonly run: Run;
-  readonly judge: ResultJudge;
+  readonly judge: SingleRequestJudge;
   readonly search: MessageFaultSearch;
   readonly claims: readonly CaptionClaim[];
   readonly atMicros: Micros;
@@ -52,24 +55,26 @@ const findSuspicion = (
   )?.record;
 
 const isLate = (messageFault: MessageFault | undefined): boolean =>
-  messageFault !== undefined && !messageFault.messages.every(isLost);
+  messageFault !== undefined && !messageFault.messages.every(isLostAtRandom);
 
 /** Returns an ending's reason, or undefined if a crash or a cut explains it as well as the network does. */
-export function* findReason(
+export function* findNetworkReason(
   lookahead: Lookahead,
   { atMicros, claims: news, eventCount, first, judge, run, search }: ReasonInput,
-): InterruptibleTask<NetworkReason | undefined> {
+): InterruptibleTask<BadNetworkExplanation | undefined> {
   const { fromEvent, log, records, world } = lookahead;
-  const { claims, fate } = selectResult(news);
+  const { claims, fate } = selectMainRequestClaim(news);
   const request = fate?.request;
   const lastEvent = request?.completedByEvent ?? eventCount - 1;
   const last = records[lastEvent - fromEvent];
   // If the request had its reply before the action, none of the later messages can be blamed for it.
   const isFollowed = request !== undefined && last !== undefined;
-  const blamed = isFollowed ? yield* findRequestCause(search, lookahead, request, last) : first;
-  const isUnharmed = (request?.outcome ?? 'ok') === 'ok' && !claims.some(harmOf);
-  const hasFailed = (request?.outcome ?? 'ok') !== 'ok' || claims.some(isGrave);
-  const isAlone = !hasOtherFault(lookahead);
+  const blamed = isFollowed
+    ? yield* findMessagesThatDelayedRequest(search, lookahead, request, last)
+    : first;
+  const isUnharmed = (request?.outcome ?? 'ok') === 'ok' && !claims.some(harmOfClaim);
+  const hasFailed = (request?.outcome ?? 'ok') !== 'ok' || claims.some(reportsDamageOrBlock);
+  const isAlone = !hasCrashPauseCutOrHold(lookahead);
   const findTimeout = (untilEvent: number): EventRecord | undefined =>
     (first !== undefined &&
       isLate(first) &&
@@ -78,7 +83,7 @@ export function* findReason(
     findSuspicion(lookahead, untilEvent);
   const hasLateMessage = (): boolean =>
     [...lookahead.eventsBefore(eventCount)].some(({ sent }) =>
-      sent.some((each) => !isLost(each) && isMessageFault(world.scenario, each)),
+      sent.some((each) => !isLostAtRandom(each) && isMessageFault(world.scenario, each)),
     );
   const isTooSlow =
     isLate(blamed) || (isAlone && (hasFailed || findTimeout(eventCount)) && hasLateMessage());
@@ -115,12 +120,17 @@ export function* findReason(
   const isAboutLinks = intervention?.kind === 'setLink' || (leavesBadLinks && !isUnharmed);
   if (!isFollowed && !isAboutLinks) return undefined;
   const recollection = isFollowed
-    ? countDuringRequest(lookahead, search.network, request, {
+    ? describeNetworkEffectOnRequest(lookahead, search.network, request, {
         endMicros: atMicros,
         isUnharmed,
         result: fate?.result,
-        healthy: isAlone ? yield* findHealthyRun(run, judge, lookahead, request) : undefined,
+        healthy: isAlone
+          ? yield* findHealthyNetworkBaseline(run, judge, lookahead, request)
+          : undefined,
       })
-    : countSinceFault(lookahead, search.network, { endMicros: atMicros, isUnharmed });
+    : describeNetworkEffectSinceFault(lookahead, search.network, {
+        endMicros: atMicros,
+        isUnharmed,
+      });
   return recollection ? { ...common, kind: 'count', recollection } : undefined;
 }

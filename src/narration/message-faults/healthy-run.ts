@@ -10,22 +10,22 @@ import { ScenarioError } from '../../sim/scenario/errors.ts';
 import { sceneryOf } from '../../sim/scenario/link-condition.ts';
 import type { World } from '../../sim/world/world.ts';
 import { currentLeader } from '../cluster/leader.ts';
-import { type Lookahead, viewOf } from '../lookahead/lookahead.ts';
-import { notesOf } from '../lookahead/notes.ts';
+import { clusterViewOfLookahead, type Lookahead } from '../lookahead/lookahead.ts';
+import { notesOfEvent } from '../lookahead/notes.ts';
 import type { InterruptibleTask } from '../lookahead/task.ts';
 import type { RequestResult } from '../model/result.ts';
 import { isMessageFault } from './message-faults.ts';
-import { serves } from './request-cause.ts';
-import { EVENTS_PER_STEP } from './timeout-cause.ts';
+import { succeedsInEvent } from './request-cause.ts';
+import { EVENTS_PER_YIELD } from './timeout-cause.ts';
 
 /** How a request succeeds on a healthy network. */
-export interface HealthyRun {
+export interface HealthyNetworkBaseline {
   readonly replyMicros: Micros;
   readonly result: RequestResult | undefined;
 }
 
 /** Returns the result of a cluster's only request. */
-export type ResultJudge = (cluster: ClusterView<never>) => RequestResult | undefined;
+export type SingleRequestJudge = (cluster: ClusterView<never>) => RequestResult | undefined;
 
 /** The number of extra events that the healthy run may simulate. Without losses, the same work can take more events. */
 const EXTRA_EVENTS = 3_000;
@@ -40,7 +40,7 @@ function* advance(
 ): InterruptibleTask<boolean> {
   while (!isOver()) {
     if (!world.step(untilMicros)) return true;
-    if (world.eventCount % EVENTS_PER_STEP === 0) yield;
+    if (world.eventCount % EVENTS_PER_YIELD === 0) yield;
   }
   return false;
 }
@@ -78,21 +78,24 @@ const clusterOf = (
   const log = new OperationsLog(protocol);
   for (const record of records) log.observe(record);
   const requests = log.records.filter((each) => each.id === id);
-  const notes = records.flatMap(notesOf);
+  const notes = records.flatMap(notesOfEvent);
   const { judgeDurability: _judge, ...rest } = lookahead;
-  return viewOf({ ...rest, notes, requests, history: requests, eventsBefore: () => records }, []);
+  return clusterViewOfLookahead(
+    { ...rest, notes, requests, history: requests, eventsBefore: () => records },
+    [],
+  );
 };
 
 /**
  * Repeats a request on a healthy network, and returns how it went. Returns undefined unless the lookahead's own action
  * sent the request, and the repetition succeeds.
  */
-export function* findHealthyRun(
+export function* findHealthyNetworkBaseline(
   run: Run,
-  judge: ResultJudge,
+  judge: SingleRequestJudge,
   lookahead: Lookahead,
   request: OperationRecord,
-): InterruptibleTask<HealthyRun | undefined> {
+): InterruptibleTask<HealthyNetworkBaseline | undefined> {
   const { fromEvent, fromMicros, untilMicros } = lookahead;
   const actions = run.interventions.filter(
     ({ atMicros, entry, index }) =>
@@ -111,7 +114,8 @@ export function* findHealthyRun(
     ...sceneryOf(run.scenario),
   ] as const;
   const records: EventRecord[] = [];
-  const isServed = (): boolean => records.slice(-1).some((record) => serves(record, request));
+  const isServed = (): boolean =>
+    records.slice(-1).some((record) => succeedsInEvent(record, request));
   try {
     world.cancelScript();
     world.moveTo(fromMicros);

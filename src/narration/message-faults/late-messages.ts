@@ -32,7 +32,7 @@ const createUndoTest = (
  * such as the timer that ends a critical section. Latencies are also so uniform that a message may undo a timer's step
  * in the same microsecond. That step then gets no stop.
  */
-export const withLongFlights = (
+export const adjustStopsForLongLatency = (
   one: PhaseOccurrence,
   phases: Phases<never>,
   { fromEvent, notes, records, untilMicros }: Lookahead,
@@ -66,7 +66,7 @@ export const withLongFlights = (
  * So a step is marked as outdated once a message makes one of its servers change its role, repeat the step, or take
  * another step about the same subject.
  */
-export const withLateMessages = (
+export const adjustStopsForLateMessages = (
   one: PhaseOccurrence,
   phases: Phases<never>,
   { notes, records, untilMicros }: Lookahead,
@@ -115,9 +115,9 @@ export const withLateMessages = (
 };
 
 /**
- * Whether the network has been made lossy or slow before a lookahead. Only such runs get `withLateMessages`. Other runs
+ * Whether the network has been made lossy or slow before a lookahead. Only such runs get `adjustStopsForLateMessages`. Other runs
  * must keep their stops, whose times are in published share links.
  */
-export const followsBadNetwork = (lookahead: Lookahead): boolean =>
+export const hasLossyOrSlowNetwork = (lookahead: Lookahead): boolean =>
   hasMessageFaultStops(lookahead) ||
   lookahead.log.outcomes.some(({ action }) => action && degradationIn(action.intervention));

@@ -3,21 +3,30 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { badNetworkOf } from '../../sim/scenario/link-condition.ts';
-import { causesOf } from '../lookahead/causes.ts';
+import { causalChainOf } from '../lookahead/causes.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { InterruptibleTask } from '../lookahead/task.ts';
 import {
   type MessageFault,
-  MIN_GAP_MICROS,
+  MIN_STOP_GAP_MICROS,
   type NarrationStop,
-  PLAIN_STOP,
+  UNMARKED_STOP_DEFAULTS,
 } from '../model/stop.ts';
-import { joinSubjects } from '../model/subjects.ts';
+import { mergeStopSubjects } from '../model/subjects.ts';
 import type { PhaseOccurrence } from '../phases/occurrences.ts';
 import { describeMessageFaults, describePastMessageFaults } from './describe-message-faults.ts';
-import { isLost, listMessageFaults, requestsOf, streamOf } from './message-faults.ts';
-import { findTimeoutCause, type MessageFaultSearch, type Timeout } from './timeout-cause.ts';
-import { recallWholeReason } from './whole-reason.ts';
+import {
+  isLostAtRandom,
+  linkAndTypeKeyOf,
+  listMessageFaults,
+  openUserRequestsOf,
+} from './message-faults.ts';
+import {
+  findTimeoutCause,
+  type MessageFaultSearch,
+  type TimerFiredEvent,
+} from './timeout-cause.ts';
+import { describeBlamedMessages } from './whole-reason.ts';
 
 /**
  * Only this many of the timeouts after an action are searched for a cause, since each search runs several simulations.
@@ -46,11 +55,11 @@ const toStop = (
     ...messages.map(
       ({ arrivesAtMicros, diesAtMicros, sentAtMicros }) =>
         diesAtMicros ??
-        Math.max(sentAtMicros, Math.min(arrivesAtMicros, stepMicros) - 2 * MIN_GAP_MICROS),
+        Math.max(sentAtMicros, Math.min(arrivesAtMicros, stepMicros) - 2 * MIN_STOP_GAP_MICROS),
     ),
   );
   return {
-    ...PLAIN_STOP,
+    ...UNMARKED_STOP_DEFAULTS,
     type: 'outcome',
     kind: 'lost',
     messageFault: {
@@ -60,8 +69,8 @@ const toStop = (
     },
     atMicros,
     event: records.findLast((each) => each.atMicros <= atMicros)?.index ?? fromEvent - 1,
-    text: `${messages.every(isLost) ? reasonAt(atMicros) : describeMessageFaults(log.protocol, messages)}, so ${consequence.future}.`,
-    subject: joinSubjects({ messages, nodes: messages.flatMap(({ from, to }) => [from, to]) }),
+    text: `${messages.every(isLostAtRandom) ? reasonAt(atMicros) : describeMessageFaults(log.protocol, messages)}, so ${consequence.future}.`,
+    subject: mergeStopSubjects({ messages, nodes: messages.flatMap(({ from, to }) => [from, to]) }),
   };
 };
 
@@ -69,7 +78,7 @@ const toStop = (
  * Whether a timer may be periodic: it sets itself again, and neither suspects nor aborts anything. A gossip cycle
  * fires whatever the network does, so a lost message is blamed only if delivering it stops the timer from firing.
  */
-const mayBePeriodic = ({ effects, timer }: Timeout): boolean =>
+const mayBePeriodic = ({ effects, timer }: TimerFiredEvent): boolean =>
   effects.some((each) => each.kind === 'setTimer' && each.timer === timer) &&
   !effects.some(
     (each) => each.kind === 'note' && (each.outcome === 'suspected' || each.outcome === 'aborted'),
@@ -95,7 +104,10 @@ function* explainTimeout(
           past: `${record.node} timed out`,
         },
         (atMicros) =>
-          recallWholeReason(lookahead, messages, search.messageFaults, { ...record, atMicros }),
+          describeBlamedMessages(lookahead, messages, search.messageFaults, {
+            ...record,
+            atMicros,
+          }),
       );
   }
   return undefined;
@@ -112,9 +124,9 @@ const explainResend = (
     const { message } = record;
     const copies = messageFaults.filter(
       (each) =>
-        isLost(each) &&
+        isLostAtRandom(each) &&
         each.arrivesAtMicros < message.sentAtMicros &&
-        streamOf(each) === streamOf(message) &&
+        linkAndTypeKeyOf(each) === linkAndTypeKeyOf(message) &&
         isSameValue(each.message, message.message),
     );
     // An equal message that arrived earlier, such as a heartbeat, shows that the step did not wait for this one.
@@ -124,7 +136,7 @@ const explainResend = (
         (each) =>
           each.kind === 'deliver' &&
           each.index < record.index &&
-          streamOf(each.message) === streamOf(message) &&
+          linkAndTypeKeyOf(each.message) === linkAndTypeKeyOf(message) &&
           isSameValue(each.message.message, message.message),
       );
     if (!isFirstToArrive) continue;
@@ -160,7 +172,7 @@ export const beginMessageFaultSearch = (
  * only after their replies.
  */
 const isAside = ({ messages, stepEvent }: MessageFault, lookahead: Lookahead): boolean => {
-  const requests = requestsOf(lookahead);
+  const requests = openUserRequestsOf(lookahead);
   return (
     requests.length > 0 &&
     requests.every(
@@ -186,7 +198,7 @@ export function* findMessageFaultStop(
     ...occurrences.map(({ notes: [{ id, record }] }) => ({ record, noteId: id })),
     // Leave out a retry that follows a refusal, since that is not a timeout.
     ...others.flatMap(({ event, retry }) => {
-      const [record, cause] = causesOf(event, lookahead);
+      const [record, cause] = causalChainOf(event, lookahead);
       return record && !(retry && cause?.kind === 'deliver') ? { record, noteId: null } : [];
     }),
   ];
@@ -212,7 +224,7 @@ export const mergeMessageFaultIntoStep = (
       (event > messageFault.stepEvent && beganAtMicros === record?.atMicros),
   );
   // A step just before the ending (the last stop) shares the ending's caption, which gives its own reason.
-  if (!step || endingMicros - step.atMicros <= MIN_GAP_MICROS) return stops;
+  if (!step || endingMicros - step.atMicros <= MIN_STOP_GAP_MICROS) return stops;
   return stops.map((stop) =>
     stop === step ? { ...stop, text: `${stop.text} ${messageFault.recollection}` } : stop,
   );

@@ -3,10 +3,10 @@ import type { Micros } from '../../sim/data/time.ts';
 import { commonConditionOf, linkConditionOf } from '../../sim/scenario/link-condition.ts';
 import { slowestRoundTripMicros } from '../../sim/scenario/round-trip.ts';
 import type { World } from '../../sim/world/world.ts';
-import { delayLimitOf } from '../dial/limit.ts';
-import { findSufficientScale } from '../dial/longer-timeouts.ts';
+import { firstExceededTimeoutOf } from '../dial/limit.ts';
+import { findSufficientTimeoutScale } from '../dial/longer-timeouts.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
-import { nameBadLinks } from '../text/bad-network.ts';
+import { nameLossyOrSlowLinks } from '../text/bad-network.ts';
 
 /**
  * Returns the longest delays in both directions of each slow link. The first entry stands for all the links that no
@@ -38,7 +38,7 @@ export const findOutlastedTimeout = ({
   world,
 }: Lookahead): { readonly text: string; readonly factor: number | undefined } | undefined => {
   const { badNetwork, scenario } = world;
-  const limit = delayLimitOf(log.protocol, scenario);
+  const limit = firstExceededTimeoutOf(log.protocol, scenario);
   if (!limit || !badNetwork?.extraDelayMicros) return undefined;
   if (limit.isClients && requests.at(-1)?.outcome !== 'unknown') return undefined;
   const delays = listDelays(world);
@@ -62,7 +62,7 @@ export const findOutlastedTimeout = ({
   // A client's next request may wait for the acknowledgements of its last one, which takes another round trip.
   const margin = limit.isClients ? (trips + 1) / trips : 1;
   return {
-    text: `“${limit.label}” is ${formatDuration(limit.micros)}, but ${need} on ${nameBadLinks(badNetwork)}.`,
-    factor: findSufficientScale(log.protocol, scenario, margin * excess * limit.tripMicros),
+    text: `“${limit.label}” is ${formatDuration(limit.micros)}, but ${need} on ${nameLossyOrSlowLinks(badNetwork)}.`,
+    factor: findSufficientTimeoutScale(log.protocol, scenario, margin * excess * limit.tripMicros),
   };
 };

@@ -9,10 +9,15 @@ import type { Phase, Phases } from '../../sim/protocol/phases.ts';
 import { degradationIn } from '../../sim/scenario/degradation.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { RecordedNote } from '../lookahead/notes.ts';
-import { MIN_GAP_MICROS, type NarrationStop, PLAIN_STOP, type PlaySteps } from '../model/stop.ts';
-import { joinSubjects } from '../model/subjects.ts';
-import { createClassifier, type PhaseOccurrence } from '../phases/occurrences.ts';
-import { hasMessageFaultStops, requestsOf } from './message-faults.ts';
+import {
+  MIN_STOP_GAP_MICROS,
+  type NarrationStop,
+  type StepsCaptionedByPlay,
+  UNMARKED_STOP_DEFAULTS,
+} from '../model/stop.ts';
+import { mergeStopSubjects } from '../model/subjects.ts';
+import { createNoteClassifier, type PhaseOccurrence } from '../phases/occurrences.ts';
+import { hasMessageFaultStops, openUserRequestsOf } from './message-faults.ts';
 
 const isWin = ({ effect }: RecordedNote): boolean => effect.outcome === 'elected';
 
@@ -26,7 +31,9 @@ const findFoldEvent = (phases: Phases<never>, lookahead: Lookahead): number => {
   const wins = notes.filter(isWin).map(({ record }) => record.index);
   const degradedEvent =
     log.outcomes.findLast(({ action }) => action && degradationIn(action.intervention))?.event ?? 0;
-  const replies = requestsOf(lookahead).map(({ completedByEvent }) => completedByEvent ?? never);
+  const replies = openUserRequestsOf(lookahead).map(
+    ({ completedByEvent }) => completedByEvent ?? never,
+  );
   // Suppose that the user has watched one election on this lossy network, and now sends a write. An election before its
   // reply is described, because it delays the write. Elections after the reply are only counted.
   const isKnown =
@@ -35,7 +42,7 @@ const findFoldEvent = (phases: Phases<never>, lookahead: Lookahead): number => {
     wins.find((event) => event >= fromEvent) ?? never,
     isKnown ? Math.max(...replies) : never,
   );
-  const classify = createClassifier(phases);
+  const classify = createNoteClassifier(phases);
   const next = notes.find(
     (note) =>
       note.record.index > toldEvent &&
@@ -47,7 +54,7 @@ const findFoldEvent = (phases: Phases<never>, lookahead: Lookahead): number => {
 };
 
 /** The steps after an action, with the repeated elections taken out to be counted. */
-export interface ElectionFold {
+export interface StepsWithFoldedElections {
   readonly occurrences: readonly PhaseOccurrence[];
   /** The election wins that get no caption of their own. */
   readonly wins: readonly RecordedNote[];
@@ -66,13 +73,13 @@ export interface ElectionFold {
 }
 
 /** Removes the steps of every election but the first, and keeps the steps of the user's requests. */
-export const foldElections = (
+export const foldRepeatedElections = (
   phases: Phases<never>,
   lookahead: Lookahead,
   all: readonly PhaseOccurrence[],
-): ElectionFold => {
+): StepsWithFoldedElections => {
   const foldEvent = findFoldEvent(phases, lookahead);
-  const requests = requestsOf(lookahead);
+  const requests = openUserRequestsOf(lookahead);
   const occurrences = all.filter(
     ({ notes: [note], phase }) =>
       note.record.index < foldEvent ||
@@ -87,7 +94,7 @@ export const foldElections = (
     first &&
     !wins.includes(first) &&
     occurrences.every(({ last }) => last.atMicros < first.atMicros);
-  const classify = createClassifier(phases);
+  const classify = createNoteClassifier(phases);
   const steps = lookahead.notes.flatMap((note) => {
     const phase = note.record.index >= foldEvent && classify(note)?.phase;
     return phase ? { note, phase } : [];
@@ -108,7 +115,7 @@ export const foldElections = (
  * asked for votes, and otherwise failovers.
  */
 const describeChanges = (
-  { steps, wins }: ElectionFold,
+  { steps, wins }: StepsWithFoldedElections,
   last: RecordedNote,
   stops: readonly NarrationStop[],
 ): string => {
@@ -128,36 +135,36 @@ const describeChanges = (
  * Returns a stop whose caption counts the uncaptioned elections before the ending. Its time is moved if another stop
  * has the same time.
  */
-export const countElections = (
-  fold: ElectionFold,
+export const electionCountStop = (
+  fold: StepsWithFoldedElections,
   stops: readonly NarrationStop[],
   endingMicros: Micros,
 ): NarrationStop | undefined => {
-  const last = fold.wins.findLast(({ atMicros }) => atMicros < endingMicros - MIN_GAP_MICROS);
+  const last = fold.wins.findLast(({ atMicros }) => atMicros < endingMicros - MIN_STOP_GAP_MICROS);
   if (last === undefined) return undefined;
   let { atMicros } = last;
   for (const stop of stops)
-    if (Math.abs(stop.atMicros - atMicros) < MIN_GAP_MICROS)
-      atMicros = stop.atMicros + MIN_GAP_MICROS;
-  if (atMicros > endingMicros - MIN_GAP_MICROS) return undefined;
+    if (Math.abs(stop.atMicros - atMicros) < MIN_STOP_GAP_MICROS)
+      atMicros = stop.atMicros + MIN_STOP_GAP_MICROS;
+  if (atMicros > endingMicros - MIN_STOP_GAP_MICROS) return undefined;
   const { node, record } = last;
   return {
-    ...PLAIN_STOP,
+    ...UNMARKED_STOP_DEFAULTS,
     type: 'outcome',
     atMicros,
     event: record.index,
     node,
     text: `${fold.lead}, ${describeChanges(fold, last, stops)}. A server cannot tell lost or late messages from a crash.`,
-    subject: joinSubjects({ nodes: [node] }),
+    subject: mergeStopSubjects({ nodes: [node] }),
   };
 };
 
 /** Makes Play show the `count` stop instead of the election wins that it counts. */
 export const withElectionCount = (
-  play: PlaySteps,
-  { wins }: ElectionFold,
+  play: StepsCaptionedByPlay,
+  { wins }: StepsWithFoldedElections,
   count: NarrationStop | undefined,
-): PlaySteps =>
+): StepsCaptionedByPlay =>
   count === undefined
     ? play
     : {

@@ -7,20 +7,20 @@ import { formatDuration } from '../../kit/presentation/words.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { operationIdOf } from '../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
-import { causesOf } from '../lookahead/causes.ts';
+import { causalChainOf } from '../lookahead/causes.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { InterruptibleTask } from '../lookahead/task.ts';
 import type { MessageFault } from '../model/stop.ts';
-import { dueMicrosOf, isLost } from './message-faults.ts';
+import { expectedArrivalMicrosOf, isLostAtRandom } from './message-faults.ts';
 import {
-  findCulprits,
+  findCulpritMessages,
   findTimeoutCause,
-  groupSuspects,
-  MAX_MESSAGES,
+  groupSuspectMessages,
+  MAX_SUSPECT_MESSAGES,
   type MessageFaultSearch,
-  type Timeout,
+  type TimerFiredEvent,
 } from './timeout-cause.ts';
-import { recallWholeReason } from './whole-reason.ts';
+import { describeBlamedMessages } from './whole-reason.ts';
 
 /**
  * A loss counts as having delayed a reply only if the reply took at least this many message delays longer. Merely using
@@ -29,7 +29,7 @@ import { recallWholeReason } from './whole-reason.ts';
 const MIN_SAVED_DELAYS = 2;
 
 /** Whether a request succeeds in an event. */
-export const serves = ({ effects }: EventRecord, { id }: OperationRecord): boolean =>
+export const succeedsInEvent = ({ effects }: EventRecord, { id }: OperationRecord): boolean =>
   effects.some(
     (each) =>
       each.kind === 'complete' && each.outcome === 'ok' && operationIdOf(each.request) === id,
@@ -38,7 +38,7 @@ export const serves = ({ effects }: EventRecord, { id }: OperationRecord): boole
 const describeConsequence = (
   request: OperationRecord,
   last: EventRecord,
-  timeout: Timeout | undefined,
+  timeout: TimerFiredEvent | undefined,
 ): string => {
   const { client, invokedAtMicros, outcome } = request;
   if (outcome === 'ok') return `the reply took ${formatDuration(last.atMicros - invokedAtMicros)}`;
@@ -50,26 +50,29 @@ const describeConsequence = (
  * Finds the messages whose delivery would have let a request succeed, or succeed sooner. `last` is the event that ends
  * the client's wait.
  */
-export function* findRequestCause(
+export function* findMessagesThatDelayedRequest(
   search: MessageFaultSearch,
   lookahead: Lookahead,
   request: OperationRecord,
   last: EventRecord,
 ): InterruptibleTask<MessageFault | undefined> {
   const { delayMicros, scenario } = lookahead.log;
-  const timeout = causesOf(last.index, lookahead).find((each) => each.kind === 'timer');
+  const timeout = causalChainOf(last.index, lookahead).find((each) => each.kind === 'timer');
   const isServed = request.outcome === 'ok';
   const untilMicros = last.atMicros - (isServed ? MIN_SAVED_DELAYS * delayMicros : 0);
   const own = search.messageFaults.filter(
     (each) =>
       each.operation === request.id &&
-      (isLost(each) || !isServed) &&
-      (each.diesAtMicros ?? dueMicrosOf(scenario, each)) < untilMicros,
+      (isLostAtRandom(each) || !isServed) &&
+      (each.diesAtMicros ?? expectedArrivalMicrosOf(scenario, each)) < untilMicros,
   );
   // Reverse the order, so that later messages are ruled out first. The first loss is the one that began the wait.
-  const suspects = own.slice(0, MAX_MESSAGES).toReversed();
-  const cures = yield* findCulprits(search, groupSuspects(suspects), untilMicros, (records) =>
-    records.some((record) => serves(record, request)),
+  const suspects = own.slice(0, MAX_SUSPECT_MESSAGES).toReversed();
+  const cures = yield* findCulpritMessages(
+    search,
+    groupSuspectMessages(suspects),
+    untilMicros,
+    (records) => records.some((record) => succeedsInEvent(record, request)),
   );
   // If no delivery makes a failed request succeed, settle for one that prevents its timeout, because the next phase may
   // suffer losses of its own.
@@ -83,8 +86,8 @@ export function* findRequestCause(
     blamed.some(
       (other) =>
         other === each ||
-        (isLost(each) &&
-          isLost(other) &&
+        (isLostAtRandom(each) &&
+          isLostAtRandom(other) &&
           each.to === other.to &&
           each.message.type === other.message.type),
     ),
@@ -93,6 +96,6 @@ export function* findRequestCause(
   return {
     messages,
     stepEvent: last.index,
-    recollection: `Earlier, ${recallWholeReason(lookahead, messages, search.messageFaults, last)}, so ${describeConsequence(request, last, timeout)}.`,
+    recollection: `Earlier, ${describeBlamedMessages(lookahead, messages, search.messageFaults, last)}, so ${describeConsequence(request, last, timeout)}.`,
   };
 }

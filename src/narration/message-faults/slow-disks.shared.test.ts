@@ -7,15 +7,15 @@ import { createPick } from '../../session/testing/walks.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { streamKey } from '../../sim/data/random.ts';
 import { sentencesOf } from '../../text/prose.ts';
-import { holdingsOf, isCopyOf, requestCopies } from '../cluster/copies.ts';
-import { namedOperationsOf, operationFor } from '../cluster/named-operations.ts';
+import { copiesWrittenByRequest, isCopyFromRequest, storedCopiesOf } from '../cluster/copies.ts';
+import { namedOperationsOf, operationForButton } from '../cluster/named-operations.ts';
 import { stateOnDisk } from '../cluster/state-on-disk.ts';
 import { headlineOf } from '../endings/headline.ts';
-import { resultsOf } from '../endings/result-history.ts';
+import { requestResultsOf } from '../endings/result-history.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { isDropped } from '../model/result.ts';
-import { stepOf } from '../model/stop.ts';
-import { episodeAt } from '../stops/narrator.ts';
+import { isRequestLostOrDiscarded } from '../model/result.ts';
+import { lastStepOfStop } from '../model/stop.ts';
+import { episodeOfLastActionAt } from '../stops/narrator.ts';
 
 const LONGEST_WRITE_MICROS = 2_000_000;
 const STORED = '(logs?|stores?|saves?|records?|repl(y|ies)|votes?|accepts?|promises?)\\b';
@@ -35,7 +35,7 @@ const listWriters = (run, { notes }, atMicros) => {
 };
 
 const checkStep = (run, stop) => {
-  const { atMicros, phase, text } = stepOf(stop);
+  const { atMicros, phase, text } = lastStepOfStop(stop);
   if (!phase) return;
   for (const node of listWriters(run, phase.step, atMicros)) {
     const own = sentencesOf(text, []).filter((each) => !each.includes('writing to disk'));
@@ -47,11 +47,13 @@ const checkStep = (run, stop) => {
 /** A holder that is writing must already have on its disk any copy that it has in memory. */
 const checkHolders = (run, { request, result, text }) => {
   // The holders of a dropped write are those that still serve it.
-  if (isDropped(result) || result.needsRetry) return;
-  const copies = requestCopies(run.protocol, request.operation);
+  if (isRequestLostOrDiscarded(result) || result.needsRetry) return;
+  const copies = copiesWrittenByRequest(run.protocol, request.operation);
   const holds = (state) =>
     state !== null &&
-    holdingsOf(run.protocol, state).copies.some((copy) => isCopyOf({ copies, request }, copy));
+    storedCopiesOf(run.protocol, state).copies.some((copy) =>
+      isCopyFromRequest({ copies, request }, copy),
+    );
   for (const id of result.holders?.running ?? []) {
     const { slowWrites = [], state } = run.world.node(id);
     const isNew = slowWrites.some(({ before }) => !holds(before)) && holds(state);
@@ -77,11 +79,11 @@ export const tests: SharedTests = async (protocol) => {
     session.interveneAll(
       slow.map((node) => ({ kind: 'setDisk', node, settings: { latencyMicros } })),
     );
-    const operation = operationFor(run(), named, null);
+    const operation = operationForButton(run(), named, null);
     sendOperation(run(), operation, { client: null, server: null }, 'stage', session);
-    const steps = episodeAt(run())?.play?.steps ?? [];
+    const steps = episodeOfLastActionAt(run())?.play?.steps ?? [];
     follow();
-    const ending = episodeAt(run()).stops.at(-1);
+    const ending = episodeOfLastActionAt(run()).stops.at(-1);
     const { outcome } = ending.ending.allClaims.findLast((each) => each.request).request;
     return { ending, outcome, run: run(), steps };
   };
@@ -95,11 +97,11 @@ export const tests: SharedTests = async (protocol) => {
       for (const seed of seeds) {
         const micros = seed % 2 === 0 ? 400_000 : LONGEST_WRITE_MICROS;
         const { ending, outcome, run, steps } = await request(seed, micros);
-        const { stops } = episodeAt(run);
+        const { stops } = episodeOfLastActionAt(run);
         for (const stop of [...stops, ...steps.map((each) => each.stop)]) checkStep(run, stop);
         for (const { atMicros } of stops) {
           run.seekTo(atMicros);
-          for (const { fate } of resultsOf(run, phases).values()) checkHolders(run, fate);
+          for (const { fate } of requestResultsOf(run, phases).values()) checkHolders(run, fate);
         }
         if (outcome !== 'ok' && (await request(seed, 1_000)).outcome === 'ok')
           expect(headlineOf(ending)).toMatch(/“[^”]+” is .*a disk write on /);

@@ -6,10 +6,10 @@ import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { holderStateOf, requestRowsOf } from '../../session/view/request-rows.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { headlineOf } from '../endings/headline.ts';
-import { resultsOf } from '../endings/result-history.ts';
+import { requestResultsOf } from '../endings/result-history.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { episodeAt } from '../stops/narrator.ts';
-import { explainUncommitted } from '../text/why-uncommitted.ts';
+import { episodeOfLastActionAt } from '../stops/narrator.ts';
+import { explainUncommittedEntry } from '../text/why-uncommitted.ts';
 
 /** Slows some disks and writes. Returns the captions of Next and of Play's steps. */
 const write = async (id, nodes, { micros = seconds(2), faults = [], parameters = {} } = {}) => {
@@ -21,7 +21,7 @@ const write = async (id, nodes, { micros = seconds(2), faults = [], parameters =
   session.interveneAll([...nodes.map((node) => ({ kind: 'setDisk', node, settings })), ...faults]);
   follow();
   writeNow(undefined, session);
-  const { play, stops } = episodeAt(run());
+  const { play, stops } = episodeOfLastActionAt(run());
   const captions = stops.map(headlineOf);
   return { captions, ending: captions.at(-1), play, run: run(), stops };
 };
@@ -64,7 +64,7 @@ it('lists a Raft leader among the holders only once its own write is done', asyn
   expect(captions[index]).toContain('knows that n1, n2 and n4 store it');
   const { phases } = await loadNarrator(run.protocol);
   const holders = (): unknown =>
-    [...resultsOf(run, phases).values()][0].fate.result.holders.running;
+    [...requestResultsOf(run, phases).values()][0].fate.result.holders.running;
   run.seekTo(stops[1].atMicros);
   expect(holders()).toEqual([]);
   run.seekTo(stops[index].atMicros);
@@ -91,7 +91,7 @@ it('lets Play tell a step only when its disk has it', async () => {
 it('explains an uncommitted entry without the copies that are being written', async () => {
   const { run, stops } = await write('raft', ['n2', 'n4', 'n5']);
   run.seekTo(stops[0].atMicros + seconds(1));
-  expect(explainUncommitted(run, 'n3', 2).answer).toMatch(/entry is on n1 and n3[.;,]/);
+  expect(explainUncommittedEntry(run, 'n3', 2).answer).toMatch(/entry is on n1 and n3[.;,]/);
 });
 
 it('marks no server in a request’s row while it is writing the request', async () => {

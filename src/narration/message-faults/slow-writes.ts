@@ -21,7 +21,7 @@ export interface BlockingDiskWrite {
  * Lists the slow writes that end after a lookahead's action, and that delay a message. The lookahead's world must be at
  * its horizon.
  */
-export const listSlowWrites = (
+export const listBlockingDiskWrites = (
   { records, world }: Lookahead,
   eventAt: (index: number) => EventRecord | undefined,
 ): readonly BlockingDiskWrite[] => {

@@ -10,17 +10,22 @@ import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { BadNetwork } from '../../sim/scenario/link-condition.ts';
 import type { World } from '../../sim/world/world.ts';
 import type { InterruptibleTask } from '../lookahead/task.ts';
-import { dueMicrosOf, isLost, isMessageFault, streamOf } from './message-faults.ts';
+import {
+  expectedArrivalMicrosOf,
+  isLostAtRandom,
+  isMessageFault,
+  linkAndTypeKeyOf,
+} from './message-faults.ts';
 
 /** The most groups of suspected messages to test. Each costs a short simulation. */
 const MAX_SUSPECTS = 10;
 /** A search suspects at most this many messages. */
-export const MAX_MESSAGES = 24;
+export const MAX_SUSPECT_MESSAGES = 24;
 /** A simulation yields to the page after this many events. */
-export const EVENTS_PER_STEP = 32;
+export const EVENTS_PER_YIELD = 32;
 
 /** The event in which a timer fires. */
-export type Timeout = Extract<EventRecord, { readonly kind: 'timer' }>;
+export type TimerFiredEvent = Extract<EventRecord, { readonly kind: 'timer' }>;
 
 /** Messages of one type on one link, which are blamed together. */
 type Suspect = readonly MessageInFlight[];
@@ -49,7 +54,7 @@ function* simulateRescue(
     )
       return;
     const atMicros = Math.min(
-      dueMicrosOf(world.scenario, message),
+      expectedArrivalMicrosOf(world.scenario, message),
       (message.diesAtMicros ?? untilMicros) - 1,
     );
     pending.push({ id, atMicros });
@@ -64,7 +69,7 @@ function* simulateRescue(
     record.sent.forEach(plan);
   });
   for (;;) {
-    if (world.eventCount % EVENTS_PER_STEP === 0) yield;
+    if (world.eventCount % EVENTS_PER_YIELD === 0) yield;
     if (world.step(Math.min(pending[0]?.atMicros ?? untilMicros, untilMicros))) continue;
     const next = pending.shift();
     if (next === undefined || next.atMicros >= untilMicros) return records;
@@ -75,15 +80,15 @@ function* simulateRescue(
 }
 
 /** Groups messages into suspects: lost or late messages of one type on one link. */
-export const groupSuspects = (messages: readonly MessageInFlight[]): readonly Suspect[] =>
-  groupBy(messages, (each) => `${streamOf(each)} ${isLost(each)}`);
+export const groupSuspectMessages = (messages: readonly MessageInFlight[]): readonly Suspect[] =>
+  groupBy(messages, (each) => `${linkAndTypeKeyOf(each)} ${isLostAtRandom(each)}`);
 
 /**
  * Finds a minimal set of suspects whose delivery makes the events up to `untilMicros` pass `isCured`, and returns their
  * messages. Returns none if even delivering all of them does not. If the votes of n2 and n4 were lost and either would
  * have made a quorum, the first suspect is cleared and the other is blamed.
  */
-export function* findCulprits(
+export function* findCulpritMessages(
   { fork }: MessageFaultSearch,
   all: readonly Suspect[],
   untilMicros: Micros,
@@ -94,7 +99,7 @@ export function* findCulprits(
   const world = fork();
   const firstEvent = Math.min(...suspects.flat().map(({ cause }) => cause));
   while (world.eventCount < firstEvent && world.step(untilMicros))
-    if (world.eventCount % EVENTS_PER_STEP === 0) yield;
+    if (world.eventCount % EVENTS_PER_YIELD === 0) yield;
   const start = world.checkpoint();
   function* isCuredBy(rescued: readonly Suspect[]): InterruptibleTask<boolean> {
     world.restore(start);
@@ -132,7 +137,7 @@ export interface MessageFaultSearch {
  */
 export function* findTimeoutCause(
   search: MessageFaultSearch,
-  timeout: Timeout,
+  timeout: TimerFiredEvent,
   noteId: string | null,
 ): InterruptibleTask<readonly MessageInFlight[]> {
   const { messageFaults, records } = search;
@@ -140,7 +145,7 @@ export function* findTimeoutCause(
   const lastDelivered = new Map<string, number>();
   for (const record of records)
     if (record.index < index && record.kind === 'deliver')
-      lastDelivered.set(streamOf(record.message), record.message.sequence);
+      lastDelivered.set(linkAndTypeKeyOf(record.message), record.message.sequence);
   const related = messageFaults.filter(
     (each) =>
       (each.diesAtMicros ?? each.sentAtMicros) < atMicros &&
@@ -150,7 +155,7 @@ export function* findTimeoutCause(
   );
   // A loss seldom matters once a later message of its type has come through.
   const isMissing = (each: MessageInFlight): boolean =>
-    each.sequence > (lastDelivered.get(streamOf(each)) ?? 0);
+    each.sequence > (lastDelivered.get(linkAndTypeKeyOf(each)) ?? 0);
   const setAtMicros = records.find((each) => each.index === cause)?.atMicros ?? 0;
   const recent = related.filter(({ arrivesAtMicros }) => arrivesAtMicros > setAtMicros);
   // The silence can be older than the timer. A detector may check its deadline every 50 ms and suspect a peer after
@@ -167,18 +172,20 @@ export function* findTimeoutCause(
     );
   // Try the likeliest set of suspects first.
   for (const messages of [recent.filter(isMissing), recent, awaited]) {
-    const suspects = groupSuspects(messages.slice(-MAX_MESSAGES)).toSorted(
+    const suspects = groupSuspectMessages(messages.slice(-MAX_SUSPECT_MESSAGES)).toSorted(
       (one, other) => (one.at(-1)?.cause ?? 0) - (other.at(-1)?.cause ?? 0),
     );
-    const blamed = yield* findCulprits(search, suspects, atMicros, isAverted);
+    const blamed = yield* findCulpritMessages(search, suspects, atMicros, isAverted);
     if (blamed.length === 0) continue;
     // Also blame the earlier losses on the same link. Delivering the last of three lost heartbeats would have been
     // enough, but the silence began with the first.
-    const streams = blamed.filter(isLost).map(streamOf);
+    const streams = blamed.filter(isLostAtRandom).map(linkAndTypeKeyOf);
     return related.filter(
       (each) =>
         blamed.includes(each) ||
-        (isLost(each) && awaited.includes(each) && streams.includes(streamOf(each))),
+        (isLostAtRandom(each) &&
+          awaited.includes(each) &&
+          streams.includes(linkAndTypeKeyOf(each))),
     );
   }
   return [];

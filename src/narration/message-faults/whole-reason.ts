@@ -8,7 +8,7 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import { describePastMessageFaults, nameMessages } from './describe-message-faults.ts';
-import { isLost } from './message-faults.ts';
+import { isLostAtRandom } from './message-faults.ts';
 
 /**
  * Whether two messages are related: they serve the same request or, if there is none, `other` is to or from the server
@@ -45,7 +45,7 @@ const roundOf = ({ fromEvent, records }: Lookahead, step: EventRecord): EventRec
  * Returns a past-tense clause about the messages that are `blamed` for a step. It also counts the related losses before
  * the step, and names any unreachable servers.
  */
-export const recallWholeReason = (
+export const describeBlamedMessages = (
   lookahead: Lookahead,
   blamed: readonly MessageInFlight[],
   messageFaults: readonly MessageInFlight[],
@@ -53,11 +53,11 @@ export const recallWholeReason = (
 ): string => {
   const { protocol } = lookahead.log;
   const [first] = blamed;
-  if (!first || !blamed.every(isLost)) return describePastMessageFaults(protocol, blamed);
+  if (!first || !blamed.every(isLostAtRandom)) return describePastMessageFaults(protocol, blamed);
   const round = roundOf(lookahead, step);
   const { length } = messageFaults.filter(
     (each) =>
-      isLost(each) &&
+      isLostAtRandom(each) &&
       (each.diesAtMicros ?? 0) <= step.atMicros &&
       !blamed.includes(each) &&
       blamed.some((one) => areRelated(one, each, round)),

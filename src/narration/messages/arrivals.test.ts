@@ -11,9 +11,9 @@ import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { outcomesOf } from '../outcomes/run-outcomes.ts';
+import { narratedOutcomesOf } from '../outcomes/run-outcomes.ts';
 import { listRunStops } from '../stops/stops.ts';
-import { foreseeMessage } from './foresee.ts';
+import { predictMessageOutcome } from './foresee.ts';
 
 const delayAppend = async (byMicros) => {
   const play = await openFreePlay(raft);
@@ -59,7 +59,9 @@ it('stops at a duplicate in a busy cluster too', () => {
   while (run.world.messages().length === 0) run.advanceSome(1e6, 1);
   run.intervene({ kind: 'duplicate', message: messageIdOf(run.world.messages()[0]) });
   run.advanceTo(1e6);
-  expect(outcomesOf(run).findLast(({ arrival }) => arrival).text).toMatch(/^The duplicate of/);
+  expect(narratedOutcomesOf(run).findLast(({ arrival }) => arrival).text).toMatch(
+    /^The duplicate of/,
+  );
 });
 
 const startCommit = async (...lines) => {
@@ -123,7 +125,7 @@ it.each([
 it('foresees the rest of the script, without moving the run', async () => {
   const run = await startCommit('11 ms crash n1');
   run.advanceTo(10_500);
-  expect(foreseeMessage(run, messageIdOf(run.world.messages()[0])).text).toContain(
+  expect(predictMessageOutcome(run, messageIdOf(run.world.messages()[0])).text).toContain(
     'never reaches n1',
   );
   expect(run.nowMicros).toBe(10_500);

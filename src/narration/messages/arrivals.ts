@@ -1,18 +1,18 @@
 import type { MessageId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { type EventRecord, type InterventionRecord, messageIdOf } from '../../sim/run/record.ts';
-import { copiesIn } from '../cluster/copies.ts';
-import { type NarrationStop, PLAIN_STOP } from '../model/stop.ts';
-import { joinSubjects } from '../model/subjects.ts';
-import { lossText } from '../text/events.ts';
+import { copiesInMessage } from '../cluster/copies.ts';
+import { type NarrationStop, UNMARKED_STOP_DEFAULTS } from '../model/stop.ts';
+import { mergeStopSubjects } from '../model/subjects.ts';
+import { describeMessageLoss } from '../text/events.ts';
 import { nameMessage } from '../text/message-name.ts';
-import { describeReaction } from './reaction.ts';
+import { describeReceiverReaction } from './reaction.ts';
 
 /**
  * Lists the messages that an action has targeted, and whose arrival therefore deserves a caption. For a duplication,
  * that is both the copy and the original.
  */
-export const touchedBy = ({
+export const messagesAffectedByAction = ({
   entry: { intervention },
   touched,
 }: InterventionRecord): readonly MessageId[] =>
@@ -24,7 +24,7 @@ export const touchedBy = ({
  * Returns the stop (a moment at which Next pauses) for the arrival or loss of a message that was delayed, duplicated or
  * delivered by hand.
  */
-export const arrivalStop = (
+export const messageArrivalStop = (
   protocol: Protocol,
   record: Extract<EventRecord, { readonly kind: 'deliver' | 'lost' }>,
   action: InterventionRecord,
@@ -36,19 +36,24 @@ export const arrivalStop = (
   const name = `The ${noun} “${nameMessage(protocol, message.message)}” from ${from}`;
   const sentence =
     record.kind === 'lost'
-      ? `${name} never reaches ${to}: ${lossText(record.reason)}.`
+      ? `${name} never reaches ${to}: ${describeMessageLoss(record.reason)}.`
       : `${name} reaches ${to}.`;
   return {
-    ...PLAIN_STOP,
+    ...UNMARKED_STOP_DEFAULTS,
     type: 'arrival',
     atMicros,
     beganAtMicros: atMicros,
     event: index,
     node: to,
-    text: record.kind === 'lost' ? sentence : `${sentence} ${describeReaction(protocol, record)}`,
+    text:
+      record.kind === 'lost'
+        ? sentence
+        : `${sentence} ${describeReceiverReaction(protocol, record)}`,
     subject: {
       nodes: [to, from],
-      keys: [...new Set(copiesIn(protocol, message.message).flatMap(({ key }) => key ?? []))],
+      keys: [
+        ...new Set(copiesInMessage(protocol, message.message).flatMap(({ key }) => key ?? [])),
+      ],
       messages: [message],
     },
     arrival: { message: messageIdOf(message), event: index, actionEvent: action.index, sentence },
@@ -59,7 +64,10 @@ export const arrivalStop = (
  * Merges a message's arrival and the step that it completes into one stop. If the step is a phase, its caption replaces
  * the description of the receiver's reaction. A step that is only a note adds no text.
  */
-export const joinArrival = (stop: NarrationStop<'arrival'>, step: NarrationStop): NarrationStop => {
+export const mergeArrivalIntoStep = (
+  stop: NarrationStop<'arrival'>,
+  step: NarrationStop,
+): NarrationStop => {
   const { arrival, subject } = stop;
   if (step.type !== 'phase')
     return { ...stop, kind: step.kind, label: step.label, proof: step.proof };
@@ -67,6 +75,6 @@ export const joinArrival = (stop: NarrationStop<'arrival'>, step: NarrationStop)
     ...step,
     arrival,
     text: `${arrival.sentence} ${step.text}`,
-    subject: joinSubjects(step.subject, { nodes: subject.nodes, keys: subject.keys }),
+    subject: mergeStopSubjects(step.subject, { nodes: subject.nodes, keys: subject.keys }),
   };
 };

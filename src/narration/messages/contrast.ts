@@ -1,20 +1,24 @@
 import { formatList, wordsOf } from '../../kit/presentation/words.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord, NodeState } from '../../sim/run/record.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
-import { listSends } from './reaction.ts';
-import type { StepPair } from './shadow.ts';
-import { CHANGE_SIDES, describeTrigger, type Sides } from './step-words.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
+import { listSentMessageLabels } from './reaction.ts';
+import type { ChangedAndOriginalStep } from './shadow.ts';
+import {
+  CHANGE_CONTRAST_LABELS,
+  describeStepTrigger,
+  type StepContrastLabels,
+} from './step-words.ts';
 
 const MAX_FACTS = 2;
 const MAX_VALUE_LENGTH = 40;
 
 /** Lists the sentences of a step's notes, without the server's name. */
-export const listNotes = ({ effects }: EventRecord): readonly string[] =>
+export const listNoteSentences = ({ effects }: EventRecord): readonly string[] =>
   effects.flatMap((effect) => (effect.kind === 'note' && effect.text) || []);
 
 /** Lists a step's disk writes and the timers that it sets, as verb phrases: `write its state to disk`. */
-export const listChores = ({ effects }: EventRecord): readonly string[] =>
+export const listDiskWritesAndTimers = ({ effects }: EventRecord): readonly string[] =>
   effects.flatMap((effect) => {
     if (effect.kind === 'persist') return 'write its state to disk';
     return effect.kind === 'setTimer' ? `start its ${wordsOf(effect.timer)} timer` : [];
@@ -26,9 +30,12 @@ const quoted = (text: string): string => (/^(\S+|\(.*\))$/.test(text) ? text : `
  * Lists the fields of the server's panel that the step taken and the original step leave with different values.
  * `isLoss` is true if the step taken forgets a value or lowers a number.
  */
-export const listFields = (protocol: Protocol, { original, taken }: StepPair) => {
+export const listDifferingFields = (
+  protocol: Protocol,
+  { original, taken }: ChangedAndOriginalStep,
+) => {
   const fieldsOf = (state: NodeState | null) =>
-    state ? descriptionOf(protocol, state).fields : [];
+    state ? nodeDescriptionOf(protocol, state).fields : [];
   return fieldsOf(taken.after).flatMap(({ name, value }) => {
     const [old, other] = [taken.kind === 'start' ? null : taken.before, original.after].map(
       (state) => fieldsOf(state).find((each) => each.name === name)?.value,
@@ -51,10 +58,10 @@ export const listFields = (protocol: Protocol, { original, taken }: StepPair) =>
  * Describes what a server does in a step, and what the original algorithm would do instead. Returns null if the
  * difference cannot be put into words.
  */
-export const describeContrast = (
+export const describeDifferenceFromOriginal = (
   protocol: Protocol,
-  pair: StepPair,
-  sides: Sides,
+  pair: ChangedAndOriginalStep,
+  sides: StepContrastLabels,
 ): string | null => {
   const { original, taken } = pair;
   const subtract = (list: (record: EventRecord) => readonly string[]) => {
@@ -64,20 +71,20 @@ export const describeContrast = (
       missing: other.find((each) => !one.includes(each)),
     };
   };
-  const notes = subtract(listNotes);
-  const sends = subtract((record) => listSends(protocol, record));
-  const fields = listFields(protocol, pair);
+  const notes = subtract(listNoteSentences);
+  const sends = subtract((record) => listSentMessageLabels(protocol, record));
+  const fields = listDifferingFields(protocol, pair);
   // Mention damaged variables only for a changed formula, which can damage a variable that no note mentions. For a rule
   // that is off, the protocol's notes already say what matters.
   const losses = fields
-    .filter(({ isLoss }) => isLoss && sides === CHANGE_SIDES)
+    .filter(({ isLoss }) => isLoss && sides === CHANGE_CONTRAST_LABELS)
     .map((each) => each.taken);
   const missing = notes.missing ?? (sends.missing && `sends ${sends.missing}`);
   const lead = `${sides.taken}, ${taken.node}`;
   const contrast = ` ${sides.original}, it ${missing ?? 'would not do that here'}.`;
   if (notes.own.length > 0)
     return `${lead} ${[...notes.own, ...losses.slice(0, 1)].join('. It ')}.${contrast}`;
-  const occasion = listNotes(taken)[0] ?? describeTrigger(protocol, taken);
+  const occasion = listNoteSentences(taken)[0] ?? describeStepTrigger(protocol, taken);
   if (sends.own.length > 0)
     return `${lead} ${formatList([...losses.slice(0, 1), `sends ${sends.own.join(', and ')}`])} when it ${occasion}.${contrast}`;
   if (fields.length > 0 && missing === undefined) {
@@ -88,6 +95,8 @@ export const describeContrast = (
   }
   if (notes.missing)
     return `${lead} ${losses[0] ?? 'omits a step'} when it ${occasion}.${contrast}`;
-  const skipped = sends.missing ? `send ${sends.missing}` : subtract(listChores).missing;
+  const skipped = sends.missing
+    ? `send ${sends.missing}`
+    : subtract(listDiskWritesAndTimers).missing;
   return skipped ? `${lead} does not ${skipped} when it ${occasion}.` : null;
 };

@@ -3,10 +3,10 @@ import { blanksOf } from '../../sim/changes/blank.ts';
 import type { DecidingStep } from '../../sim/changes/deciding-step.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
-import { type NarrationStop, PLAIN_STOP } from '../model/stop.ts';
-import { deliveredBy } from '../model/subjects.ts';
-import { CHANGE_SIDES, describeTrigger } from './step-words.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
+import { type NarrationStop, UNMARKED_STOP_DEFAULTS } from '../model/stop.ts';
+import { messagesDeliveredBy } from '../model/subjects.ts';
+import { CHANGE_CONTRAST_LABELS, describeStepTrigger } from './step-words.ts';
 
 const MAX_FIELDS = 2;
 /**
@@ -21,8 +21,8 @@ const listFieldChanges = (
   { after, before, kind }: EventRecord,
 ): readonly string[] => {
   if (before === null || after === null || kind === 'start') return [];
-  const { fields } = descriptionOf(protocol, before);
-  return descriptionOf(protocol, after).fields.flatMap(({ name, value }) => {
+  const { fields } = nodeDescriptionOf(protocol, before);
+  return nodeDescriptionOf(protocol, after).fields.flatMap(({ name, value }) => {
     const old = fields.find((each) => each.name === name)?.value ?? value;
     const isSimple = [name, old, value].every((each) => SIMPLE_VALUE.test(each));
     return old !== value && isSimple ? `${name} from ${old} to ${value}` : [];
@@ -41,7 +41,7 @@ const describeEffect = (
   const title = blanksOf(protocol).find(({ id }) => id === blank)?.title ?? blank;
   const changes = listFieldChanges(protocol, record).slice(0, MAX_FIELDS);
   const effect = changes.length > 0 ? `changes ${formatList(changes)} when it ` : '';
-  return `${record.node} ${effect}${describeTrigger(protocol, record)}. ${CHANGE_SIDES.taken}, “${title}” is ${result}; the paper’s result is ${originalResult}.`;
+  return `${record.node} ${effect}${describeStepTrigger(protocol, record)}. ${CHANGE_CONTRAST_LABELS.taken}, “${title}” is ${result}; the paper’s result is ${originalResult}.`;
 };
 
 /**
@@ -56,7 +56,7 @@ export const describeDecidingStep = (
 ): NarrationStop<'outcome'> => {
   const node = record.node ?? '';
   return {
-    ...PLAIN_STOP,
+    ...UNMARKED_STOP_DEFAULTS,
     type: 'outcome',
     event: record.index,
     atMicros: record.atMicros,
@@ -68,7 +68,7 @@ export const describeDecidingStep = (
     subject: {
       nodes: [node],
       keys: [],
-      messages: deliveredBy([record]),
+      messages: messagesDeliveredBy([record]),
       callout: { node, text: `Your formula: ${step.result}` },
     },
   };

@@ -13,9 +13,9 @@ import type { Copy } from '../../sim/protocol/copies.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { describeIgnoring } from '../../sim/protocol/step-words.ts';
 import type { EventRecord, NodeState } from '../../sim/run/record.ts';
-import { holdingsOf } from '../cluster/copies.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
-import { narration } from '../text/events.ts';
+import { storedCopiesOf } from '../cluster/copies.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
+import { eventNarrationOf } from '../text/events.ts';
 import { nameMessage } from '../text/message-name.ts';
 import { listChangedVariables } from './changed-variables.ts';
 
@@ -49,13 +49,16 @@ const isPending = ({ isVariable, note, place, state }: Copy): boolean =>
  * Returns predicates that describe how two states of a server differ: in epoch (term, view or ballot), role and stored
  * values.
  */
-export const describeChanges = (
+export const describeServerStateChanges = (
   protocol: Protocol,
   before: NodeState,
   after: NodeState,
 ): readonly string[] => {
-  const [was, is] = [descriptionOf(protocol, before), descriptionOf(protocol, after)];
-  const [old, now] = [holdingsOf(protocol, before).copies, holdingsOf(protocol, after).copies];
+  const [was, is] = [nodeDescriptionOf(protocol, before), nodeDescriptionOf(protocol, after)];
+  const [old, now] = [
+    storedCopiesOf(protocol, before).copies,
+    storedCopiesOf(protocol, after).copies,
+  ];
   const gained = now.filter((copy) => !old.some((each) => isSameCopy(each, copy)));
   const moved = now.filter(
     (copy) =>
@@ -123,9 +126,9 @@ const describeState = (
   { after, before, message: { to } }: MessageDeliveryEvent,
 ): string => {
   if (before === null || after === null) return '';
-  const changes = describeChanges(protocol, before, after);
+  const changes = describeServerStateChanges(protocol, before, after);
   if (changes.length > 0) return `${to} ${formatList(changes)}.`;
-  const written = holdingsOf(protocol, after).copies.filter(
+  const written = storedCopiesOf(protocol, after).copies.filter(
     ({ isVariable, value }) => !isVariable && value !== null,
   );
   const [kept] = clause('keeps', written.slice(-MAX_LABELS));
@@ -153,7 +156,10 @@ const sendsOf = ({
   });
 
 /** Lists a step's messages by label: `“vote” to n1 and n2`. */
-export const listSends = (protocol: Protocol, record: EventRecord): readonly string[] => {
+export const listSentMessageLabels = (
+  protocol: Protocol,
+  record: EventRecord,
+): readonly string[] => {
   const sends = sendsOf(record).map(({ message, to }) => ({
     to,
     label: nameMessage(protocol, message),
@@ -169,7 +175,7 @@ const describeSends = (protocol: Protocol, record: MessageDeliveryEvent): string
   if (!first) return 'It sends nothing.';
   if (!second && first.to === record.message.from)
     return `It replies with “${nameMessage(protocol, first.message)}”.`;
-  const groups = listSends(protocol, record);
+  const groups = listSentMessageLabels(protocol, record);
   return `It sends ${groups.slice(0, MAX_SENDS).join(', and ')}${groups.length > MAX_SENDS ? ', among other messages' : ''}.`;
 };
 
@@ -177,14 +183,17 @@ const describeSends = (protocol: Protocol, record: MessageDeliveryEvent): string
  * Describes what a receiver does with a message: the text of its notes or else its change of state, and then what it
  * sends.
  */
-export const describeReaction = (protocol: Protocol, record: MessageDeliveryEvent): string => {
+export const describeReceiverReaction = (
+  protocol: Protocol,
+  record: MessageDeliveryEvent,
+): string => {
   const { to } = record.message;
   if (!isServerId(to)) {
     const silent =
       record.before === record.after
         ? 'no longer waits for this reply, and ignores it'
         : 'does not complete a request with this reply';
-    return toSentence(`${to} ${narration(protocol, record)?.text ?? silent}`);
+    return toSentence(`${to} ${eventNarrationOf(protocol, record)?.text ?? silent}`);
   }
   const notes = record.effects.flatMap((effect) => (effect.kind === 'note' && effect.text) || []);
   const clauses = [describeIgnoring(protocol, record) ?? [], notes].flat();

@@ -7,19 +7,22 @@ import { nameMessage } from '../text/message-name.ts';
  * The phrases that introduce the two sides of a contrast: the step that was taken, and the step that the original
  * algorithm would have taken.
  */
-export interface Sides {
+export interface StepContrastLabels {
   readonly taken: string;
   readonly original: string;
 }
 
-export const RULE_SIDES: Sides = { taken: 'Without the rule', original: 'With the rule' };
-export const CHANGE_SIDES: Sides = {
+export const RULE_CONTRAST_LABELS: StepContrastLabels = {
+  taken: 'Without the rule',
+  original: 'With the rule',
+};
+export const CHANGE_CONTRAST_LABELS: StepContrastLabels = {
   taken: 'With your change',
   original: 'In the paper’s algorithm',
 };
 
 /** Says what prompts a server's step, without the server's name: `receives “vote” from n2`. */
-export const describeTrigger = (protocol: Protocol, record: EventRecord): string => {
+export const describeStepTrigger = (protocol: Protocol, record: EventRecord): string => {
   if (record.kind === 'deliver')
     return `receives “${nameMessage(protocol, record.message.message)}” from ${record.message.from}`;
   if (record.kind === 'timer') {

@@ -2,7 +2,7 @@ import type { OperationRecord, Written } from '../../sim/clients/operation.ts';
 import type { Conclusion, Condition, Fate } from '../../sim/protocol/phases.ts';
 import { sentencesOf } from '../../text/prose.ts';
 import type { ClaimEvidence } from './evidence.ts';
-import { judge, type RequestResult } from './result.ts';
+import { judgeRequestResult, type RequestResult } from './result.ts';
 
 /** A claim: one statement that a caption makes, both as data and in words. Logic and tests read the data. */
 export interface CaptionClaim
@@ -45,7 +45,7 @@ export interface CaptionClaim
 }
 
 /** A claim that gives a request's fate, and therefore always has the request and its result. */
-export interface FateClaim extends CaptionClaim {
+export interface RequestFateClaim extends CaptionClaim {
   readonly request: OperationRecord;
   readonly result: RequestResult;
 }
@@ -67,9 +67,9 @@ export const firstSentenceOf = ({ text, writes = [] }: CaptionClaim): string =>
  * Whether a claim only says that no server is down and no link is cut. Next to bad news, such a claim would falsely
  * reassure.
  */
-export const isAllClear = ({ isImplied, kind, source }: CaptionClaim): boolean =>
+export const isNoFaultsClaim = ({ isImplied, kind, source }: CaptionClaim): boolean =>
   source === 'plain' && kind === 'faults' && isImplied === true;
 
 /** Whether a write counts as applied only because of its reply, although no copy of it was found at any server. */
-export const isUnseen = ({ result, source }: FateClaim): boolean =>
-  source === 'plain' && result.holders === null && judge(result).status === 'applied';
+export const isKnownOnlyFromReply = ({ result, source }: RequestFateClaim): boolean =>
+  source === 'plain' && result.holders === null && judgeRequestResult(result).status === 'applied';

@@ -12,12 +12,12 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { underRules } from '../../sim/protocol/under-rules.ts';
 import type { WorldView } from '../../sim/protocol/world-view.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { ClusterModel } from '../cluster/cluster-model.ts';
-import { descriptionOf, storedValue } from '../cluster/descriptions.ts';
+import type { RebuiltClusterState } from '../cluster/cluster-model.ts';
+import { nodeDescriptionOf, storedValue } from '../cluster/descriptions.ts';
 import { ReplicaComparer, type ReplicaValueGroups } from '../cluster/replica-difference.ts';
 
 /** What a client knows of its write. The status is `unknown` if the write began before the events that were read. */
-export type WriteStatus = 'acknowledged' | 'waiting' | 'unacknowledged' | 'unknown';
+export type ClientWriteStatus = 'acknowledged' | 'waiting' | 'unacknowledged' | 'unknown';
 
 /** A client's write that a replica has dropped. */
 export interface DiscardedWrite {
@@ -26,11 +26,11 @@ export interface DiscardedWrite {
   readonly position: ReplicaDifferencePosition;
   /** The ID of the log entry or block that carried the write. Null if it was stored as a version of a key. */
   readonly entryId: string | null;
-  readonly status: WriteStatus;
+  readonly status: ClientWriteStatus;
 }
 
 /** Servers that held some writes and have dropped them. */
-export interface Discard {
+export interface DiscardedWritesAtServers {
   readonly kind: 'discarded';
   readonly nodes: readonly NodeId[];
   readonly writes: readonly DiscardedWrite[];
@@ -41,7 +41,7 @@ export interface Discard {
 }
 
 /** What the running servers of one side of a partition can do. */
-export interface Ability {
+export interface PartitionSideAbility {
   readonly nodes: readonly NodeId[];
   readonly phrase: string;
   /** If `phrase` has the form `cannot elect`, the action: `elect`. Otherwise null. */
@@ -66,8 +66,8 @@ export type ClaimEvidence =
     }
   /** For a protocol without `replicaData`, where only the stored values can be compared. */
   | { readonly kind: 'values'; readonly values: ReplicaValueGroups; readonly key: string | null }
-  | Discard
-  | { readonly kind: 'ability'; readonly sides: readonly Ability[] }
+  | DiscardedWritesAtServers
+  | { readonly kind: 'ability'; readonly sides: readonly PartitionSideAbility[] }
   | { readonly kind: 'leads'; readonly node: NodeId; readonly epoch: number | null }
   | { readonly kind: 'waiting'; readonly client: NodeId; readonly operation: OperationId };
 
@@ -75,14 +75,14 @@ export type ClaimEvidence =
 export interface ClaimCluster {
   readonly protocol: Protocol;
   readonly scenario: Scenario;
-  readonly world: Pick<ClusterModel, 'node' | 'nowMicros' | 'servers'>;
+  readonly world: Pick<RebuiltClusterState, 'node' | 'nowMicros' | 'servers'>;
 }
 
 /** Returns what the running servers of one side can do. */
-export const abilityOf = (
+export const partitionSideAbilityOf = (
   { protocol, scenario, world }: ClaimCluster,
   side: readonly NodeId[],
-): Ability => {
+): PartitionSideAbility => {
   const live = side.map((id) => world.node(id)).filter(({ status }) => status === 'up');
   const states = live.map(({ state }) => state);
   const part = underRules(protocol, scenario, [], world.nowMicros).describePart(
@@ -92,7 +92,7 @@ export const abilityOf = (
   );
   return {
     nodes: live.map(({ id }) => id),
-    phrase: formatPartPhrase(part.text),
+    phrase: formatSideStatusAsPredicate(part.text),
     unableTo: part.unableTo ?? null,
     isAble: part.able !== false,
     needsPartition: part.needsPartition === true,
@@ -100,13 +100,13 @@ export const abilityOf = (
 };
 
 /** Turns a side's status label, which may lack a verb, into a predicate: `available` becomes `is available`. */
-export const formatPartPhrase = (text: string): string =>
+export const formatSideStatusAsPredicate = (text: string): string =>
   text.replace(/^no /, 'has no ').replace(/^((un)?available)/, 'is $1');
 
 /** Returns the `key=value` that all of the servers show, or null. */
 const sharedValue = ({ protocol, world }: ClaimCluster, nodes: readonly NodeId[], key: string) => {
   const values = nodes.map((id) => {
-    const value = storedValue(descriptionOf(protocol, world.node(id).state), key);
+    const value = storedValue(nodeDescriptionOf(protocol, world.node(id).state), key);
     return value === null ? null : `${key}=${value}`;
   });
   return new Set(values).size === 1 ? (values[0] ?? null) : null;
@@ -115,7 +115,7 @@ const sharedValue = ({ protocol, world }: ClaimCluster, nodes: readonly NodeId[]
 /**
  * Compares the replicas, giving priority to differences in `key`. Returns null if there are fewer than two replicas.
  */
-export const observeReplicas = (cluster: ClaimCluster, key: string | null) => {
+export const replicaEvidenceOf = (cluster: ClaimCluster, key: string | null) => {
   const { protocol, world } = cluster;
   if (protocol.replicaData === undefined) {
     const values = new ReplicaComparer(protocol).compare(world.servers, key);
@@ -130,7 +130,7 @@ export const observeReplicas = (cluster: ClaimCluster, key: string | null) => {
 };
 
 /** Returns evidence that a server is the leader, or undefined if it is not. */
-export const observeLeader = (
+export const leaderEvidenceOf = (
   { protocol, world }: ClaimCluster,
   node: NodeId,
 ): ClaimEvidence | undefined => {
@@ -139,7 +139,10 @@ export const observeLeader = (
 };
 
 /** Returns evidence that a client is waiting for a reply, or undefined if it is not. */
-export const observeWait = ({ world }: ClaimCluster, client: NodeId): ClaimEvidence | undefined => {
+export const clientWaitEvidenceOf = (
+  { world }: ClaimCluster,
+  client: NodeId,
+): ClaimEvidence | undefined => {
   const { open, sequence } = describeClient(world.node(client).state);
   return open === null
     ? undefined
@@ -151,13 +154,15 @@ const holds = (evidence: ClaimEvidence, cluster: ClaimCluster): boolean => {
   switch (evidence.kind) {
     case 'replicas':
     case 'values':
-      return isSameValue(evidence, observeReplicas(cluster, evidence.key)?.evidence);
+      return isSameValue(evidence, replicaEvidenceOf(cluster, evidence.key)?.evidence);
     case 'ability':
-      return evidence.sides.every((side) => isSameValue(side, abilityOf(cluster, side.nodes)));
+      return evidence.sides.every((side) =>
+        isSameValue(side, partitionSideAbilityOf(cluster, side.nodes)),
+      );
     case 'leads':
-      return isSameValue(evidence, observeLeader(cluster, evidence.node));
+      return isSameValue(evidence, leaderEvidenceOf(cluster, evidence.node));
     case 'waiting':
-      return isSameValue(evidence, observeWait(cluster, evidence.client));
+      return isSameValue(evidence, clientWaitEvidenceOf(cluster, evidence.client));
     case 'discarded':
       // The caption about a discarded write is in the past tense, so it stays true.
       return true;
@@ -165,7 +170,7 @@ const holds = (evidence: ClaimEvidence, cluster: ClaimCluster): boolean => {
 };
 
 /** Returns whether earlier evidence is still true in the world of a run or of its lookahead. */
-export const holdsIn = (
+export const evidenceHoldsIn = (
   evidence: ClaimEvidence,
   { protocol, scenario, world }: Omit<ClaimCluster, 'world'> & { readonly world: WorldView },
 ): boolean => {

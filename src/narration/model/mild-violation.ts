@@ -5,5 +5,7 @@ import type { ViolationCause } from '../../check/run/violation-cause.ts';
  * assumption and corrupts no data. A safety violation is red even if it is expected, as when loyal generals disagree on
  * a slow network.
  */
-export const isMildViolation = (cause: ViolationCause | undefined, sparesData = false): boolean =>
-  cause === 'allows' || (cause === 'assumption' && sparesData);
+export const isExpectedViolation = (
+  cause: ViolationCause | undefined,
+  sparesData = false,
+): boolean => cause === 'allows' || (cause === 'assumption' && sparesData);

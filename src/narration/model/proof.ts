@@ -6,7 +6,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 
 /** The quorum that made a decision. */
-export interface Proof {
+export interface DecidingQuorumProof {
   /** The server that collected the quorum. */
   readonly node: NodeId;
   /** The quorum's meters (counts of the servers that have answered), all full. A decision may need several quorums. */
@@ -18,7 +18,7 @@ export interface Proof {
 const isFull = ({ have, needed }: QuorumMeter): boolean => have.length >= needed;
 
 /** Remembers the last message of each type that each link has delivered. */
-export class Deliveries {
+export class LastDeliveryPerLink {
   readonly #last = new Map<string, MessageInFlight>();
 
   take(message: MessageInFlight): void {
@@ -36,12 +36,12 @@ export class Deliveries {
 /**
  * Returns the quorum that a step has completed, if one of the step's notes says that its message completes a quorum.
  */
-export const proofOf = (
+export const quorumProofOf = (
   { describeNode }: Pick<Protocol, 'describeNode'>,
   record: EventRecord,
   notes: readonly NoteEffect[],
-  deliveries: Deliveries,
-): Proof | undefined => {
+  deliveries: LastDeliveryPerLink,
+): DecidingQuorumProof | undefined => {
   if (record.kind !== 'deliver' || record.before === null || record.after === null) return;
   const { from, to, message } = record.message;
   const types = notes.find(({ quorum }) => quorum?.includes(message.type))?.quorum;

@@ -5,11 +5,11 @@ import type { QuorumMeter } from '../../sim/protocol/descriptions.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Acceptance, Count, QuorumProgress } from '../../sim/protocol/quorums.ts';
 import type { EventRecord, NodeState } from '../../sim/run/record.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
-import type { Proof } from './proof.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
+import type { DecidingQuorumProof } from './proof.ts';
 
 /** A tally (a count of servers towards a quorum), and what has become of it. */
-export interface Quorum extends QuorumProgress {
+export interface TrackedQuorum extends QuorumProgress {
   /**
    * The server that counts this quorum. For an `uncounted` quorum, which no server has counted, it is the last server
    * to accept.
@@ -19,7 +19,7 @@ export interface Quorum extends QuorumProgress {
 }
 
 /** A quorum that is no longer being gathered. */
-export interface PastQuorum extends Quorum {
+export interface FinishedQuorum extends TrackedQuorum {
   readonly event: number;
   readonly atMicros: Micros;
   /** Set if another server had already counted a quorum for the same decision. */
@@ -27,7 +27,7 @@ export interface PastQuorum extends Quorum {
 }
 
 /** Returns a key that is equal in all tallies of one decision. */
-export const decisionOf = ({ epoch, phase, request, scope, subject }: QuorumProgress): string =>
+export const decisionKeyOf = ({ epoch, phase, request, scope, subject }: QuorumProgress): string =>
   [phase, epoch, scope, subject, request].join('/');
 
 /** Returns whether every count of a tally has as many servers as it needs. */
@@ -69,18 +69,21 @@ const talliesFrom = (
 };
 
 /** Returns the quorums that a server is gathering, most urgent first. */
-export const pendingTallies = (protocol: Protocol, state: NodeState): readonly QuorumProgress[] => {
+export const pendingQuorumTallies = (
+  protocol: Protocol,
+  state: NodeState,
+): readonly QuorumProgress[] => {
   if (protocol.quorumPairing) return protocol.quorumPairing.pending(state);
-  const { epoch, quorums } = descriptionOf(protocol, state);
+  const { epoch, quorums } = nodeDescriptionOf(protocol, state);
   return talliesFrom(quorums, epoch);
 };
 
 /** Collects the quorums that a run's servers complete or abandon. */
 export class QuorumLog {
-  readonly past: PastQuorum[] = [];
+  readonly past: FinishedQuorum[] = [];
   readonly #protocol: Protocol;
   readonly #delayMicros: Micros;
-  readonly #firstCounted = new Map<string, PastQuorum>();
+  readonly #firstCounted = new Map<string, FinishedQuorum>();
   readonly #accepted = new Map<string, { readonly first: Acceptance; readonly by: NodeId[] }>();
 
   constructor(protocol: Protocol, delayMicros: Micros) {
@@ -105,20 +108,25 @@ export class QuorumLog {
   }
 
   /** Adds the quorums that an event's notes complete. */
-  takeNotes(record: EventRecord, notes: readonly NoteEffect[], proof: Proof | undefined): void {
+  takeNotes(
+    record: EventRecord,
+    notes: readonly NoteEffect[],
+    proof: DecidingQuorumProof | undefined,
+  ): void {
     const { after, before, node } = record;
     if (node === null || after === null) return;
     const pairing = this.#protocol.quorumPairing;
     const tallies = pairing
       ? notes.flatMap((note) => pairing.completed(note, before ?? after, after) ?? [])
-      : proof && talliesFrom(proof.meters, descriptionOf(this.#protocol, before ?? after).epoch);
+      : proof &&
+        talliesFrom(proof.meters, nodeDescriptionOf(this.#protocol, before ?? after).epoch);
     // With a rule switched off, a server may decide without a quorum.
     for (const tally of tallies ?? [])
       if (hasEnough(tally)) this.#add(record, { ...tally, node, status: 'complete' });
   }
 
   #accept(record: EventRecord, node: NodeId, acceptance: Acceptance): void {
-    const decision = decisionOf(acceptance);
+    const decision = decisionKeyOf(acceptance);
     const { by, first } = this.#accepted.get(decision) ?? { by: [], first: acceptance };
     const { isQuorum, ...tally } = first;
     if (isQuorum(by) || by.includes(node) || tally.counts.some(({ of }) => !of?.includes(node)))
@@ -129,8 +137,8 @@ export class QuorumLog {
     if (isQuorum(have)) this.#add(record, { ...tally, counts, node, status: 'uncounted' });
   }
 
-  #add({ atMicros, index }: EventRecord, quorum: Quorum): void {
-    const decision = decisionOf(quorum);
+  #add({ atMicros, index }: EventRecord, quorum: TrackedQuorum): void {
+    const decision = decisionKeyOf(quorum);
     const first = this.#firstCounted.get(decision);
     const isRepeat =
       first !== undefined &&

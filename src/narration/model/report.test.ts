@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatPredicate } from './report.ts';
+import { formatResultPredicate } from './report.ts';
 
 const HELD = { running: ['n1'], down: [] };
 
@@ -13,5 +13,5 @@ it.each([
   [{ effect: 'inconsistent', isStale: true }, 'is stale'],
 ])('gives the result %j exactly one verb', (fields, predicate) => {
   const result = { reply: 'ok', label: '', value: null, holders: null, missing: [], ...fields };
-  expect(formatPredicate({ result })).toBe(predicate);
+  expect(formatResultPredicate({ result })).toBe(predicate);
 });

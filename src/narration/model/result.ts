@@ -41,10 +41,10 @@ export interface RequestResult {
 }
 
 /** How good or bad a result is. */
-export type Tone = 'good' | 'neutral' | 'caution' | 'bad';
+export type ResultTone = 'good' | 'neutral' | 'caution' | 'bad';
 
 /** The tones, worst first. */
-export const TONES: readonly Tone[] = ['bad', 'caution', 'neutral', 'good'];
+export const RESULT_TONES: readonly ResultTone[] = ['bad', 'caution', 'neutral', 'good'];
 
 /** Whether a request has taken effect, even if its client was not told. */
 export const hasTakenEffect = ({ effect }: RequestResult): boolean =>
@@ -69,7 +69,7 @@ const findHarm = ({ effect, holders, missing, reply }: RequestResult): Harm | nu
 };
 
 /** Returns the tone in which a harm is shown: `bad` for damage, such as lost data, and `caution` for any other harm. */
-export const toneOfHarm = (harm: Harm): Tone => (harm === 'damage' ? 'bad' : 'caution');
+export const toneOfHarm = (harm: Harm): ResultTone => (harm === 'damage' ? 'bad' : 'caution');
 
 /**
  * What has become of a request at the servers, in terms that fit every protocol, and regardless of the reply to its
@@ -99,7 +99,7 @@ interface Judgement {
   readonly status: ResultStatus;
   readonly anomaly: ReplyAnomaly | null;
   readonly harm: Harm | null;
-  readonly tone: Tone;
+  readonly tone: ResultTone;
 }
 
 const findStatus = (result: RequestResult): ResultStatus => {
@@ -115,7 +115,8 @@ const isLoss = (status: ResultStatus) =>
   status === 'lost' || status === 'discarded' || status === 'will-be-lost';
 
 /** Whether a request is lost or discarded, or is bound to be, whether or not it was acknowledged. */
-export const isDropped = (result: RequestResult): boolean => isLoss(findStatus(result));
+export const isRequestLostOrDiscarded = (result: RequestResult): boolean =>
+  isLoss(findStatus(result));
 
 const findAnomaly = (result: RequestResult, status: ResultStatus): ReplyAnomaly | null => {
   if (result.reply === 'open') return null;
@@ -126,9 +127,9 @@ const findAnomaly = (result: RequestResult, status: ResultStatus): ReplyAnomaly 
 
 /**
  * Derives the status, anomaly, harm and tone of a result. Undefined stands for a request that is not tracked. The
- * `tone` is only for ranking: views take their colour from `reportOf`.
+ * `tone` is only for ranking: views take their colour from `resultReportOf`.
  */
-export const judge = (result: RequestResult | undefined): Judgement => {
+export const judgeRequestResult = (result: RequestResult | undefined): Judgement => {
   if (result === undefined)
     return { status: 'not-followed', anomaly: 'not-followed', harm: null, tone: 'neutral' };
   const harm = findHarm(result);

@@ -5,7 +5,7 @@ import type { NoteEffect } from '../../sim/machine/effect.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 import { type Intervention, namedIn } from '../../sim/scenario/intervention.ts';
-import { withoutRoutine } from '../cluster/routine-messages.ts';
+import { withoutRoutineMessages } from '../cluster/routine-messages.ts';
 import type { CaptionClaim } from './claim.ts';
 import type { ClaimEvidence } from './evidence.ts';
 
@@ -15,7 +15,7 @@ type Part = Partial<StopSubject> | undefined;
  * Merges parts into one subject (the nodes, keys, requests and messages that the stage emphasises), in order and
  * without repetitions.
  */
-export const joinSubjects = (...parts: readonly Part[]): StopSubject => ({
+export const mergeStopSubjects = (...parts: readonly Part[]): StopSubject => ({
   nodes: [...new Set(parts.flatMap((part) => part?.nodes ?? []))],
   keys: [...new Set(parts.flatMap((part) => part?.keys ?? []))],
   requests: [...new Set(parts.flatMap((part) => part?.requests ?? []))],
@@ -24,7 +24,7 @@ export const joinSubjects = (...parts: readonly Part[]): StopSubject => ({
 });
 
 /** Returns the messages that some events delivered. */
-export const deliveredBy = (records: readonly EventRecord[]): readonly MessageInFlight[] =>
+export const messagesDeliveredBy = (records: readonly EventRecord[]): readonly MessageInFlight[] =>
   records.flatMap((record) => (record.kind === 'deliver' ? record.message : []));
 
 /**
@@ -35,10 +35,10 @@ export const messagesOfStep = (
   protocol: Protocol,
   records: readonly EventRecord[],
 ): readonly MessageInFlight[] => {
-  const groups = [records.flatMap(({ sent }) => sent), deliveredBy(records)].map((group) =>
+  const groups = [records.flatMap(({ sent }) => sent), messagesDeliveredBy(records)].map((group) =>
     group.filter(({ from, to }) => from !== to),
   );
-  const notable = groups.map((group) => withoutRoutine(protocol, group));
+  const notable = groups.map((group) => withoutRoutineMessages(protocol, group));
   return [...notable, ...groups].find((group) => group.length > 0) ?? [];
 };
 

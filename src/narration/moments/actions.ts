@@ -4,14 +4,14 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Intervention, ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { listGestures } from '../cluster/gestures.ts';
-import { MAX_FOLLOWED } from '../endings/fates.ts';
-import { shortText } from '../text/interventions.ts';
-import { taskIn } from '../text/operations.ts';
+import { groupByUserAction } from '../cluster/gestures.ts';
+import { MAX_TRACKED_REQUESTS } from '../endings/fates.ts';
+import { shortInterventionText } from '../text/interventions.ts';
+import { formatOperationInProtocolWords } from '../text/operations.ts';
 import { describeRegionCut } from '../text/regions.ts';
 
 /** One act of the user's, with the script entries that make it up, such as the two directions of a cut. */
-export interface ScriptAction {
+export interface ScriptEntryGroup {
   /** The action's index among the run's actions. */
   readonly index: number;
   readonly kind: 'request' | 'fault' | 'other';
@@ -22,8 +22,8 @@ export interface ScriptAction {
 }
 
 /** An action that the user can move in time, with the earlier request through whose steps it moves. */
-export interface MovableAction extends ScriptAction {
-  readonly request: ScriptAction;
+export interface MovableAction extends ScriptEntryGroup {
+  readonly request: ScriptEntryGroup;
 }
 
 const FAULTS: readonly Intervention['kind'][] = ['kill', 'partition', 'cut', 'pause'];
@@ -31,7 +31,7 @@ const FAULTS: readonly Intervention['kind'][] = ['kill', 'partition', 'cut', 'pa
 /** Returns whether an intervention is a fault of a kind that can be moved. */
 export const isMovableFault = ({ kind }: Intervention): boolean => FAULTS.includes(kind);
 
-const kindOf = (intervention: Intervention): ScriptAction['kind'] => {
+const kindOf = (intervention: Intervention): ScriptEntryGroup['kind'] => {
   if (intervention.kind === 'operation') return 'request';
   return isMovableFault(intervention) ? 'fault' : 'other';
 };
@@ -44,7 +44,9 @@ const nameAction = (
 ): string => {
   if (main.kind === 'operation')
     return all
-      .flatMap((each) => (each.kind === 'operation' ? taskIn(protocol, each.operation) : []))
+      .flatMap((each) =>
+        each.kind === 'operation' ? formatOperationInProtocolWords(protocol, each.operation) : [],
+      )
       .join(' and ');
   const crashed = all.flatMap((each) => (each.kind === 'kill' ? each.node : []));
   if (crashed.length > 1) return `crash ${formatServers(crashed)}`;
@@ -52,12 +54,15 @@ const nameAction = (
     const ends = new Set(all.flatMap((each) => (each.kind === 'cut' ? [each.from, each.to] : [])));
     return ends.size === 2 ? `cut ${[...ends].join('–')}` : 'cut links';
   }
-  return describeRegionCut(scenario, main)?.label ?? shortText(main);
+  return describeRegionCut(scenario, main)?.label ?? shortInterventionText(main);
 };
 
 /** Lists a script's actions with their names, in order of time. */
-export const listActions = (protocol: Protocol, scenario: Scenario): readonly ScriptAction[] =>
-  listGestures(scenario, scenario.script, (entry) => entry.intervention).map(
+export const listScriptActions = (
+  protocol: Protocol,
+  scenario: Scenario,
+): readonly ScriptEntryGroup[] =>
+  groupByUserAction(scenario, scenario.script, (entry) => entry.intervention).map(
     ({ items: entries, kind, last: { atMicros, intervention }, main }, index) => {
       if (kind === 'move')
         return { index, entries, atMicros, name: 'move a client', kind: 'other' };
@@ -80,15 +85,18 @@ const hasTrafficAfter = ({ clients }: Scenario, atMicros: Micros): boolean =>
  * Lists the actions that can be moved: the faults and requests that follow a request recent enough for its result to be
  * reported. Only plain free play has any.
  */
-export const listMovable = (protocol: Protocol, scenario: Scenario): readonly MovableAction[] => {
+export const listMovableActions = (
+  protocol: Protocol,
+  scenario: Scenario,
+): readonly MovableAction[] => {
   if (!isFreePlay(scenario) || isPrepared(scenario) || scenario.challenge) return [];
-  const actions = listActions(protocol, scenario);
+  const actions = listScriptActions(protocol, scenario);
   const requests = actions.filter(({ kind }) => kind === 'request');
   const older = new Set(
     requests
       .flatMap(({ entries }) => entries)
       .filter(({ intervention }) => intervention.kind === 'operation')
-      .slice(0, -MAX_FOLLOWED),
+      .slice(0, -MAX_TRACKED_REQUESTS),
   );
   const recent = requests.filter(
     ({ atMicros, entries }) =>

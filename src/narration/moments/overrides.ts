@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
-import type { TimedAction } from './replay.ts';
+import type { ReplayableTimedAction } from './replay.ts';
 
 const STATUS_CHANGES: readonly Intervention['kind'][] = ['kill', 'restart', 'pause', 'resume'];
 
@@ -24,7 +24,10 @@ const resets = (later: Intervention, fault: Intervention): boolean => {
  * Whether `action` would repeat or repair a fault that is moved ahead of it. In "crash n1, restart n1, crash n1",
  * moving the last crash to the front would let the restart undo it, so the other two actions are left out.
  */
-export const overrides = (action: TimedAction, moved: TimedAction): boolean =>
+export const repeatsOrRepairsMovedFault = (
+  action: ReplayableTimedAction,
+  moved: ReplayableTimedAction,
+): boolean =>
   moved.kind === 'fault' &&
   action.kind !== 'request' &&
   action.atMicros > moved.atMicros &&

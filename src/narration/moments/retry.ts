@@ -2,20 +2,20 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { latestFatesOf } from '../endings/latest-fates.ts';
-import type { FateClaim } from '../model/claim.ts';
+import { latestRequestFatesOf } from '../endings/latest-fates.ts';
+import type { RequestFateClaim } from '../model/claim.ts';
 import { hasTakenEffect } from '../model/result.ts';
-import type { MomentResult } from './ruler.ts';
+import type { MovedActionResult } from './ruler.ts';
 
 /**
  * Finds whether a request's result came after a retry. It returns `copy-survived` only if the server that answered had
  * the write before every retry, since a copy at another server may have been overwritten. Moves the run.
  */
-export const findRetry = (
+export const findRetryBeforeResult = (
   run: Run,
   phases: Phases<never>,
-  { request, result }: FateClaim,
-): MomentResult['retry'] => {
+  { request, result }: RequestFateClaim,
+): MovedActionResult['retry'] => {
   const { answeredBy, client, completedAtMicros, id, invokedByEvent } = request;
   if (completedAtMicros === null || (answeredBy === null && !hasTakenEffect(result))) return 'none';
   run.seekTo(Math.min(completedAtMicros, run.scenario.untilMicros));
@@ -27,7 +27,7 @@ export const findRetry = (
   if (first === undefined) return 'none';
   const holdersAt = ({ index }: EventRecord): readonly NodeId[] | undefined => {
     run.seekToEvent(index);
-    return latestFatesOf(run, phases).find((fate) => fate.request.id === id)?.result.holders
+    return latestRequestFatesOf(run, phases).find((fate) => fate.request.id === id)?.result.holders
       ?.running;
   };
   // If the client never got an answer, its retry mattered only if the first attempt had left no copy.

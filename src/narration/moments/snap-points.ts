@@ -3,8 +3,8 @@ import { type Micros, milliseconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { broadcastName, receiversOf } from '../cluster/broadcast.ts';
-import { withoutRoutine } from '../cluster/routine-messages.ts';
+import { latestMessageName, receiversOf } from '../cluster/broadcast.ts';
+import { withoutRoutineMessages } from '../cluster/routine-messages.ts';
 import type { SnapPoint } from './ruler.ts';
 
 const SAMPLED_SNAP_POINTS = 24;
@@ -27,7 +27,7 @@ interface MessageEvent extends Pick<EventRecord, 'atMicros' | 'node' | 'sent'> {
 
 const nameMessage = (protocol: Protocol, message: MessageInFlight): string => {
   if (!isServerId(message.from)) return 'the request';
-  return isServerId(message.to) ? broadcastName(protocol, [message]) : 'the reply';
+  return isServerId(message.to) ? latestMessageName(protocol, [message]) : 'the reply';
 };
 
 const readEvent = (
@@ -36,8 +36,9 @@ const readEvent = (
   victims: readonly NodeId[],
 ): MessageEvent | null => {
   const { atMicros, node } = record;
-  const sent = withoutRoutine(protocol, record.sent).filter(({ from, to }) => from !== to);
-  const [received] = record.kind === 'deliver' ? withoutRoutine(protocol, [record.message]) : [];
+  const sent = withoutRoutineMessages(protocol, record.sent).filter(({ from, to }) => from !== to);
+  const [received] =
+    record.kind === 'deliver' ? withoutRoutineMessages(protocol, [record.message]) : [];
   const subject = victims.length === 1 && node === victims[0] ? 'it' : node;
   if (sent[0])
     return {
@@ -85,7 +86,7 @@ export const listSnapPoints = (
   for (const [index, { atMicros, node, sent, when }] of events.entries()) {
     const inner = sent.filter(({ from, to }) => isServerId(from) && isServerId(to));
     const isReply = sent.some(({ to }) => !isServerId(to));
-    const name = broadcastName(protocol, inner) || (isReply ? 'reply' : 'request');
+    const name = latestMessageName(protocol, inner) || (isReply ? 'reply' : 'request');
     if (!phases.includes(name)) {
       phases.push(name);
       if (victims.some((id) => id === node))

@@ -16,11 +16,11 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { holdingsOf, requestCopies } from '../cluster/copies.ts';
-import { delayOf } from '../cluster/delay.ts';
-import { gravityOf } from '../model/harm.ts';
-import { PLAIN_STOP } from '../model/stop.ts';
-import { type PlayCaption, type Topic, topicOf } from '../model/topics.ts';
+import { copiesWrittenByRequest, storedCopiesOf } from '../cluster/copies.ts';
+import { usualMessageDelayOf } from '../cluster/delay.ts';
+import { harmSeverityOf } from '../model/harm.ts';
+import { UNMARKED_STOP_DEFAULTS } from '../model/stop.ts';
+import { type CaptionTopic, captionTopicOf, type PlayCaption } from '../model/topics.ts';
 import { describeReplicas } from '../outcomes/replica-sentences.ts';
 import { loadedNarrator } from '../stops/narrator.ts';
 
@@ -35,7 +35,7 @@ const MAX_NAMED_SIBLINGS = 4;
 interface Divergence extends Pick<PlayCaption, 'text' | 'implies'> {
   readonly position?: ReplicaDifferencePosition;
   readonly sides?: readonly AgreeingReplicas[];
-  readonly topic: Topic;
+  readonly topic: CaptionTopic;
   readonly holdings: readonly string[];
 }
 
@@ -43,7 +43,7 @@ const serversOf = ({ world }: Run): readonly ComparedServer[] =>
   world.nodeIds.filter(isServerId).map((id) => world.node(id));
 
 /** Returns the conflicts between the running replicas at the moment shown. */
-export const findConflicts = (run: Run): readonly Divergence[] =>
+export const findReplicaConflicts = (run: Run): readonly Divergence[] =>
   (compareReplicas(run.protocol, serversOf(run))?.conflicts ?? []).map((conflict) => {
     const { position, sides } = conflict;
     // Do not mention servers that are only behind. They soon join a side, which would make the sentence false.
@@ -51,7 +51,7 @@ export const findConflicts = (run: Run): readonly Divergence[] =>
     return {
       position,
       sides,
-      topic: topicOf.conflict(position),
+      topic: captionTopicOf.conflict(position),
       text: describeReplicas({ kind: 'replicas', replicas, key: null, value: null }).text,
       holdings: sides.flatMap(({ detail, labels, nodes }) =>
         nodes.map((id) => JSON.stringify([id, position, labels, detail])),
@@ -73,7 +73,7 @@ const findDuplicates = (
     const { length: requests } = operations.filter(
       ({ invokedByEvent, operation }) =>
         invokedByEvent < eventCount &&
-        requestCopies(protocol, operation).some((each) => each.label === label),
+        copiesWrittenByRequest(protocol, operation).some((each) => each.label === label),
     );
     return requests > 0 && earlier >= requests;
   });
@@ -101,7 +101,7 @@ const findSiblings = (run: Run): readonly Divergence[] => {
   const servers = comparedServers(protocol, serversOf(run));
   if (ofKind(readReplicas(protocol, servers.slice(0, 1)), 'versions').length === 0) return [];
   const held = servers.flatMap(({ id, state }) => {
-    const versions = holdingsOf(protocol, state).copies.flatMap((copy) =>
+    const versions = storedCopiesOf(protocol, state).copies.flatMap((copy) =>
       copy.place.kind === 'key' && copy.state === 'applied' && copy.version !== undefined
         ? { key: copy.place.key, label: copy.label }
         : [],
@@ -118,8 +118,8 @@ const findSiblings = (run: Run): readonly Divergence[] => {
     );
     const nodes = holders.flatMap((each) => (isSameValue(each.labels, labels) ? each.id : []));
     return {
-      topic: topicOf.siblings(key, labels.length),
-      implies: labels.slice(2).map((_, index) => topicOf.siblings(key, index + 2)),
+      topic: captionTopicOf.siblings(key, labels.length),
+      implies: labels.slice(2).map((_, index) => captionTopicOf.siblings(key, index + 2)),
       text: `${formatServers(nodes, 'keeps', 'keep')} ${describeSiblings(key, labels, run)}.`,
       holdings: nodes.map((id) => JSON.stringify([id, key, labels])),
     };
@@ -128,11 +128,11 @@ const findSiblings = (run: Run): readonly Divergence[] => {
 
 const findSplitBrain = (run: Run): readonly Divergence[] => {
   const { nodes = [], text } = loadedNarrator(run)?.splitBrainIn(run) ?? {};
-  return text ? [{ topic: topicOf.splitBrain, text, holdings: [`leaders ${nodes}`] }] : [];
+  return text ? [{ topic: captionTopicOf.splitBrain, text, holdings: [`leaders ${nodes}`] }] : [];
 };
 
 /** A conflict, siblings or a split brain that exist at the moment shown. */
-export interface OpenConflict {
+export interface UnresolvedReplicaConflict {
   readonly playCaption: PlayCaption;
   /** The time from which Play may show this conflict's caption. */
   readonly dueMicros: Micros;
@@ -142,18 +142,18 @@ export interface OpenConflict {
  * Returns the conflicts, siblings and split brain at the moment shown. `before` is the previous frame's result, whose
  * due times are kept.
  */
-export const openConflictsAt = (
+export const unresolvedConflictsAt = (
   run: Run,
-  before: readonly OpenConflict[],
-): readonly OpenConflict[] =>
-  [...findConflicts(run), ...findSiblings(run), ...findSplitBrain(run)].map(
+  before: readonly UnresolvedReplicaConflict[],
+): readonly UnresolvedReplicaConflict[] =>
+  [...findReplicaConflicts(run), ...findSiblings(run), ...findSplitBrain(run)].map(
     ({ position, sides: _, topic, ...wording }) => ({
       playCaption: {
         ...wording,
         topics: [topic],
-        gravity: gravityOf('divergence'),
+        gravity: harmSeverityOf('divergence'),
         stop: {
-          ...PLAIN_STOP,
+          ...UNMARKED_STOP_DEFAULTS,
           type: 'outcome',
           kind: 'diverged',
           text: wording.text,
@@ -164,7 +164,9 @@ export const openConflictsAt = (
       dueMicros:
         before.find(({ playCaption }) => playCaption.topics?.includes(topic))?.dueMicros ??
         run.nowMicros +
-          (position || topic === topicOf.splitBrain ? DELAYS_TO_LAST * delayOf(run.scenario) : 0),
+          (position || topic === captionTopicOf.splitBrain
+            ? DELAYS_TO_LAST * usualMessageDelayOf(run.scenario)
+            : 0),
     }),
   );
 
@@ -172,9 +174,9 @@ export const openConflictsAt = (
  * Whether the servers that a Play caption names still store what it says. More servers may have joined their sides
  * since.
  */
-export const isStillOpen = (
+export const isConflictUnresolved = (
   { holdings = [] }: PlayCaption,
-  open: readonly OpenConflict[],
+  open: readonly UnresolvedReplicaConflict[],
 ): boolean =>
   open.some(({ playCaption }) => holdings.every((each) => playCaption.holdings?.includes(each)));
 
@@ -182,8 +184,11 @@ export const isStillOpen = (
  * Returns the topics of the conflicts that a caption about damage already covers: conflicting decisions, and conflicts
  * between the logs of the `named` servers.
  */
-export const disagreementsIn = (run: Run, named: readonly NodeId[] = []): readonly Topic[] =>
-  findConflicts(run).flatMap(({ position, sides = [], topic }) => {
+export const conflictsCoveredByDamageReport = (
+  run: Run,
+  named: readonly NodeId[] = [],
+): readonly CaptionTopic[] =>
+  findReplicaConflicts(run).flatMap(({ position, sides = [], topic }) => {
     const { length } = sides.filter(({ nodes }) => nodes.some((id) => named.includes(id)));
     return position?.kind === 'decisions' || (position?.kind === 'log' && length > 1) ? topic : [];
   });

@@ -2,20 +2,20 @@ import { uncapitalised } from '../../scenario/wording.ts';
 import type { Operation } from '../../sim/clients/operation.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { descriptionOf, storedValue } from '../cluster/descriptions.ts';
-import { hasTakenEffect, isDropped, type Tone } from '../model/result.ts';
-import type { EventEntry, Placed, RequestEntry } from './history.ts';
+import { nodeDescriptionOf, storedValue } from '../cluster/descriptions.ts';
+import { hasTakenEffect, isRequestLostOrDiscarded, type ResultTone } from '../model/result.ts';
+import type { EventHistoryEntry, HistoryPosition, RequestHistoryEntry } from './history.ts';
 
 /** One row that stands for consecutive requests with the same result. */
-export interface FoldEntry extends Placed {
+export interface FoldedRequestsEntry extends HistoryPosition {
   readonly type: 'fold';
-  readonly entries: readonly RequestEntry[];
+  readonly entries: readonly RequestHistoryEntry[];
   readonly text: string;
-  readonly tone: Tone;
+  readonly tone: ResultTone;
 }
 
 /** One row of the What happened panel. */
-export type HistoryEntry = RequestEntry | EventEntry | FoldEntry;
+export type WhatHappenedEntry = RequestHistoryEntry | EventHistoryEntry | FoldedRequestsEntry;
 
 const NOUNS: Partial<Record<Operation['kind'], string>> = {
   put: 'writes',
@@ -26,7 +26,7 @@ const NOUNS: Partial<Record<Operation['kind'], string>> = {
 };
 
 /** Whether a request still awaits its reply, or has a result that may yet change. */
-const isUnresolved = (entry: HistoryEntry): boolean => {
+const isUnresolved = (entry: WhatHappenedEntry): boolean => {
   if (entry.type === 'fold') return entry.entries.some(isUnresolved);
   if (entry.type !== 'request') return false;
   const { effect, holders, reply } = entry.row.result;
@@ -36,7 +36,10 @@ const isUnresolved = (entry: HistoryEntry): boolean => {
   return reply === 'open' || (effect === 'pending' && (mayBeStored || reply === 'ok'));
 };
 
-const areAlike = ({ row: one }: RequestEntry, { row: other }: RequestEntry): boolean =>
+const areAlike = (
+  { row: one }: RequestHistoryEntry,
+  { row: other }: RequestHistoryEntry,
+): boolean =>
   one.request.operation.kind === other.request.operation.kind &&
   one.result.reply !== 'open' &&
   one.result.reply === other.result.reply &&
@@ -50,7 +53,7 @@ const areAlike = ({ row: one }: RequestEntry, { row: other }: RequestEntry): boo
  */
 const describeKey = (
   { operations, protocol, world }: Run,
-  group: readonly RequestEntry[],
+  group: readonly RequestHistoryEntry[],
 ): string => {
   const [key, ...otherKeys] = new Set(
     group.map(({ row: { request, result } }) =>
@@ -61,7 +64,7 @@ const describeKey = (
   const [value, ...others] = new Set(
     world.nodeIds.filter(isServerId).flatMap((id) => {
       const { state, status } = world.node(id);
-      return (status === 'up' && storedValue(descriptionOf(protocol, state), key)) || [];
+      return (status === 'up' && storedValue(nodeDescriptionOf(protocol, state), key)) || [];
     }),
   );
   // Quote the value only if some request wrote it, since a server's description may list siblings or shorten the value.
@@ -73,9 +76,9 @@ const describeKey = (
 
 const toFold = (
   run: Run,
-  entries: readonly [RequestEntry, ...RequestEntry[]],
+  entries: readonly [RequestHistoryEntry, ...RequestHistoryEntry[]],
   { isLatest, isPartial }: { readonly isLatest: boolean; readonly isPartial: boolean },
-): FoldEntry => {
+): FoldedRequestsEntry => {
   const [{ event, row }] = entries;
   const noun = NOUNS[row.request.operation.kind] ?? 'requests';
   const isHarmed = row.tone === 'caution' || row.tone === 'bad';
@@ -101,11 +104,11 @@ const MIN_FOLDED = 3;
  * Folds each series of similar results into one row. The very last request keeps its own row, so that the user can
  * watch its write spread.
  */
-export const foldHistory = (
+export const foldSimilarHistoryRows = (
   run: Run,
-  history: readonly (RequestEntry | EventEntry)[],
-): readonly HistoryEntry[] => {
-  const groups: (EventEntry | [RequestEntry, ...RequestEntry[]])[] = [];
+  history: readonly (RequestHistoryEntry | EventHistoryEntry)[],
+): readonly WhatHappenedEntry[] => {
+  const groups: (EventHistoryEntry | [RequestHistoryEntry, ...RequestHistoryEntry[]])[] = [];
   for (const entry of history) {
     const last = groups.at(-1);
     if (entry.type !== 'request') groups.push(entry);
@@ -115,7 +118,7 @@ export const foldHistory = (
   const lastWrites = groups.findLast(
     (group) => Array.isArray(group) && group[0].row.request.operation.kind === 'put',
   );
-  return groups.flatMap((group): HistoryEntry | readonly HistoryEntry[] => {
+  return groups.flatMap((group): WhatHappenedEntry | readonly WhatHappenedEntry[] => {
     if (!Array.isArray(group) || group.length < MIN_FOLDED) return group;
     const isPartial = group === groups.at(-1);
     const [first, ...others] = group;
@@ -128,11 +131,11 @@ export const foldHistory = (
 };
 
 /** Whether a request has become lost or discarded since an event. */
-const isDroppedSince = (entry: HistoryEntry, event: number): boolean => {
+const isDroppedSince = (entry: WhatHappenedEntry, event: number): boolean => {
   if (entry.type === 'fold') return entry.entries.some((each) => isDroppedSince(each, event));
   if (entry.type !== 'request') return false;
   const { changes, result } = entry.row;
-  return isDropped(result) && (changes?.at(-1)?.event ?? -1) >= event;
+  return isRequestLostOrDiscarded(result) && (changes?.at(-1)?.event ?? -1) >= event;
 };
 
 /**
@@ -140,9 +143,9 @@ const isDroppedSince = (entry: HistoryEntry, event: number): boolean => {
  * the last action made lost or discarded, even if that exceeds `count`.
  */
 export const shortenHistory = (
-  history: readonly HistoryEntry[],
+  history: readonly WhatHappenedEntry[],
   count: number,
-): readonly HistoryEntry[] => {
+): readonly WhatHappenedEntry[] => {
   const actionEvent = history.findLast(({ type }) => !type.endsWith('election'))?.event ?? 0;
   const optional = history
     .slice(0, -1)

@@ -1,5 +1,5 @@
 import type { CaptionClaim } from '../model/claim.ts';
-import { gravityOf, harmOf, rankClaims } from '../model/harm.ts';
+import { harmOfClaim, harmSeverityOf, rankClaims } from '../model/harm.ts';
 import type { NarrationStop } from '../model/stop.ts';
 
 /**
@@ -7,7 +7,7 @@ import type { NarrationStop } from '../model/stop.ts';
  * they are a conflict that a client has yet to resolve.
  */
 const gravityOfClaim = (claim: CaptionClaim): number =>
-  gravityOf(claim.kind === 'siblings' && !claim.isImplied ? 'divergence' : harmOf(claim));
+  harmSeverityOf(claim.kind === 'siblings' && !claim.isImplied ? 'divergence' : harmOfClaim(claim));
 
 /**
  * Returns the claim that Play reports at an ending (the last stop after an action), and how serious it is. Other stops

@@ -1,11 +1,16 @@
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { delayOf } from '../cluster/delay.ts';
-import { MIN_GAP_MICROS, type NarrationStop } from '../model/stop.ts';
-import { captionOf, isWithdrawn } from '../stops/current-stop.ts';
-import { awaitsResults, followsPhases, hasAccount, shownEpisode } from '../stops/narrator.ts';
-import { nextStopMicros } from '../stops/stops.ts';
-import { isCurrent, playCaptionsSince } from './play-captions.ts';
+import { usualMessageDelayOf } from '../cluster/delay.ts';
+import { MIN_STOP_GAP_MICROS, type NarrationStop } from '../model/stop.ts';
+import { captionOfStop, hasClaimBecomeFalse } from '../stops/current-stop.ts';
+import {
+  episodeComputedSoFar,
+  isNarratedAsWholeScript,
+  isSteppedByPhase,
+  isWaitingForResults,
+} from '../stops/narrator.ts';
+import { nextStopTimeMicros } from '../stops/stops.ts';
+import { isPlayCaptionStillTrue, playCaptionsSince } from './play-captions.ts';
 
 /**
  * After an action, a paused run advances by this fraction of a message delay, so that the user sees the action's
@@ -17,10 +22,10 @@ const START_SHARE = 0.3;
  * Returns the time to which a paused run advances after an action. It is always before the next stop, where Next would
  * pause.
  */
-export const restMicrosAfter = (actionMicros: Micros, run: Run): Micros =>
+export const pauseTimeAfterAction = (actionMicros: Micros, run: Run): Micros =>
   Math.min(
-    actionMicros + Math.round(START_SHARE * delayOf(run.scenario)),
-    (nextStopMicros(run) ?? actionMicros) - MIN_GAP_MICROS,
+    actionMicros + Math.round(START_SHARE * usualMessageDelayOf(run.scenario)),
+    (nextStopTimeMicros(run) ?? actionMicros) - MIN_STOP_GAP_MICROS,
   );
 
 /**
@@ -29,8 +34,8 @@ export const restMicrosAfter = (actionMicros: Micros, run: Run): Micros =>
  */
 const restsAt = (stop: NarrationStop, run: Run): boolean =>
   run.nowMicros === stop.atMicros ||
-  (stop.ending !== undefined && !isWithdrawn(stop, run)) ||
-  (stop.action !== undefined && run.nowMicros === restMicrosAfter(stop.atMicros, run));
+  (stop.ending !== undefined && !hasClaimBecomeFalse(stop, run)) ||
+  (stop.action !== undefined && run.nowMicros === pauseTimeAfterAction(stop.atMicros, run));
 
 /**
  * Returns the caption of a paused run, given the last stop that it has passed. Between two stops it uses Play's latest
@@ -38,13 +43,19 @@ const restsAt = (stop: NarrationStop, run: Run): boolean =>
  * leave, and also reports results that have no stop.
  */
 export const pausedCaptionOf = (stop: NarrationStop, run: Run): string => {
-  if (!followsPhases(run) || hasAccount(run) || awaitsResults(run) || restsAt(stop, run))
-    return captionOf(stop, run);
+  if (
+    !isSteppedByPhase(run) ||
+    isNarratedAsWholeScript(run) ||
+    isWaitingForResults(run) ||
+    restsAt(stop, run)
+  )
+    return captionOfStop(stop, run);
   const { atMicros, event } =
-    shownEpisode(run)?.play?.steps.find((each) => stop.phase && each.stop.phase === stop.phase)
-      ?.stop ?? stop;
+    episodeComputedSoFar(run)?.play?.steps.find(
+      (each) => stop.phase && each.stop.phase === stop.phase,
+    )?.stop ?? stop;
   const latest = playCaptionsSince(run, { eventCount: event + 1, nowMicros: atMicros }).findLast(
-    (each) => each.stop.event >= event && isCurrent(each, run),
+    (each) => each.stop.event >= event && isPlayCaptionStillTrue(each, run),
   );
-  return latest?.text ?? captionOf(stop, run);
+  return latest?.text ?? captionOfStop(stop, run);
 };

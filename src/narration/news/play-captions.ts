@@ -3,32 +3,37 @@ import { isServerId, type OperationId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { WriteLossEvent } from '../endings/live-news.ts';
-import { isAllClear } from '../model/claim.ts';
-import { gravityOf } from '../model/harm.ts';
+import { isNoFaultsClaim } from '../model/claim.ts';
+import { harmSeverityOf } from '../model/harm.ts';
 import { hasHappened, type OutcomeKind } from '../model/outcome.ts';
-import { judge } from '../model/result.ts';
-import type { Episode, NarrationStop, PlayStep } from '../model/stop.ts';
-import { type PlayCaption, topicOf } from '../model/topics.ts';
+import { judgeRequestResult } from '../model/result.ts';
+import type { ActionEpisode, NarrationStop, StepCaptionedByPlay } from '../model/stop.ts';
+import { captionTopicOf, type PlayCaption } from '../model/topics.ts';
 import type { OutcomeLog } from '../outcomes/outcome-log.ts';
-import { outcomeLogOf, violationsOf } from '../outcomes/run-outcomes.ts';
+import { outcomeLogOf, violationOutcomesOf } from '../outcomes/run-outcomes.ts';
 import { summariseActions } from '../phases/action-stop.ts';
-import { isWithdrawn } from '../stops/current-stop.ts';
-import { followsPhases, isForecasting, loadedNarrator, shownEpisode } from '../stops/narrator.ts';
+import { hasClaimBecomeFalse } from '../stops/current-stop.ts';
+import {
+  episodeComputedSoFar,
+  isLookaheadPending,
+  isSteppedByPhase,
+  loadedNarrator,
+} from '../stops/narrator.ts';
 import type { RunPosition } from '../stops/stops.ts';
-import { disagreementsIn } from './conflicts.ts';
+import { conflictsCoveredByDamageReport } from './conflicts.ts';
 import { gravestClaimOf } from './gravest-claim.ts';
 
 /**
  * The gravity (the rank of a caption by seriousness) of a notable result. It is above an ordinary result, and below any
  * harm such as diverged replicas.
  */
-const NOTABLE = gravityOf('divergence') / 2;
+const NOTABLE = harmSeverityOf('divergence') / 2;
 
 const GRAVITIES: Partial<Record<OutcomeKind, number>> = {
-  violated: gravityOf('damage'),
-  discarded: gravityOf('blocked'),
-  blocked: gravityOf('blocked'),
-  diverged: gravityOf('divergence'),
+  violated: harmSeverityOf('damage'),
+  discarded: harmSeverityOf('blocked'),
+  blocked: harmSeverityOf('blocked'),
+  diverged: harmSeverityOf('divergence'),
   lost: NOTABLE,
   refused: NOTABLE,
   aborted: NOTABLE,
@@ -46,7 +51,8 @@ const SERVER_RESULTS: readonly OutcomeKind[] = ['elected', 'suspected', 'recover
 const EPISODE_RESULTS: readonly OutcomeKind[] = ['discarded', 'lost'];
 
 /** Whether a stop is an election, a suspicion or a recovery that a server reports. Play shows these every time. */
-export const isServerResult = ({ kind }: NarrationStop): boolean => SERVER_RESULTS.includes(kind);
+export const isResultReportedByServer = ({ kind }: NarrationStop): boolean =>
+  SERVER_RESULTS.includes(kind);
 
 /**
  * If a reply comes at most this many message delays before the ending (the episode's last stop), only the ending
@@ -58,7 +64,7 @@ const DELAYS_TO_MERGE = 10;
  * Returns a clause that says what the cluster cannot do after a fault. Returns null if the cluster can still make
  * progress, or if it has several sides.
  */
-export const describeInability = ({ claim }: NarrationStop): string | null => {
+export const describeWhatClusterCannotDo = ({ claim }: NarrationStop): string | null => {
   const sides = claim?.evidence?.kind === 'ability' ? claim.evidence.sides : null;
   if (sides === null || sides.some(({ isAble, needsPartition }) => isAble || needsPartition))
     return null;
@@ -73,7 +79,7 @@ export const describeInability = ({ claim }: NarrationStop): string | null => {
  */
 const describeActions = (last: NarrationStop, all: readonly NarrationStop[]): string => {
   const sentence = summariseActions(all).at(-1) ?? last.text;
-  const inability = last.kind === 'fault' ? describeInability(last) : null;
+  const inability = last.kind === 'fault' ? describeWhatClusterCannotDo(last) : null;
   return inability === null
     ? sentence
     : `${sentence.slice(0, -1)}, and ${inability}${last.action?.caveat ?? ''}.`;
@@ -108,7 +114,11 @@ const isConflict = ({ claim, kind }: NarrationStop): boolean =>
  * Whether Play should skip a result in favour of the episode's ending. That is so if the ending reports the same reply,
  * or if the result would replace an experiment's prompt or answer, which must stay until the user acts.
  */
-const isLeftToEnding = (stop: NarrationStop, episode: Episode | null, log: OutcomeLog): boolean => {
+const isLeftToEnding = (
+  stop: NarrationStop,
+  episode: ActionEpisode | null,
+  log: OutcomeLog,
+): boolean => {
   const last = episode?.stops.at(-1);
   if (last?.type !== 'ending') return false;
   if (stop.atMicros > last.atMicros)
@@ -137,12 +147,17 @@ const isLeftToEnding = (stop: NarrationStop, episode: Episode | null, log: Outco
  * Whether an ending adds nothing, so that Play skips it. That is so if it would only repeat the election that Play has
  * just shown, or would follow a run's first steps with “no server is down”.
  */
-const isRetelling = (stop: NarrationStop, episode: Episode | null, log: OutcomeLog): boolean => {
+const isRetelling = (
+  stop: NarrationStop,
+  episode: ActionEpisode | null,
+  log: OutcomeLog,
+): boolean => {
   const { claim, gravity } = gravestClaimOf(stop);
   const { recap, violation } = stop.ending ?? {};
   if (!episode || stop.turn || stop.question || recap || violation) return false;
   const steps = episode.play?.steps ?? [];
-  if (!episode.firstAction) return steps.length > 0 && claim !== undefined && isAllClear(claim);
+  if (!episode.firstAction)
+    return steps.length > 0 && claim !== undefined && isNoFaultsClaim(claim);
   const fromEvent = Math.max(
     episode.fromEvent,
     ...steps.map(({ role, stop: { event } }) => (role === 'election' ? event : event + 1)),
@@ -165,7 +180,7 @@ const isRetelling = (stop: NarrationStop, episode: Episode | null, log: OutcomeL
 const isToldNearby = (
   { fates, stop }: WriteLossEvent,
   run: Run,
-  episode: Episode | null,
+  episode: ActionEpisode | null,
   log: OutcomeLog,
 ): boolean => {
   const isNear = (earlier: NarrationStop, later: NarrationStop): boolean =>
@@ -177,7 +192,7 @@ const isToldNearby = (
   );
   return (
     (last !== undefined && isInEnding && isNear(stop, last)) ||
-    violationsOf(run).some((each) => isNear(each, stop))
+    violationOutcomesOf(run).some((each) => isNear(each, stop))
   );
 };
 
@@ -185,7 +200,10 @@ const isToldNearby = (
  * Postpones a loss or violation that happens in the middle of a step of several servers, until the last server has
  * taken that step. Play shows the step only then, and the step explains the harm.
  */
-const afterItsStep = <Harm extends NarrationStop>(harm: Harm, episode: Episode | null): Harm => {
+const afterItsStep = <Harm extends NarrationStop>(
+  harm: Harm,
+  episode: ActionEpisode | null,
+): Harm => {
   const step = episode?.play?.steps.find(
     ({ stop }) => (stop.beganAtMicros ?? stop.atMicros) <= harm.atMicros && harm.event < stop.event,
   );
@@ -197,11 +215,11 @@ const toLossPlayCaption = ({ fates, stop }: WriteLossEvent): PlayCaption => ({
   text: stop.text,
   gravity: gravityOfStop(stop),
   topics: fates.flatMap(({ request, result }) =>
-    judge(result).status === 'will-be-lost' ? [] : topicOf.loss(request.id),
+    judgeRequestResult(result).status === 'will-be-lost' ? [] : captionTopicOf.loss(request.id),
   ),
 });
 
-const toStepPlayCaption = ({ lesson, role, stop, text }: PlayStep): PlayCaption => ({
+const toStepPlayCaption = ({ lesson, role, stop, text }: StepCaptionedByPlay): PlayCaption => ({
   stop,
   text,
   gravity: NOTABLE,
@@ -217,24 +235,30 @@ const toPlayCaption = (stop: NarrationStop, run: Run): PlayCaption => {
   if (evidence?.kind === 'discarded')
     return {
       ...playCaption,
-      topics: evidence.writes.flatMap(({ id }) => (id ? topicOf.loss(id) : [])),
+      topics: evidence.writes.flatMap(({ id }) => (id ? captionTopicOf.loss(id) : [])),
     };
   if (stop.kind === 'violated') {
     const request = run.operations.findLast(
       ({ completedByEvent, operation }) =>
         completedByEvent === stop.event && isRead(operation.kind),
     );
-    const implied = request ? [topicOf.reply(request)] : disagreementsIn(run, stop.subject.nodes);
-    return { ...playCaption, request, implies: [topicOf.violation(stop), ...implied] };
+    const implied = request
+      ? [captionTopicOf.reply(request)]
+      : conflictsCoveredByDamageReport(run, stop.subject.nodes);
+    return { ...playCaption, request, implies: [captionTopicOf.violation(stop), ...implied] };
   }
   if (stop.kind === 'lost') {
     // If a protocol assumes reliable links, a lost message is itself a violation, so this caption covers that violation
     // too.
-    const violations = violationsOf(run).filter(({ atMicros }) => atMicros === stop.beganAtMicros);
-    return { ...playCaption, topics: violations.map(topicOf.violation) };
+    const violations = violationOutcomesOf(run).filter(
+      ({ atMicros }) => atMicros === stop.beganAtMicros,
+    );
+    return { ...playCaption, topics: violations.map(captionTopicOf.violation) };
   }
   const request = isReply(stop) && run.operations.findLast(({ id }) => isReplyTo(stop, id));
-  return request ? { ...playCaption, request, topics: [topicOf.reply(request)] } : playCaption;
+  return request
+    ? { ...playCaption, request, topics: [captionTopicOf.reply(request)] }
+    : playCaption;
 };
 
 /**
@@ -253,9 +277,9 @@ export const playCaptionsSince = (
     (stop: NarrationStop): boolean =>
       hasHappened(stop, run) && !(position && hasHappened(stop, position));
   const isNew = isAfter(start);
-  const hasEpisodes = followsPhases(run);
+  const hasEpisodes = isSteppedByPhase(run);
   const log = outcomeLogOf(run);
-  const episode = shownEpisode(run);
+  const episode = episodeComputedSoFar(run);
   const logged = log.outcomes.filter(isNew);
   const actions = logged.filter(({ action }) => action);
   const found = (episode?.stops ?? []).filter(
@@ -267,7 +291,7 @@ export const playCaptionsSince = (
   const fromEvent = Math.max(episodeStart?.eventCount ?? 0, episode?.fromEvent ?? 0);
   // Lost writes are reported only once the lookahead has finished, because it finds the steps that lead to them.
   const losses = (
-    (!isForecasting(run) &&
+    (!isLookaheadPending(run) &&
       loadedNarrator(run)?.lossesSince(run, episode?.fromEvent ?? fromEvent)) ||
     []
   )
@@ -286,7 +310,7 @@ export const playCaptionsSince = (
         ),
     ),
     // Only a mild violation waits for its step. Any other violation pauses Play at the moment when it happens.
-    ...violationsOf(run)
+    ...violationOutcomesOf(run)
       .map((stop) => (stop.isMild ? afterItsStep(stop, episode) : stop))
       .filter(isNew),
     ...found.filter(isAfter(episodeStart)).filter((stop) => !isRetelling(stop, episode, log)),
@@ -319,10 +343,10 @@ export const playCaptionsSince = (
 };
 
 /** Whether a Play caption is still true at the moment shown, so that it can be given in the present tense. */
-export const isCurrent = ({ step, stop }: PlayCaption, run: Run): boolean => {
+export const isPlayCaptionStillTrue = ({ step, stop }: PlayCaption, run: Run): boolean => {
   const { action, event, kind, node, type } = stop;
-  if (action && describeInability(stop) === null) return true;
-  if (isWithdrawn(stop, run)) return false;
+  if (action && describeWhatClusterCannotDo(stop) === null) return true;
+  if (hasClaimBecomeFalse(stop, run)) return false;
   const isFollowedBy = (test: (later: NarrationStop) => boolean): boolean =>
     outcomeLogOf(run).outcomes.some(
       (later) => later.event > event && hasHappened(later, run) && test(later),
@@ -345,7 +369,10 @@ export const isCurrent = ({ step, stop }: PlayCaption, run: Run): boolean => {
 };
 
 /** Whether the first Play caption gives the result of the request that the second caption announced. */
-export const isResultOf = ({ request }: PlayCaption, { stop }: PlayCaption): boolean => {
+export const isResultOfAnnouncedRequest = (
+  { request }: PlayCaption,
+  { stop }: PlayCaption,
+): boolean => {
   const action = stop.action?.intervention;
   return (
     action?.kind === 'operation' &&

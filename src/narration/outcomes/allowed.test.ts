@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
-import { reportOf } from '../model/report.ts';
-import { allowedIn } from './allowed.ts';
+import { resultReportOf } from '../model/report.ts';
+import { allowedViolationsIn } from './allowed.ts';
 
 const result = { effect: 'lost', reply: 'ok', label: '', value: null, holders: null, missing: [] };
 
@@ -14,6 +14,9 @@ it.each([
   'colours a lost write in %s after "%s" by the setup, and not by later faults',
   async (id, line, tone) => {
     const run = storyRun(await loadProtocol(id), `# (ends 5 ms)\n${line}`);
-    expect(reportOf({ result }, allowedIn(run))).toMatchObject({ kind: 'lost', tone });
+    expect(resultReportOf({ result }, allowedViolationsIn(run))).toMatchObject({
+      kind: 'lost',
+      tone,
+    });
   },
 );

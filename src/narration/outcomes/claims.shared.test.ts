@@ -4,7 +4,7 @@ import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { checkClaim, checkProof, checkReplicas } from '../../session/testing/check-claims.ts';
 import { EXPERIMENTS, performExperiment } from '../../session/testing/standard-experiments.ts';
-import { outcomesOf } from './run-outcomes.ts';
+import { narratedOutcomesOf } from './run-outcomes.ts';
 
 export const appliesTo = isRegistered;
 
@@ -20,7 +20,7 @@ export const tests: SharedTests = (protocol) => {
     'every claim of the %s experiment is true of the servers',
     (experiment) => {
       const { run, pausesMicros } = performExperiment(protocol, experiment);
-      const outcomes = outcomesOf(run).filter(({ claim, proof }) => claim ?? proof);
+      const outcomes = narratedOutcomesOf(run).filter(({ claim, proof }) => claim ?? proof);
       const samples = run.interventions.flatMap(({ atMicros }) =>
         SAMPLES_MICROS.map((delay) => atMicros + delay),
       );

@@ -6,15 +6,15 @@ import { checkReplicas } from '../../session/testing/check-claims.ts';
 import { openPlayground } from '../../session/testing/open-playground.ts';
 import { performExperiment } from '../../session/testing/standard-experiments.ts';
 import { currentLeader } from '../cluster/leader.ts';
-import { captionOf, currentOutcome } from '../stops/current-stop.ts';
-import { outcomesOf } from './run-outcomes.ts';
+import { captionOfStop, currentCaptionStop } from '../stops/current-stop.ts';
+import { narratedOutcomesOf } from './run-outcomes.ts';
 
 const serversOf = ({ world }) =>
   world.nodeIds.map((id) => world.node(id)).filter(({ kind }) => kind === 'server');
 
 const partitionTexts = async (id: string, change = {}) => {
   const { run } = performExperiment({ ...(await loadProtocol(id)), ...change }, 'partition');
-  return outcomesOf(run)
+  return narratedOutcomesOf(run)
     .filter(({ isRoutine }) => !isRoutine)
     .map(({ text }) => text)
     .join('\n');
@@ -69,7 +69,7 @@ test('a protocol that does not say how replicas compare is told only what its va
 
 test('followers with the whole log are behind until they learn of the commit', async () => {
   const { run } = performExperiment(await loadProtocol('raft'), 'write');
-  const commit = outcomesOf(run).findLast(({ kind }) => kind === 'committed');
+  const commit = narratedOutcomesOf(run).findLast(({ kind }) => kind === 'committed');
   run.seekTo(commit.atMicros + 15_000);
   const { claim, statuses } = compareReplicas(run.protocol, serversOf(run));
   expect(claim).toMatchObject({ kind: 'behind', lacks: 'commit' });
@@ -95,7 +95,7 @@ test.each(['raft', 'primary-backup', 'multi-paxos', 'zab', 'viewstamped-replicat
   'an election in %s carries its full meter',
   async (id) => {
     const { run } = performExperiment(await loadProtocol(id), 'crash');
-    const { node, proof } = outcomesOf(run).findLast(({ kind }) => kind === 'elected');
+    const { node, proof } = narratedOutcomesOf(run).findLast(({ kind }) => kind === 'elected');
     const [{ have, needed }] = proof.meters;
     expect(have).toHaveLength(needed);
     expect(proof.messages.map(({ from }) => from).sort()).toEqual(
@@ -107,11 +107,11 @@ test.each(['raft', 'primary-backup', 'multi-paxos', 'zab', 'viewstamped-replicat
 test('a caption is withdrawn once it is false', async () => {
   const { session, run, next } = await openPlayground('raft');
   writeNow(undefined, session);
-  for (let stops = 0; stops < 8 && currentOutcome(run()).kind !== 'converged'; stops++) next();
-  const outcome = currentOutcome(run());
-  expect(captionOf(outcome, run())).toMatch(/converged: all 5 have x=\d/);
+  for (let stops = 0; stops < 8 && currentCaptionStop(run()).kind !== 'converged'; stops++) next();
+  const outcome = currentCaptionStop(run());
+  expect(captionOfStop(outcome, run())).toMatch(/converged: all 5 have x=\d/);
   run().advanceTo(run().nowMicros + 3_000_000);
-  expect(captionOf(outcome, run())).toMatch(/^Earlier, at 1\.612 s: /);
+  expect(captionOfStop(outcome, run())).toMatch(/^Earlier, at 1\.612 s: /);
 });
 
 test('play does not stand still at an outcome, at any kind of speed', async () => {
@@ -126,7 +126,7 @@ test('play does not stand still at an outcome, at any kind of speed', async () =
       session.frame(50);
       times.push(run().nowMicros);
     }
-    const { atMicros } = outcomesOf(run()).findLast(({ kind }) => kind === 'elected');
+    const { atMicros } = narratedOutcomesOf(run()).findLast(({ kind }) => kind === 'elected');
     return times.filter((micros) => micros === atMicros).length;
   };
   expect(await framesAtElection(false)).toBeLessThan(2);

@@ -17,8 +17,8 @@ import { isRead } from '../../sim/clients/operation.ts';
 import { type NodeId, type OperationId, operationIdOf } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { ReplicaLog, ReplicaVersions } from '../../sim/protocol/replica-data.ts';
-import type { ClaimCluster, Discard } from '../model/evidence.ts';
-import type { WriteLedger } from './write-ledger.ts';
+import type { ClaimCluster, DiscardedWritesAtServers } from '../model/evidence.ts';
+import type { ClientWriteStatusLog } from './write-ledger.ts';
 
 /** The report of a discarded entry waits up to this many checks for its other holders to drop it too. */
 const CHECKS_TO_MERGE = 10;
@@ -56,7 +56,7 @@ const holdsWrite = (log: ReplicaLog, id: OperationId, upTo = log.length): boolea
 };
 
 /** Finds the writes that replicas drop, by comparing each replica with what it stored at the last check. */
-export class DiscardWatch {
+export class DiscardedWriteDetector {
   #logs: readonly Held<ReplicaLog>[] = [];
   readonly #dropped = new Map<OperationId, Dropped>();
   readonly #rivals = new Map<string, Rival>();
@@ -85,8 +85,8 @@ export class DiscardWatch {
   check(
     { protocol, world }: ClaimCluster,
     conflicts: readonly ReplicaConflict[],
-    ledger: WriteLedger,
-  ): Discard | null {
+    ledger: ClientWriteStatusLog,
+  ): DiscardedWritesAtServers | null {
     const all = readReplicas(protocol, comparedServers(protocol, world.servers));
     return (
       this.#checkLogs(ofKind(all, 'log', 'chain'), ledger) ??
@@ -94,7 +94,10 @@ export class DiscardWatch {
     );
   }
 
-  #checkLogs(logs: readonly Held<ReplicaLog>[], ledger: WriteLedger): Discard | null {
+  #checkLogs(
+    logs: readonly Held<ReplicaLog>[],
+    ledger: ClientWriteStatusLog,
+  ): DiscardedWritesAtServers | null {
     for (const { id, data } of logs) {
       const before = this.#logs.find((each) => each.id === id && each.data.name === data.name);
       if (before !== undefined) this.#takeChange(id, before.data, data, logs);
@@ -180,8 +183,8 @@ export class DiscardWatch {
   #checkVersions(
     stores: readonly Held<ReplicaVersions>[],
     conflicts: readonly ReplicaConflict[],
-    ledger: WriteLedger,
-  ): Discard | null {
+    ledger: ClientWriteStatusLog,
+  ): DiscardedWritesAtServers | null {
     const storedAt = (nodes: Iterable<NodeId>, key: string) => {
       const wanted = new Set(nodes);
       return stores.flatMap(({ id, data }) => (wanted.has(id) ? describeVersions(data, key) : []));

@@ -3,13 +3,13 @@ import { type OperationId, operationIdOf } from '../../sim/data/identifiers.ts';
 import type { NoteEffect } from '../../sim/machine/effect.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
-import { holdingsOf } from '../cluster/copies.ts';
+import { storedCopiesOf } from '../cluster/copies.ts';
 
 /**
  * Finds the order in which requests take effect: at a quorum's commit, or else at the server's reply. The replies can
  * reach the clients in a different order.
  */
-export class EffectOrder {
+export class RequestEffectTracker {
   readonly #protocol: Protocol;
   /** The requests with neither a commit nor a received reply. The value is true if the client has given up. */
   readonly #undecided = new Map<OperationId, boolean>();
@@ -49,7 +49,7 @@ export class EffectOrder {
   }
 
   #takeCommit({ after, index }: EventRecord, hasQuorum: boolean): void {
-    const copies = after ? holdingsOf(this.#protocol, after).copies : [];
+    const copies = after ? storedCopiesOf(this.#protocol, after).copies : [];
     for (const [offset, { request, state }] of copies.entries()) {
       if (state !== 'applied' || !request || !this.#undecided.has(request)) continue;
       // A commit without a quorum counts only if the client has given up. It can still be lost, and a waiting client

@@ -26,34 +26,34 @@ import { isDestruction } from '../../sim/scenario/intervention.ts';
 import { isScenery } from '../../sim/scenario/link-condition.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { withCurrentRules } from '../../sim/world/late-rules.ts';
-import { ClusterModel } from '../cluster/cluster-model.ts';
-import { delayOf } from '../cluster/delay.ts';
+import { RebuiltClusterState } from '../cluster/cluster-model.ts';
+import { usualMessageDelayOf } from '../cluster/delay.ts';
 import { linkKey } from '../cluster/partitions.ts';
-import { quietCutsOf } from '../cluster/quiet-cuts.ts';
-import { cachedLinks } from '../cluster/topology.ts';
+import { hiddenSetupCutsOf } from '../cluster/quiet-cuts.ts';
+import { cachedTopologyLinks } from '../cluster/topology.ts';
 import { containsWrite, writtenBy } from '../cluster/written-values.ts';
-import { arrivalStop, touchedBy } from '../messages/arrivals.ts';
+import { messageArrivalStop, messagesAffectedByAction } from '../messages/arrivals.ts';
 import { describeDecidingStep } from '../messages/deciding-step.ts';
 import { withClaim } from '../model/claim.ts';
-import { observeLeader } from '../model/evidence.ts';
-import type { Outcome, OutcomeText } from '../model/outcome.ts';
-import { Deliveries, type Proof, proofOf } from '../model/proof.ts';
+import { leaderEvidenceOf } from '../model/evidence.ts';
+import type { NarratedOutcome, OutcomeContent } from '../model/outcome.ts';
+import { type DecidingQuorumProof, LastDeliveryPerLink, quorumProofOf } from '../model/proof.ts';
 import { QuorumLog } from '../model/quorum-log.ts';
 import type { NarrationStop } from '../model/stop.ts';
 import {
-  deliveredBy,
-  joinSubjects,
+  mergeStopSubjects,
+  messagesDeliveredBy,
   messagesOfStep,
   subjectOfAction,
   subjectOfClaim,
   subjectOfNote,
 } from '../model/subjects.ts';
 import { describeEvent } from '../text/events.ts';
-import { describeInterventionIn } from '../text/interventions.ts';
+import { describeInterventionInScenario } from '../text/interventions.ts';
 import { type DirectedLink, linkGroupText } from '../text/link-group.ts';
-import { requestLabel, taskText } from '../text/operations.ts';
-import { EffectOrder } from './effect-order.ts';
-import { ReplicaWatch } from './replica-watch.ts';
+import { formatOperationAsTask, requestLabel } from '../text/operations.ts';
+import { RequestEffectTracker } from './effect-order.ts';
+import { ReplicaConvergenceTracker } from './replica-watch.ts';
 import * as sentences from './sentences.ts';
 
 /**
@@ -81,17 +81,19 @@ interface Request {
 /** A check that is scheduled for a time. Scheduling another check under the same name replaces it. */
 interface Deadline {
   readonly atMicros: Micros;
-  readonly check: () => OutcomeText | null;
+  readonly check: () => OutcomeContent | null;
 }
 
 /**
  * Turns a run's events into outcomes: things worth a caption, such as an election or a reply. The result depends only
  * on the events, so the Back button retraces the outcomes that Next found.
  */
-export class OutcomeLog implements sentences.Situation {
+export class OutcomeLog implements sentences.DescribedCluster {
   readonly protocol: Protocol;
   readonly scenario: Scenario;
-  readonly world: ClusterModel = new ClusterModel((servers) => cachedLinks(this, servers));
+  readonly world: RebuiltClusterState = new RebuiltClusterState((servers) =>
+    cachedTopologyLinks(this, servers),
+  );
   readonly outcomes: NarrationStop<'action' | 'arrival' | 'outcome'>[] = [];
   /** The index of the first event that this log has read. */
   readonly fromEvent: number;
@@ -106,7 +108,7 @@ export class OutcomeLog implements sentences.Situation {
   comparesFromEvent: number | null = 0;
   readonly delayMicros: Micros;
   readonly #hasWorkload: boolean;
-  readonly #replicas: ReplicaWatch;
+  readonly #replicas: ReplicaConvergenceTracker;
   readonly #deadlines = new Map<string, Deadline>();
   #requests: readonly Request[] = [];
   /** Every operation that the user or the script has requested. */
@@ -114,14 +116,14 @@ export class OutcomeLog implements sentences.Situation {
   /** The IDs of the background operations in free play, which the user did not request. */
   readonly traffic = new Set<OperationId>();
   /** The quorum behind each decision, keyed by the index of the deciding event. */
-  readonly proofs = new Map<number, Proof>();
+  readonly proofs = new Map<number, DecidingQuorumProof>();
   readonly quorums: QuorumLog;
-  readonly effects: EffectOrder;
+  readonly effects: RequestEffectTracker;
   /** The quorum behind each reply that a server has sent, kept until the client's operation completes. */
-  readonly #replyProofs = new Map<OperationId, Proof>();
-  readonly #deliveries = new Deliveries();
+  readonly #replyProofs = new Map<OperationId, DecidingQuorumProof>();
+  readonly #deliveries = new LastDeliveryPerLink();
   /** The labels of the outcomes reported since the last action, by kind of outcome. */
-  #reported = new Map<Outcome['kind'], readonly string[]>();
+  #reported = new Map<NarratedOutcome['kind'], readonly string[]>();
   #lost: readonly MessageInFlight[] = [];
   #destroyed: readonly NodeId[] = [];
   #links: readonly DirectedLink[] = [];
@@ -153,11 +155,11 @@ export class OutcomeLog implements sentences.Situation {
     this.#watchStates = stateChangesOf(protocol)?.watch();
     this.fromEvent = fromEvent;
     this.hasDecidingStep = fromEvent > 0;
-    this.delayMicros = delayOf(scenario);
+    this.delayMicros = usualMessageDelayOf(scenario);
     this.quorums = new QuorumLog(protocol, this.delayMicros);
-    this.effects = new EffectOrder(protocol);
+    this.effects = new RequestEffectTracker(protocol);
     this.#hasWorkload = scenario.clients.some(({ workload }) => workload !== undefined);
-    this.#replicas = new ReplicaWatch(this, this.delayMicros);
+    this.#replicas = new ReplicaConvergenceTracker(this, this.delayMicros);
   }
 
   /** Advances the log's clock to `micros`, and runs the scheduled checks that are due before then. */
@@ -183,7 +185,7 @@ export class OutcomeLog implements sentences.Situation {
    * arrives.
    */
   watchMessages(action: InterventionRecord): void {
-    for (const id of touchedBy(action)) this.#touched.set(id, action);
+    for (const id of messagesAffectedByAction(action)) this.#touched.set(id, action);
   }
 
   #takeArrival(record: EventRecord): void {
@@ -191,7 +193,7 @@ export class OutcomeLog implements sentences.Situation {
     const id = messageIdOf(record.message);
     const action = this.#touched.get(id);
     this.#touched.delete(id);
-    if (action !== undefined) this.outcomes.push(arrivalStop(this.protocol, record, action));
+    if (action !== undefined) this.outcomes.push(messageArrivalStop(this.protocol, record, action));
   }
 
   #takeDecidingSteps(record: EventRecord): void {
@@ -232,7 +234,7 @@ export class OutcomeLog implements sentences.Situation {
     if (this.scenario.changes) this.#takeDecidingSteps(record);
     const { ends, invocations, notes } = effectsByKind(record.effects);
     const note = notes.find(({ outcome }) => outcome) ?? notes.find(({ important }) => important);
-    const proof = proofOf(this.protocol, step, notes, this.#deliveries);
+    const proof = quorumProofOf(this.protocol, step, notes, this.#deliveries);
     if (proof !== undefined) this.proofs.set(record.index, proof);
     this.quorums.takeNotes(step, notes, proof);
     this.effects.take(record, notes, proof !== undefined);
@@ -256,7 +258,7 @@ export class OutcomeLog implements sentences.Situation {
         this.#attachRequest(record);
       } else if (isFreePlay(this.scenario)) {
         this.traffic.add(operationIdOf(request));
-        const text = `Meanwhile, ${record.node} sends a request to ${taskText(operation)}.`;
+        const text = `Meanwhile, ${record.node} sends a request to ${formatOperationAsTask(operation)}.`;
         this.#add({
           kind: 'request',
           node: record.node,
@@ -268,13 +270,13 @@ export class OutcomeLog implements sentences.Situation {
     }
   }
 
-  #add(outcome: OutcomeText | null, isRoutine = false): void {
+  #add(outcome: OutcomeContent | null, isRoutine = false): void {
     if (outcome === null) return;
     const { action, node = null, ...content } = outcome;
     const isServer = node !== null && isServerId(node) && this.world.has(node);
     const epoch = isServer ? this.protocol.describeNode(this.world.node(node).state).epoch : null;
     const place = { event: this.eventCount - 1, atMicros: this.nowMicros };
-    const subject = joinSubjects(
+    const subject = mergeStopSubjects(
       { nodes: node === null ? [] : [node] },
       outcome.subject,
       action && subjectOfAction(action.intervention),
@@ -316,7 +318,7 @@ export class OutcomeLog implements sentences.Situation {
    * Returns whether an outcome is news, and if so records its label. It is not news if its label, or `MOST_OF_A_KIND`
    * outcomes of its kind, were already reported since the last action.
    */
-  #isNews({ kind, label }: OutcomeText): boolean {
+  #isNews({ kind, label }: OutcomeContent): boolean {
     const labels = this.#reported.get(kind) ?? [];
     if (labels.includes(label) || labels.length >= MOST_OF_A_KIND) return false;
     this.#reported.set(kind, [...labels, label]);
@@ -328,7 +330,9 @@ export class OutcomeLog implements sentences.Situation {
   }
 
   #isQuiet({ entry: { intervention: action } }: InterventionRecord): boolean {
-    return action.kind === 'cut' && quietCutsOf(this.scenario).has(linkKey(action.from, action.to));
+    return (
+      action.kind === 'cut' && hiddenSetupCutsOf(this.scenario).has(linkKey(action.from, action.to))
+    );
   }
 
   #takeAction(record: InterventionRecord, keepsSides: boolean): void {
@@ -364,7 +368,7 @@ export class OutcomeLog implements sentences.Situation {
         follows && last.kind === 'fault' && last.action && isDestruction(last.action.intervention);
       if (isGroup) this.outcomes.pop();
       this.#destroyed = [...(isGroup ? this.#destroyed : []), action.node];
-      this.#add(sentences.describeDestroyed(this, action, this.#destroyed));
+      this.#add(sentences.describeDestroyedServers(this, action, this.#destroyed));
     } else {
       // If a new client's links were cut just before its request, only to put the client on one side, the request
       // replaces the outcome of that cut.
@@ -375,7 +379,7 @@ export class OutcomeLog implements sentences.Situation {
       const isPlacing = follows && this.#keptSides && (cutsClient || lastKind === 'partition');
       if (action.kind === 'operation' && isPlacing) this.outcomes.pop();
       const [target = record.touched] = record.destroyed;
-      const clause = describeInterventionIn(
+      const clause = describeInterventionInScenario(
         this.scenario,
         action,
         target && this.protocol.describeMessage(target.message).label,
@@ -425,7 +429,7 @@ export class OutcomeLog implements sentences.Situation {
     if (this.#lost.length === 0) {
       const beganAtMicros = this.nowMicros;
       this.#after('lost', DELAYS_TO_MERGE, () => {
-        const outcome = sentences.describeLosses(this.protocol, this.#lost);
+        const outcome = sentences.describeLostMessages(this.protocol, this.#lost);
         this.#lost = [];
         return this.#isNews(outcome) ? { ...outcome, beganAtMicros } : null;
       });
@@ -433,11 +437,17 @@ export class OutcomeLog implements sentences.Situation {
     this.#lost = [...this.#lost, ...lost];
   }
 
-  #takeNote(record: EventRecord, node: NodeId, note: NoteEffect, proof?: Proof): void {
+  #takeNote(
+    record: EventRecord,
+    node: NodeId,
+    note: NoteEffect,
+    proof?: DecidingQuorumProof,
+  ): void {
     if (note.text === '' || (record.kind === 'start' && note.outcome === undefined)) return;
     const kind = note.outcome ?? 'step';
     const label = note.label ?? (kind === 'step' ? '' : `${node} ${kind}`);
-    const evidence = kind === 'elected' && isServerId(node) ? observeLeader(this, node) : undefined;
+    const evidence =
+      kind === 'elected' && isServerId(node) ? leaderEvidenceOf(this, node) : undefined;
     const outcome = {
       kind,
       node,
@@ -471,7 +481,7 @@ export class OutcomeLog implements sentences.Situation {
    * Returns whether a note that belongs to none of the user's requests deserves a caption. Of the plain steps, and of
    * the results of background work, only the first after an action does.
    */
-  #showsEffect(kind: Outcome['kind'], { operation }: EventRecord): boolean {
+  #showsEffect(kind: NarratedOutcome['kind'], { operation }: EventRecord): boolean {
     if (kind === 'step') {
       const isFirst = this.#awaitsStep && operation === null;
       if (isFirst) this.#awaitsStep = false;
@@ -497,9 +507,9 @@ export class OutcomeLog implements sentences.Situation {
     const isPartial = this.fromEvent > 0 || recent.length === MAX_JUDGED_OPERATIONS;
     const freshness = request ? judgeRead(request, recent, isPartial) : null;
     const outcome = {
-      ...sentences.describeCompletion(this.protocol, client, operation, end, freshness),
+      ...sentences.describeOperationCompletion(this.protocol, client, operation, end, freshness),
       node: client,
-      subject: { keys: keysOf(operation), requests: [id], messages: deliveredBy([record]) },
+      subject: { keys: keysOf(operation), requests: [id], messages: messagesDeliveredBy([record]) },
       proof: end.outcome === 'ok' ? this.#replyProofs.get(id) : undefined,
     };
     this.#replyProofs.delete(id);

@@ -3,15 +3,15 @@ import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { writeNow } from '../../session/actions/instant-requests.ts';
 import { openPlayground } from '../../session/testing/open-playground.ts';
-import { nextWrite } from '../cluster/next-operation.ts';
-import { currentOutcome } from '../stops/current-stop.ts';
+import { nextDefaultWrite } from '../cluster/next-operation.ts';
+import { currentCaptionStop } from '../stops/current-stop.ts';
 
 export const appliesTo = isRegistered;
 
 export const tests: SharedTests = ({ id }) => {
   test('Next follows a write to its reply, and Back retraces the stops', async ({ skip }) => {
     const { session, next, run } = await openPlayground(id);
-    if (nextWrite(run()) === null) skip();
+    if (nextDefaultWrite(run()) === null) skip();
     const startMicros = run().nowMicros;
     writeNow(undefined, session);
     const replyMicros = () =>
@@ -39,7 +39,7 @@ export const tests: SharedTests = ({ id }) => {
     ];
     for (const action of actions) {
       session.intervene(action);
-      texts.push(currentOutcome(run()).text, next().text, next().text);
+      texts.push(currentCaptionStop(run()).text, next().text, next().text);
     }
     expect(texts[0]).toMatch(
       id === 'two-generals'

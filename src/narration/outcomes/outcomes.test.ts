@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { readNow, writeNow } from '../../session/actions/instant-requests.ts';
 import { openPlayground } from '../../session/testing/open-playground.ts';
 import { currentLeader } from '../cluster/leader.ts';
-import { currentOutcome } from '../stops/current-stop.ts';
+import { currentCaptionStop } from '../stops/current-stop.ts';
 import { describeEvent } from '../text/events.ts';
-import { outcomesOf } from './run-outcomes.ts';
+import { narratedOutcomesOf } from './run-outcomes.ts';
 
 /** Opens a playground whose only requests are the test's. `follow` presses Next until nothing more happens. */
 const openQuiet = async (id: string, untilMicros = 6_000_000) => {
@@ -26,7 +26,7 @@ const openQuiet = async (id: string, untilMicros = 6_000_000) => {
     return texts.join('\n');
   };
   const at = (server) => ({ client: null, server });
-  return { session, run, follow, at, caption: () => currentOutcome(run())?.text };
+  return { session, run, follow, at, caption: () => currentCaptionStop(run())?.text };
 };
 
 test('a crash says what the cluster can still do, and Next goes to the election', async () => {
@@ -51,7 +51,7 @@ test('a write to an isolated leader waits, the replicas diverge, and a heal make
   expect(follow(3)).toMatch(/has had no reply to its request to write x=1\. .*cut/);
   writeNow(at(currentLeader(run()).id), session);
   follow(4);
-  const texts = outcomesOf(run())
+  const texts = narratedOutcomesOf(run())
     .map(({ text }) => text)
     .join('\n');
   expect(texts).toMatch(new RegExp(`conflict at index 2: .* have no-op, while ${id} has x=1`));
@@ -87,7 +87,7 @@ test('an action in the past discards the outcomes that followed', async () => {
   session.seekTo(900_000);
   session.intervene({ kind: 'heal' });
   follow();
-  expect(outcomesOf(run()).filter(({ kind }) => kind === 'fault')).toEqual([]);
+  expect(narratedOutcomesOf(run()).filter(({ kind }) => kind === 'fault')).toEqual([]);
 });
 
 test('outcomes far into a long run know the faults from before the events that were read', async () => {
@@ -103,8 +103,8 @@ test('outcomes far into a long run know the faults from before the events that w
 
 test('in a long run, a jump of a few thousand events keeps the outcomes of an action, and of the start', async () => {
   const { session, run } = await openQuiet('raft', 200_000_000);
-  const labels = () => outcomesOf(run()).map(({ label }) => label);
-  const opening = outcomesOf(run());
+  const labels = () => narratedOutcomesOf(run()).map(({ label }) => label);
+  const opening = narratedOutcomesOf(run());
   run().advanceTo(100_000_000);
   const { id } = currentLeader(run());
   session.intervene({ kind: 'kill', node: id });
@@ -114,7 +114,7 @@ test('in a long run, a jump of a few thousand events keeps the outcomes of an ac
   expect(run().eventCount - eventCount).toBeGreaterThan(4_000);
   expect(labels()).toContain(`crash ${id}`);
   run().seekTo(1_000_000);
-  expect(outcomesOf(run())).toBe(opening);
+  expect(narratedOutcomesOf(run())).toBe(opening);
 });
 
 test('scripted events are not attributed to the user', async () => {

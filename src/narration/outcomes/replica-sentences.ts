@@ -8,24 +8,28 @@ import { formatCount, formatList, formatTruncatedList } from '../../kit/presenta
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { ReplicaValueGroups } from '../cluster/replica-difference.ts';
 import { withClaim } from '../model/claim.ts';
-import type { ClaimEvidence, Discard, WriteStatus } from '../model/evidence.ts';
-import type { OutcomeText } from '../model/outcome.ts';
+import type {
+  ClaimEvidence,
+  ClientWriteStatus,
+  DiscardedWritesAtServers,
+} from '../model/evidence.ts';
+import type { OutcomeContent } from '../model/outcome.ts';
 
 /** A sentence names at most this many nodes. More are counted instead. */
 const MOST_NAMES = 4;
 const MOST_SIDES = 3;
 
 /** Names a few nodes, or counts many. */
-export const namesOf = (nodes: readonly NodeId[], noun = 'server'): string =>
+export const formatNodeNamesOrCount = (nodes: readonly NodeId[], noun = 'server'): string =>
   nodes.length > MOST_NAMES ? formatCount(nodes.length, noun) : formatList(nodes);
 
 const withVerb = (nodes: readonly NodeId[], one: string, several: string): string =>
-  `${namesOf(nodes, 'replica')} ${nodes.length === 1 ? one : several}`;
+  `${formatNodeNamesOrCount(nodes, 'replica')} ${nodes.length === 1 ? one : several}`;
 
 const allOf = ({ length }: readonly NodeId[]): string => (length === 2 ? 'both' : `all ${length}`);
 
 /** Names a position in a log or chain: `index 3 of G1`. */
-export const formatPosition = (position: ReplicaDifferencePosition): string =>
+export const formatLogPosition = (position: ReplicaDifferencePosition): string =>
   'index' in position
     ? `${position.axis} ${position.index}${position.name && ` of ${position.name}`}`
     : position.name;
@@ -47,8 +51,8 @@ const describeConflict = ({
   behind,
   position,
   sides,
-}: ReplicaClaim & { kind: 'conflict' }): OutcomeText => {
-  const place = formatPosition(position);
+}: ReplicaClaim & { kind: 'conflict' }): OutcomeContent => {
+  const place = formatLogPosition(position);
   const opening = {
     log: `The logs have diverged and conflict at ${place}`,
     chain: `The chains have diverged and conflict at ${place}`,
@@ -61,7 +65,7 @@ const describeConflict = ({
 };
 
 const lackOf = ({ labels, lacks, position }: Lag): string => {
-  const [place, items] = [formatPosition(position), formatList(labels)];
+  const [place, items] = [formatLogPosition(position), formatList(labels)];
   if (position.kind === 'decisions') return `${position.verb} ${place}${items && ` (${items})`}`;
   if (position.kind === 'versions') return `receive ${items || `the latest version of ${place}`}`;
   return lacks === 'commit'
@@ -69,13 +73,13 @@ const lackOf = ({ labels, lacks, position }: Lag): string => {
     : `receive ${items || 'the entry'} at ${place}`;
 };
 
-const describeLag = (lag: Lag): OutcomeText => {
+const describeLag = (lag: Lag): OutcomeContent => {
   const { labels, lacks, nodes, position } = lag;
   const isOne = nodes.length === 1;
   // Do not say “has yet to receive” of an uncommitted entry, which may never reach these replicas.
   const reason =
     lacks === 'uncommitted item'
-      ? `${isOne ? 'it lacks' : 'they lack'} ${labels[0]} at ${formatPosition(position)}, which is not ${position.kind === 'chain' ? 'final' : 'committed'}`
+      ? `${isOne ? 'it lacks' : 'they lack'} ${labels[0]} at ${formatLogPosition(position)}, which is not ${position.kind === 'chain' ? 'final' : 'committed'}`
       : `${isOne ? 'it has' : 'they have'} yet to ${lackOf(lag)}`;
   return {
     kind: 'behind',
@@ -107,7 +111,7 @@ const describeAgreement = ({ data, labels, nodes, subject }: Agreement, value: s
  * Describes a comparison of stored values. Values alone cannot distinguish lag from conflict, so these sentences claim
  * neither.
  */
-const describeValues = ({ groups }: ReplicaValueGroups): OutcomeText => {
+const describeValues = ({ groups }: ReplicaValueGroups): OutcomeContent => {
   const [all] = groups;
   if (groups.length < 2) {
     const detail =
@@ -124,18 +128,23 @@ const describeValues = ({ groups }: ReplicaValueGroups): OutcomeText => {
   return { kind: 'differ', label: 'values differ', text };
 };
 
-const STATUS_CLAUSES: Readonly<Record<WriteStatus, string>> = {
+const STATUS_CLAUSES: Readonly<Record<ClientWriteStatus, string>> = {
   acknowledged: 'had already been acknowledged',
   waiting: 'had not been acknowledged, so a retry may still succeed',
   unacknowledged: 'had never been acknowledged',
   unknown: '',
 };
 
-const describeDiscard = ({ holders, nodes, winner, writes }: Discard): OutcomeText => {
+const describeDiscard = ({
+  holders,
+  nodes,
+  winner,
+  writes,
+}: DiscardedWritesAtServers): OutcomeContent => {
   const [first] = writes;
   const labels = writes.map(({ label }) => label);
   const isOne = writes.length === 1;
-  const from = isOne && first ? ` from ${formatPosition(first.position)}` : '';
+  const from = isOne && first ? ` from ${formatLogPosition(first.position)}` : '';
   const cause = winner === null ? from : ` in favour of the concurrent ${winner}`;
   const acknowledged = writes.filter(({ status }) => status === 'acknowledged');
   const isAlike = writes.every(({ status }) => status === first?.status);
@@ -157,7 +166,7 @@ const describeDiscard = ({ holders, nodes, winner, writes }: Discard): OutcomeTe
     : '';
   const copies =
     holders.length > 0
-      ? ` ${namesOf(holders)} still held ${isOne ? 'a copy' : 'copies'}${where}.`
+      ? ` ${formatNodeNamesOrCount(holders)} still held ${isOne ? 'a copy' : 'copies'}${where}.`
       : '';
   // If the client is still waiting, it will retry, so say that only a copy of its write is gone.
   const prefix = writes.some(({ status }) => status === 'waiting')
@@ -172,7 +181,7 @@ const describeDiscard = ({ holders, nodes, winner, writes }: Discard): OutcomeTe
 
 type AboutReplicas = ClaimEvidence & { readonly kind: 'replicas' | 'values' | 'discarded' };
 
-const wordsOf = (evidence: AboutReplicas): OutcomeText => {
+const wordsOf = (evidence: AboutReplicas): OutcomeContent => {
   if (evidence.kind === 'discarded') return describeDiscard(evidence);
   if (evidence.kind === 'values') return describeValues(evidence.values);
   const { replicas, value } = evidence;
@@ -184,7 +193,7 @@ const wordsOf = (evidence: AboutReplicas): OutcomeText => {
  * Returns the caption and label that describe evidence about the replicas: that they agree, lag, conflict or have
  * discarded writes.
  */
-export const describeReplicas = (evidence: AboutReplicas): OutcomeText => {
+export const describeReplicas = (evidence: AboutReplicas): OutcomeContent => {
   const words = wordsOf(evidence);
   return { ...words, ...withClaim(words.text, evidence) };
 };

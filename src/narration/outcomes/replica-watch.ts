@@ -1,11 +1,11 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Micros } from '../../sim/data/time.ts';
-import { type ClaimCluster, observeReplicas } from '../model/evidence.ts';
-import type { OutcomeKind, OutcomeText } from '../model/outcome.ts';
-import { DiscardWatch } from './discard-watch.ts';
+import { type ClaimCluster, replicaEvidenceOf } from '../model/evidence.ts';
+import type { OutcomeContent, OutcomeKind } from '../model/outcome.ts';
+import { DiscardedWriteDetector } from './discard-watch.ts';
 import { describeReplicas } from './replica-sentences.ts';
-import { WriteLedger } from './write-ledger.ts';
+import { ClientWriteStatusLog } from './write-ledger.ts';
 
 /** Replicas always differ while a write is on its way. A difference is reported once it outlasts this many message delays. */
 const DELAYS_TO_REPORT = 10;
@@ -16,14 +16,14 @@ const QUIET_SHARE = 1 / 50;
 const DIFFERENCES: readonly OutcomeKind[] = ['behind', 'diverged', 'differ'];
 
 /** Returns a key for the difference that an outcome reports, ignoring which key the user was interested in. */
-const differenceOf = ({ claim }: OutcomeText): unknown => ({ ...claim?.evidence, key: null });
+const differenceOf = ({ claim }: OutcomeContent): unknown => ({ ...claim?.evidence, key: null });
 
 /** Compares the replicas repeatedly after an action, until they are equal, and reports what it finds. */
-export class ReplicaWatch {
-  readonly ledger = new WriteLedger();
+export class ReplicaConvergenceTracker {
+  readonly ledger = new ClientWriteStatusLog();
   readonly #cluster: ClaimCluster;
   readonly #delayMicros: Micros;
-  readonly #discards = new DiscardWatch();
+  readonly #discards = new DiscardedWriteDetector();
   /** The time of the next comparison. Null while the replicas are not being watched. */
   dueMicros: Micros | null = null;
   #followedFromMicros: Micros = 0;
@@ -33,13 +33,13 @@ export class ReplicaWatch {
   /** The kinds of difference that may still be reported. Each is reported at most once after an action. */
   #newsworthy: readonly OutcomeKind[] = [];
   /** The last difference that was reported. It is cleared when the replicas are equal. */
-  #reported: OutcomeText | null = null;
+  #reported: OutcomeContent | null = null;
   /** True if convergence is reported even after a short difference, as it is after a write or a repair. */
   #reportsCatchingUp = false;
 
   #compared: {
     readonly inputs: readonly unknown[];
-    readonly found: ReturnType<typeof observeReplicas>;
+    readonly found: ReturnType<typeof replicaEvidenceOf>;
   } | null = null;
 
   constructor(cluster: ClaimCluster, delayMicros: Micros) {
@@ -70,7 +70,7 @@ export class ReplicaWatch {
    * Compares the replicas, and returns an outcome if there is something to report. Call it at `dueMicros`. `isWaiting`
    * is true if the user's request has no reply yet.
    */
-  check(nowMicros: Micros, isWaiting: boolean, isPartitioned: boolean): OutcomeText | null {
+  check(nowMicros: Micros, isWaiting: boolean, isPartitioned: boolean): OutcomeContent | null {
     const found = this.#compare();
     const quietMicros = Math.floor((nowMicros - this.#followedFromMicros) * QUIET_SHARE);
     this.dueMicros =
@@ -101,7 +101,7 @@ export class ReplicaWatch {
   }
 
   /** Compares the replicas, reusing the last result if no server has changed, as is usual in a quiet cluster. */
-  #compare(): ReturnType<typeof observeReplicas> {
+  #compare(): ReturnType<typeof replicaEvidenceOf> {
     const inputs = [this.#key, ...this.#cluster.world.servers];
     const last = this.#compared;
     if (
@@ -109,11 +109,11 @@ export class ReplicaWatch {
       inputs.every((each, index) => each === last.inputs[index])
     )
       return last.found;
-    this.#compared = { inputs, found: observeReplicas(this.#cluster, this.#key) };
+    this.#compared = { inputs, found: replicaEvidenceOf(this.#cluster, this.#key) };
     return this.#compared.found;
   }
 
-  #takeDifference(outcome: OutcomeText, nowMicros: Micros): OutcomeText | null {
+  #takeDifference(outcome: OutcomeContent, nowMicros: Micros): OutcomeContent | null {
     const { kind } = outcome;
     if (this.#difference?.kind !== kind) this.#difference = { kind, sinceMicros: nowMicros };
     const lasts = nowMicros - this.#difference.sinceMicros >= DELAYS_TO_REPORT * this.#delayMicros;

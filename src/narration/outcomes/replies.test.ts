@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { judgeRun } from '../../check/run/judge-run.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
-import { outcomesOf } from './run-outcomes.ts';
+import { narratedOutcomesOf } from './run-outcomes.ts';
 
 /** Plays a story that violates no guarantee, and returns the captions of c2's replies and waits. */
 const captionsOf = async (id: string, lines: string, ends = '3 s'): Promise<string[]> => {
   const run = storyRun(await loadProtocol(id), `# (ends ${ends})\n${lines}`);
   expect(judgeRun(run).filter(({ holds, promised }) => promised && holds === false)).toEqual([]);
-  return outcomesOf(run)
+  return narratedOutcomesOf(run)
     .filter(({ node }) => node === 'c2')
     .map(({ text }) => text);
 };

@@ -2,11 +2,11 @@ import { commandText } from '../../kit/presentation/words.ts';
 import { isRead } from '../../sim/clients/operation.ts';
 import { type OperationId, operationIdOf } from '../../sim/data/identifiers.ts';
 import type { ClientEffect } from '../../sim/machine/effect.ts';
-import type { WriteStatus } from '../model/evidence.ts';
+import type { ClientWriteStatus } from '../model/evidence.ts';
 
 /** Records what the clients know of their writes. */
-export class WriteLedger {
-  readonly #statuses = new Map<OperationId, WriteStatus>();
+export class ClientWriteStatusLog {
+  readonly #statuses = new Map<OperationId, ClientWriteStatus>();
   /**
    * The operation that made each write, keyed by its text, such as `x=7`. The value is null if several operations made
    * the same write.
@@ -30,7 +30,7 @@ export class WriteLedger {
     return this.#writers.get(text) ?? null;
   }
 
-  statusOf(id: OperationId | null): WriteStatus {
+  statusOf(id: OperationId | null): ClientWriteStatus {
     return (id !== null && this.#statuses.get(id)) || 'unknown';
   }
 }

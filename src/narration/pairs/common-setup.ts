@@ -4,30 +4,34 @@ import { isSameValue } from '../../sim/data/same-value.ts';
 import { isPlaced } from '../../sim/scenario/regions.ts';
 import { defaultClientSettings, type Scenario } from '../../sim/scenario/scenario.ts';
 import { clientSettingsOf } from '../../sim/world/nodes.ts';
-import { NO_REGIONS } from '../setup/change-placement.ts';
-import { differencesOf } from '../setup/differences.ts';
-import { sizesOf } from '../setup/modes.ts';
-import { changeKeepingLeader, leaderRegionOf, placeScenario } from '../setup/place-scenario.ts';
+import { NO_REGIONS_SETTING } from '../setup/change-placement.ts';
+import { settingDifferencesOf } from '../setup/differences.ts';
+import { validClusterSizesOf } from '../setup/modes.ts';
 import {
+  changeSetupKeepingLeaderRegion,
+  leaderRegionOf,
+  scenarioForRegionPlacement,
+} from '../setup/place-scenario.ts';
+import {
+  areServersInMapRegions,
   findLeaderRegion,
-  findReadyPlacement,
-  isOnMap,
-  layOut,
-  placementOf,
-  withServersIn,
+  findPresetPlacement,
+  regionPlacementOf,
+  spreadNodesOverRegions,
+  withServersInRegions,
 } from '../setup/placement.ts';
 import type { ScenarioChanges } from '../setup/rebase.ts';
-import { setParameters, setupOf } from '../setup/setup.ts';
-import { isSetupEntry } from '../setup/setup-entry.ts';
-import { clientScaleOf, timeoutScaleOf } from '../setup/timeouts.ts';
+import { parametersChange, scenarioWithoutActions } from '../setup/setup.ts';
+import { isSetupScriptEntry } from '../setup/setup-entry.ts';
+import { clientTimeoutScaleOf, timeoutScaleOf } from '../setup/timeouts.ts';
 import {
-  canShareNames,
+  canMatchServersByName,
   type ProtocolWithScenario,
-  type Ranking,
-  rankServers,
+  rankServersByRole,
+  type ServersRankedByRole,
 } from './counterparts.ts';
-import { usualParametersOf } from './designs.ts';
-import { allowedAttempts, secondClusterSetup } from './second-cluster.ts';
+import { defaultPairParametersOf } from './designs.ts';
+import { allowedClientAttempts, secondClusterSetup } from './second-cluster.ts';
 
 /*
  * Each protocol's free play has its own size, seed and client timeout. If a pair took them from its first cluster,
@@ -52,21 +56,21 @@ const change = (
   changes: ScenarioChanges,
 ): ProtocolWithScenario => ({
   protocol,
-  scenario: changeKeepingLeader(protocol, scenario, changes),
+  scenario: changeSetupKeepingLeaderRegion(protocol, scenario, changes),
 });
 
 /** Whether the user has given particular servers a fault, a region or a disk, so that they must keep their roles. */
 const namesServers = ({ diskSettings, disks, regions, script }: Scenario): boolean =>
   Boolean(diskSettings ?? disks ?? regions) ||
-  script.some((entry) => entry.intervention.kind !== 'operation' && !isSetupEntry(entry));
+  script.some((entry) => entry.intervention.kind !== 'operation' && !isSetupScriptEntry(entry));
 
 const findSize = (
   first: ProtocolWithScenario,
   second: ProtocolWithScenario,
   wanted: number,
 ): number => {
-  const allowed = sizesOf(second.protocol, second.scenario);
-  const [closest = first.scenario.nodes] = sizesOf(first.protocol, first.scenario)
+  const allowed = validClusterSizesOf(second.protocol, second.scenario);
+  const [closest = first.scenario.nodes] = validClusterSizesOf(first.protocol, first.scenario)
     .filter((nodes) => allowed.includes(nodes))
     .sort((one, other) => Math.abs(one - wanted) - Math.abs(other - wanted));
   return closest;
@@ -83,14 +87,14 @@ const sharePatience = (
 ): ScenarioChanges => {
   const { protocol, scenario } = first;
   const scale = isPlaced(scenario)
-    ? clientScaleOf(protocol, scenario, timeoutScaleOf(protocol, scenario))
+    ? clientTimeoutScaleOf(protocol, scenario, timeoutScaleOf(protocol, scenario))
     : 1;
   if (
     (scale === 1 && !isUsual(first, 'clientSettings')) ||
     [PATIENCE_MICROS, patienceOf(second)].includes(patienceOf(first) / scale)
   )
     return {};
-  const timeoutMicros = (scale * PATIENCE_MICROS) / allowedAttempts(first);
+  const timeoutMicros = (scale * PATIENCE_MICROS) / allowedClientAttempts(first);
   return { clientSettings: { ...first.scenario.clientSettings, timeoutMicros } };
 };
 
@@ -98,18 +102,18 @@ const rankBoth = (
   first: ProtocolWithScenario,
   second: ProtocolWithScenario,
   seed: number,
-): readonly [Ranking, Ranking] => {
+): readonly [ServersRankedByRole, ServersRankedByRole] => {
   const seeded = change(first, { seed });
   return [
-    rankServers(seeded),
-    rankServers({ ...second, scenario: secondClusterSetup(seeded, second) }),
+    rankServersByRole(seeded),
+    rankServersByRole({ ...second, scenario: secondClusterSetup(seeded, second) }),
   ];
 };
 
 /** Returns a seed with which the same server leads in both clusters, if there is one. */
 const findSeed = (first: ProtocolWithScenario, second: ProtocolWithScenario): number => {
   const preferred = isUsual(first, 'seed') ? USUAL_SEED : first.scenario.seed;
-  if (preferred !== USUAL_SEED && canShareNames(...rankBoth(first, second, preferred)))
+  if (preferred !== USUAL_SEED && canMatchServersByName(...rankBoth(first, second, preferred)))
     return preferred;
   const seen = new Set<string>();
   for (let index = 0; index < (seen.size > 1 ? MAX_SEEDS : MIN_SEEDS); index++) {
@@ -129,7 +133,7 @@ const seatClients = (
   const { clients, nodes, seed } = first.scenario;
   const [own, other] = rankBoth(first, second, seed);
   const { servers } =
-    canShareNames(own, other) && other.writers.length < own.writers.length ? other : own;
+    canMatchServersByName(own, other) && other.writers.length < own.writers.length ? other : own;
   return clients.map((client, index) => ({
     ...client,
     prefers: servers[index * Math.floor(nodes / 2)] ?? 'n1',
@@ -149,11 +153,11 @@ const adaptToSecondCluster = (
       ? Math.min(MAX_USUAL_SERVERS, Math.max(scenario.nodes, usualScenario(second).nodes))
       : scenario.nodes;
   const sized = change(
-    { protocol, scenario: setupOf(scenario) },
+    { protocol, scenario: scenarioWithoutActions(scenario) },
     {
       ...(isFree &&
         isUsual(first, 'parameters') &&
-        setParameters(protocol, scenario, usualParametersOf(protocol.id))),
+        parametersChange(protocol, scenario, defaultPairParametersOf(protocol.id))),
       ...(isOtherProtocol && sharePatience(first, second)),
       nodes: findSize(first, second, wanted),
     },
@@ -168,32 +172,32 @@ const adaptToSecondCluster = (
  * Returns the setup that a cluster takes when a second cluster is added for comparison. The result does not depend on
  * which came first, or on whether regions were chosen before or after.
  */
-export const findCommonSetup = (
+export const findSetupSharedByPair = (
   first: ProtocolWithScenario,
   second: ProtocolWithScenario,
 ): Scenario => {
   const { protocol, scenario } = first;
-  if (!isOnMap(scenario) || protocol.id === second.protocol.id)
+  if (!areServersInMapRegions(scenario) || protocol.id === second.protocol.id)
     return adaptToSecondCluster(first, second);
-  const unplaced = change(first, { regions: NO_REGIONS });
+  const unplaced = change(first, { regions: NO_REGIONS_SETTING });
   if (namesServers(unplaced.scenario)) return adaptToSecondCluster(first, second);
   // A predefined placement fits any number of servers, but a custom one fits only its own.
-  const ready = findReadyPlacement(scenario);
+  const ready = findPresetPlacement(scenario);
   const base = adaptToSecondCluster(unplaced, second, !ready);
   if (!ready && base.nodes !== scenario.nodes) return adaptToSecondCluster(first, second);
   const placement = ready
-    ? { ...layOut(protocol, ready, base), ...withServersIn([], scenario) }
-    : placementOf(scenario);
+    ? { ...spreadNodesOverRegions(protocol, ready, base), ...withServersInRegions([], scenario) }
+    : regionPlacementOf(scenario);
   const region = findLeaderRegion(placement, leaderRegionOf(protocol, scenario));
-  return placeScenario(protocol, base, placement, region);
+  return scenarioForRegionPlacement(protocol, base, placement, region);
 };
 
 /** Returns sentences that tell the user which of a cluster's settings were changed for the comparison, and why. */
-export const describeCommonSetup = (
+export const describeSetupChangedForPair = (
   { protocol, scenario }: ProtocolWithScenario,
   setup: Scenario,
 ): readonly string[] =>
-  differencesOf(protocol, setup, scenario).flatMap(({ id, kind, phrase }) => {
+  settingDifferencesOf(protocol, setup, scenario).flatMap(({ id, kind, phrase }) => {
     if (kind === 'size') return `Both clusters now have ${phrase}.`;
     if (kind === 'parameter') return `${protocol.title} now has ${phrase}.`;
     if (id === 'seed') return `Both use seed ${setup.seed}, to match their servers.`;

@@ -5,8 +5,8 @@ import { STORES } from '../../scenario/pairable.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { currentLeader } from '../cluster/leader.ts';
-import { describeCost, differsInTime } from './costs.ts';
-import { listActions } from './rows.ts';
+import { describeRequestMessageCost, differsInReplyLatency } from './costs.ts';
+import { listActionsWithResults } from './rows.ts';
 
 const start = async (id: string, settings: Partial<Scenario>): Promise<Run> => {
   const protocol = (await loadProtocol(id)) ?? expect.unreachable();
@@ -38,7 +38,7 @@ const serve = async (id: string, settings: Partial<Scenario> = {}): Promise<Run>
 };
 
 const differsAt = (runs: readonly Run[], index: number): boolean =>
-  differsInTime(
+  differsInReplyLatency(
     runs,
     runs.map(({ operations }) => operations[index]),
   );
@@ -74,7 +74,7 @@ test.each([
   ['gossip', '2 message delays', 'Only background messages between servers'],
 ])('a write in %s takes %s', async (id, delays, messages) => {
   const run = await serve(id);
-  expect(describeCost(run, run.operations[0] ?? expect.unreachable())).toEqual({
+  expect(describeRequestMessageCost(run, run.operations[0] ?? expect.unreachable())).toEqual({
     delays,
     messages,
   });
@@ -89,7 +89,7 @@ test.each(['bully', 'ring'])(
     run.advanceTo(3_000_000);
     const metrics = run.protocol.measuring?.() ?? expect.unreachable();
     for (const record of run.records.between(eventCount, run.eventCount)) metrics.observe(record);
-    expect(listActions(run)[0]?.cell).toMatchObject({
+    expect(listActionsWithResults(run)[0]?.cell).toMatchObject({
       text: 'n4 elected',
       messages: metrics.measures()[0]?.value,
     });

@@ -12,10 +12,10 @@ import {
   type Scenario,
 } from '../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
-import { delayOf } from '../cluster/delay.ts';
-import type { Outcome } from '../model/outcome.ts';
-import type { RequestWait } from '../waits/request-wait.ts';
-import { traceWait } from '../waits/trace-wait.ts';
+import { usualMessageDelayOf } from '../cluster/delay.ts';
+import type { NarratedOutcome } from '../model/outcome.ts';
+import type { RequestWaitBreakdown } from '../waits/request-wait.ts';
+import { traceRequestWait } from '../waits/trace-wait.ts';
 
 /** A request's messages are counted for this many events after its reply. */
 const MAX_LATER_EVENTS = 5_000;
@@ -24,7 +24,7 @@ const MAX_LATER_EVENTS = 5_000;
  * Counts a request's message delays and its messages between servers so far, in the same way as the tables of measured
  * costs.
  */
-export const describeCost = (
+export const describeRequestMessageCost = (
   run: Run,
   request: OperationRecord,
 ): { readonly delays: string; readonly messages: string } => {
@@ -41,15 +41,22 @@ export const describeCost = (
   };
 };
 
-const electionCounts = new WeakMap<Outcome, { readonly end: number; readonly count: number }>();
+const electionCounts = new WeakMap<
+  NarratedOutcome,
+  { readonly end: number; readonly count: number }
+>();
 
 /** Counts the messages between servers from an action to an election, and those that announce the result. Heartbeats and clients' requests are left out. */
-export const countElectionMessages = (run: Run, fromEvent: number, election: Outcome): number => {
+export const countElectionMessages = (
+  run: Run,
+  fromEvent: number,
+  election: NarratedOutcome,
+): number => {
   const { eventCount, events, protocol, records, scenario } = run;
   // Allow extra time after the election, because its announcement may go round a ring, and wait at a crashed server.
   const end = Math.min(
     eventCount,
-    events.countUntil(election.atMicros + 4 * scenario.nodes * delayOf(scenario)),
+    events.countUntil(election.atMicros + 4 * scenario.nodes * usualMessageDelayOf(scenario)),
   );
   const cached = electionCounts.get(election);
   if (cached?.end === end) return cached.count;
@@ -95,12 +102,12 @@ const jitterOf = ({ network, regions, script }: Scenario): Micros => {
 /**
  * Returns by how much a wait can vary through the random times of the messages and disk writes on its critical path.
  */
-const marginOf = ({ scenario }: Run, { messageDelays, steps }: RequestWait): Micros =>
+const marginOf = ({ scenario }: Run, { messageDelays, steps }: RequestWaitBreakdown): Micros =>
   messageDelays * jitterOf(scenario) +
   steps.filter(({ kind }) => kind === 'disk').length *
     widthOf(scenario.diskMicros ?? defaultDiskMicros);
 
-const hasHadFault = ({ interventions }: Run, { micros, request }: RequestWait): boolean =>
+const hasHadFault = ({ interventions }: Run, { micros, request }: RequestWaitBreakdown): boolean =>
   interventions.some(
     ({ atMicros, entry }) =>
       entry.intervention.kind !== 'operation' &&
@@ -119,7 +126,7 @@ const designOf = ({ protocol, scenario }: Run): unknown => [
  * Returns the part of a wait without faults that may be due to the seed: everything except the messages and disk writes
  * of the last attempt.
  */
-const chanceOf = ({ steps }: RequestWait): Micros => {
+const chanceOf = ({ steps }: RequestWaitBreakdown): Micros => {
   const attempt = steps.findLastIndex(({ kind, node }) => kind === 'client' && isServerId(node));
   return steps
     .filter(({ kind }, index) => index < attempt || !['client', 'servers', 'disk'].includes(kind))
@@ -130,14 +137,14 @@ const chanceOf = ({ steps }: RequestWait): Micros => {
 const RESOLUTION_MICROS = 1_000;
 
 /** Whether two clusters' replies to a request differ in time by more than chance could explain. */
-export const differsInTime = (
+export const differsInReplyLatency = (
   runs: readonly Run[],
   requests: readonly (OperationRecord | undefined)[],
 ): boolean => {
   const [fast, slow] = runs
     .flatMap((run, side) => {
       const request = requests[side];
-      const wait = request?.outcome === 'ok' && traceWait(run, request.id);
+      const wait = request?.outcome === 'ok' && traceRequestWait(run, request.id);
       return wait ? { run, wait } : [];
     })
     .sort((one, other) => one.wait.micros - other.wait.micros);

@@ -5,13 +5,13 @@ import { routeNewClient } from '../../session/actions/request-routing.ts';
 import { createPick, serversThatAre } from '../../session/testing/hasty-run.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
-import { dropOutgoing } from '../cluster/broadcast.ts';
-import { nextWrite } from '../cluster/next-operation.ts';
+import { dropOutgoingMessages } from '../cluster/broadcast.ts';
+import { nextDefaultWrite } from '../cluster/next-operation.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { listActions as listBandActions } from '../moments/actions.ts';
-import { listHistory } from '../news/history.ts';
+import { listScriptActions } from '../moments/actions.ts';
+import { listWhatHappened } from '../news/history.ts';
 import { listRunStops } from '../stops/stops.ts';
-import { listActions as listPairActions } from './rows.ts';
+import { listActionsWithResults } from './rows.ts';
 
 beforeAll(() => loadNarrator(twoPhaseCommit));
 
@@ -30,9 +30,14 @@ const take = (run, actions) => {
   run.advanceTo(run.nowMicros);
 };
 
-const write = (run, client = 'c1') => ({ kind: 'operation', client, operation: nextWrite(run) });
+const write = (run, client = 'c1') => ({
+  kind: 'operation',
+  client,
+  operation: nextDefaultWrite(run),
+});
 
-const historyOf = (run) => listHistory(run, []).filter(({ type }) => !type.includes('election'));
+const historyOf = (run) =>
+  listWhatHappened(run, []).filter(({ type }) => !type.includes('election'));
 
 /** Each returns the entries of one gesture, or none if it does not apply. */
 const GESTURES = {
@@ -55,7 +60,7 @@ const GESTURES = {
       .flatMap((node) => ({ kind: 'kill', node })),
   interrupt: (run) =>
     serversThatAre(run, 'up').includes('n1')
-      ? [...dropOutgoing(run.world, 'n1', ['n2']), { kind: 'kill', node: 'n1' }]
+      ? [...dropOutgoingMessages(run.world, 'n1', ['n2']), { kind: 'kill', node: 'n1' }]
       : [],
   restart: (run) => serversThatAre(run, 'down').map((node) => ({ kind: 'restart', node })),
   cut: (run) =>
@@ -101,7 +106,7 @@ const playGestures = (seed) => {
 it('finds the same gestures in the band, the history and a pair', () => {
   for (let seed = 1; seed <= 60; seed++) {
     const { done, run } = playGestures(seed);
-    const band = listBandActions(run.protocol, run.scenario);
+    const band = listScriptActions(run.protocol, run.scenario);
     expect(
       band.map(({ atMicros, entries }) => [atMicros, entries.at(-1).intervention.kind]),
       `band, seed ${seed}`,
@@ -111,7 +116,7 @@ it('finds the same gestures in the band, the history and a pair', () => {
       `history, seed ${seed}`,
     ).toEqual(done.flatMap(({ atMicros, requests }) => (requests ? [] : atMicros)));
     expect(
-      listPairActions(run).map(({ action, atMicros }) => [atMicros, action.kind]),
+      listActionsWithResults(run).map(({ action, atMicros }) => [atMicros, action.kind]),
       `pair, seed ${seed}`,
     ).toEqual(
       done.flatMap(({ atMicros, kind, requests }) => Array(requests || 1).fill([atMicros, kind])),
@@ -125,7 +130,7 @@ it('names both servers of a simultaneous crash in one row of a pair', () => {
     { kind: 'kill', node: 'n2' },
     { kind: 'kill', node: 'n3' },
   ]);
-  expect(listPairActions(run)).toMatchObject([
+  expect(listActionsWithResults(run)).toMatchObject([
     { title: 'n2 and n3 crash', targets: { servers: ['n2', 'n3'] } },
   ]);
 });
@@ -134,7 +139,8 @@ it('names both servers of a simultaneous crash in one row of a pair', () => {
 const startPreparing = () => {
   const run = start();
   take(run, [write(run)]);
-  while (dropOutgoing(run.world, 'n1', []).length === 0) run.advanceTo(run.nowMicros + 1_000);
+  while (dropOutgoingMessages(run.world, 'n1', []).length === 0)
+    run.advanceTo(run.nowMicros + 1_000);
   return run;
 };
 
@@ -156,6 +162,6 @@ it.each([
   const run = startPreparing();
   take(run, Array(count).fill({ ...action, message: messageIdOf(run.world.messages()[0]) }));
   const caption = listRunStops(run).findLast(({ type }) => type === 'action').text;
-  for (const text of [caption, historyOf(run)[0].title, listPairActions(run).at(-1).title])
+  for (const text of [caption, historyOf(run)[0].title, listActionsWithResults(run).at(-1).title])
     expect(text.replace(/\s/g, ' ')).toMatch(new RegExp(`^[^.]* from n1 to n\\d ${words}\\.?$`));
 });

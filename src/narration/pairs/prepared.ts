@@ -17,8 +17,8 @@ import { milliseconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { findCommonSetup } from './common-setup.ts';
-import { type ComparableDesign, MODES, usualParametersOf } from './designs.ts';
+import { findSetupSharedByPair } from './common-setup.ts';
+import { type ComparableDesign, defaultPairParametersOf, TEXTBOOK_MODES } from './designs.ts';
 import { createSecondCluster, setupOfDesign } from './second-cluster.ts';
 
 interface Plan {
@@ -70,10 +70,10 @@ const PLANS: Readonly<Record<PreparedPair['id'], Plan>> = {
   },
   'who-was-told': {
     first: {
-      parameters: { ...MODES.asynchronous.parameters, shipDelay: milliseconds(60) },
+      parameters: { ...TEXTBOOK_MODES.asynchronous.parameters, shipDelay: milliseconds(60) },
       clientSettings: { timeoutMicros: milliseconds(300), attempts: 1 },
     },
-    second: MODES.synchronous,
+    second: TEXTBOOK_MODES.synchronous,
     actions: [
       [1_520, write('c1', 'n1', 'tea')],
       [1_750, write('c1', 'n1', 'milk')],
@@ -84,7 +84,7 @@ const PLANS: Readonly<Record<PreparedPair['id'], Plan>> = {
   },
   'what-is-kept': {
     first: {},
-    second: MODES.siblings,
+    second: TEXTBOOK_MODES.siblings,
     actions: [
       [1_520, CUT_OFF_N1],
       [1_560, write('c1', 'n1', 'milk')],
@@ -96,11 +96,11 @@ const PLANS: Readonly<Record<PreparedPair['id'], Plan>> = {
   'sloppy-quorum': {
     // The replicas of x are n1, n2 and n3.
     first: {
-      parameters: MODES.strict.parameters,
+      parameters: TEXTBOOK_MODES.strict.parameters,
       clientSettings: { attempts: 1, timeoutMicros: milliseconds(800) },
       clients: [{ prefers: 'n4' }, { prefers: 'n2' }],
     },
-    second: MODES.sloppy,
+    second: TEXTBOOK_MODES.sloppy,
     actions: [
       [1_520, write('c1', 'n1', 'tea')],
       [1_650, split(['n4', 'n5', 'c1'], ['n1', 'n2', 'n3', 'c2'])],
@@ -149,8 +149,8 @@ const setUp = (prepared: PreparedPair, protocol: Protocol, other: Protocol): Sec
 
 /** Sets up a second cluster as the “Compare with…” button does in free play without any actions. */
 const setUpFresh = (first: ResolvedRun, other: Protocol): SecondCluster => {
-  const second = setupOfDesign(first, other, { parameters: usualParametersOf(other.id) });
-  return createSecondCluster({ ...first, scenario: findCommonSetup(first, second) }, second);
+  const second = setupOfDesign(first, other, { parameters: defaultPairParametersOf(other.id) });
+  return createSecondCluster({ ...first, scenario: findSetupSharedByPair(first, second) }, second);
 };
 
 /** Sets up the second cluster for a link that gives only its protocol's ID. */

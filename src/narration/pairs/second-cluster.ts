@@ -15,24 +15,28 @@ import {
 import { regionsFor } from '../../sim/scenario/world-regions.ts';
 import { checkScenario } from '../../sim/world/check-scenario.ts';
 import { clientSettingsOf } from '../../sim/world/nodes.ts';
-import { fitTimeouts, followRegions, NO_REGIONS } from '../setup/change-placement.ts';
-import { leaderRegionOf, withLeaderIn } from '../setup/place-scenario.ts';
 import {
-  adoptPlacement,
+  assignClientsToNearestServers,
+  NO_REGIONS_SETTING,
+  scaleTimeoutsToDistances,
+} from '../setup/change-placement.ts';
+import { leaderRegionOf, withLeaderInRegion } from '../setup/place-scenario.ts';
+import {
+  areServersInMapRegions,
+  changesPlacement,
+  copyPlacementFromScenario,
   findLeaderRegion,
-  isNewPlacement,
-  isOnMap,
-  placementOf,
+  regionPlacementOf,
 } from '../setup/placement.ts';
-import { rebaseScenario } from '../setup/rebase.ts';
-import { changeSetup, setParameters, setupOf } from '../setup/setup.ts';
+import { applySettingsToScenario } from '../setup/rebase.ts';
+import { changeSetup, parametersChange, scenarioWithoutActions } from '../setup/setup.ts';
 import {
-  counterpartOf,
-  matchServers,
+  type CounterpartServerMap,
+  counterpartNodeOf,
+  matchCounterpartServers,
   type ProtocolWithScenario,
-  type ServerMap,
-  toServerMaps,
-  translateAction,
+  toCounterpartServerMaps,
+  translateActionToOtherCluster,
 } from './counterparts.ts';
 import type { ComparableDesign } from './designs.ts';
 
@@ -43,7 +47,7 @@ import type { ComparableDesign } from './designs.ts';
 const MIN_TIMEOUT_MICROS = milliseconds(150);
 
 /** Returns the number of attempts that a protocol gives its clients by default. It is 1 if a retry would be unsafe. */
-export const allowedAttempts = ({ protocol, scenario }: ProtocolWithScenario): number =>
+export const allowedClientAttempts = ({ protocol, scenario }: ProtocolWithScenario): number =>
   clientSettingsOf(protocol, { ...scenario, clientSettings: {} }).attempts;
 
 /**
@@ -60,7 +64,7 @@ const equalPatience = (
     timeoutMicros,
   } = clientSettingsOf(first.protocol, first.scenario);
   const totalMicros = given * timeoutMicros;
-  const [own, other] = [allowedAttempts(first), allowedAttempts(second)];
+  const [own, other] = [allowedClientAttempts(first), allowedClientAttempts(second)];
   const attempts =
     (own === 1) === (other === 1)
       ? given
@@ -78,23 +82,25 @@ export const setupOfDesign = (
   { parameters = {} }: Pick<ComparableDesign, 'parameters'>,
 ): ProtocolWithScenario => {
   const base =
-    protocol === first.protocol ? setupOf(first.scenario) : freePlayOf(protocol).scenario;
+    protocol === first.protocol
+      ? scenarioWithoutActions(first.scenario)
+      : freePlayOf(protocol).scenario;
   return {
     protocol,
-    scenario: { ...base, ...setParameters(protocol, base, parameters), freePlay: {} },
+    scenario: { ...base, ...parametersChange(protocol, base, parameters), freePlay: {} },
   };
 };
 
 const translateClient = (
   { workload, ...client }: ClientSpecification,
   { operations }: Protocol,
-  map: ServerMap,
+  map: CounterpartServerMap,
   home: string,
 ): ClientSpecification => {
   const kinds = workload?.operations.filter((kind) => operations.includes(kind)) ?? [];
   return {
     ...client,
-    prefers: counterpartOf(map, client.prefers ?? home),
+    prefers: counterpartNodeOf(map, client.prefers ?? home),
     ...(workload && kinds.length > 0 && { workload: { ...workload, operations: kinds } }),
   };
 };
@@ -106,20 +112,20 @@ const translateClient = (
 const regionsOfSecondCluster = (
   first: ProtocolWithScenario,
   { protocol, scenario }: ProtocolWithScenario,
-  map: ServerMap,
+  map: CounterpartServerMap,
 ): Regions => {
-  const { regions = NO_REGIONS } = first.scenario;
-  if (!isOnMap(first.scenario))
+  const { regions = NO_REGIONS_SETTING } = first.scenario;
+  if (!areServersInMapRegions(first.scenario))
     return {
       ...regions,
       names: regions.names.map((each) => ({
         ...each,
-        nodes: each.nodes.map((id) => counterpartOf(map, id)),
+        nodes: each.nodes.map((id) => counterpartNodeOf(map, id)),
       })),
     };
   return protocol.id === first.protocol.id
     ? regions
-    : regionsFor(adoptPlacement(protocol, scenario, first.scenario));
+    : regionsFor(copyPlacementFromScenario(protocol, scenario, first.scenario));
 };
 
 /**
@@ -133,8 +139,8 @@ const withSharedLeader = (
 ): Scenario => {
   const wanted =
     leaderRegionOf(first.protocol, first.scenario) ?? leaderRegionOf(protocol, scenario);
-  const seated = { ...setup, clients: followRegions(protocol, setup) };
-  return withLeaderIn(protocol, seated, findLeaderRegion(placementOf(setup), wanted));
+  const seated = { ...setup, clients: assignClientsToNearestServers(protocol, setup) };
+  return withLeaderInRegion(protocol, seated, findLeaderRegion(regionPlacementOf(setup), wanted));
 };
 
 /**
@@ -145,7 +151,7 @@ const withSharedLeader = (
 export const secondClusterSetup = (
   first: ProtocolWithScenario,
   second: ProtocolWithScenario,
-  map: ServerMap = new Map(),
+  map: CounterpartServerMap = new Map(),
 ): Scenario => {
   const {
     clients,
@@ -159,28 +165,33 @@ export const secondClusterSetup = (
     untilMicros,
   } = first.scenario;
   const { protocol, scenario } = second;
-  const rename = (id: string): string => counterpartOf(map, id);
-  const setup = rebaseScenario(changeSetup(protocol, omitFields(scenario, 'actions'), { nodes }), {
-    costs,
-    diskMicros,
-    jitterMicros,
-    network,
-    seed,
-    untilMicros,
-    clients: clients.map((client, index) =>
-      translateClient(client, protocol, map, `n${(index % nodes) + 1}`),
-    ),
-    clientSettings: { ...scenario.clientSettings, ...equalPatience(first, second) },
-    diskSettings: Object.fromEntries(
-      Object.entries(diskSettings).map(([id, each]) => [rename(id), each]),
-    ),
-    regions: regionsOfSecondCluster(first, second, map),
-  });
-  const fitted = isNewPlacement(scenario, setup)
-    ? rebaseScenario(setup, { parameters: fitTimeouts(protocol, scenario, setup).parameters ?? {} })
+  const rename = (id: string): string => counterpartNodeOf(map, id);
+  const setup = applySettingsToScenario(
+    changeSetup(protocol, omitFields(scenario, 'actions'), { nodes }),
+    {
+      costs,
+      diskMicros,
+      jitterMicros,
+      network,
+      seed,
+      untilMicros,
+      clients: clients.map((client, index) =>
+        translateClient(client, protocol, map, `n${(index % nodes) + 1}`),
+      ),
+      clientSettings: { ...scenario.clientSettings, ...equalPatience(first, second) },
+      diskSettings: Object.fromEntries(
+        Object.entries(diskSettings).map(([id, each]) => [rename(id), each]),
+      ),
+      regions: regionsOfSecondCluster(first, second, map),
+    },
+  );
+  const fitted = changesPlacement(scenario, setup)
+    ? applySettingsToScenario(setup, {
+        parameters: scaleTimeoutsToDistances(protocol, scenario, setup).parameters ?? {},
+      })
     : setup;
   checkScenario(protocol, fitted);
-  return isOnMap(first.scenario) ? withSharedLeader(first, second, fitted) : fitted;
+  return areServersInMapRegions(first.scenario) ? withSharedLeader(first, second, fitted) : fitted;
 };
 
 /** Sets up a second cluster under the conditions of the first, and repeats all its actions at the same times. */
@@ -190,11 +201,11 @@ export const createSecondCluster = (
 ): SecondCluster => {
   const { protocol } = second;
   const basis = first.scenario;
-  const opposite = matchServers(first, {
+  const opposite = matchCounterpartServers(first, {
     protocol,
     scenario: { ...secondClusterSetup(first, second), script: basis.script },
   });
-  const [map] = toServerMaps(opposite);
+  const [map] = toCounterpartServerMaps(opposite);
   const source = Run.start(first.protocol, basis, { monitors: false });
   const target = Run.start(protocol, secondClusterSetup(first, second, map), { monitors: false });
   for (const atMicros of new Set(
@@ -206,7 +217,9 @@ export const createSecondCluster = (
     )) {
       source.seekToEvent(index + 1);
       target.advanceTo(atMicros);
-      const action = skipped ? null : translateAction(entry.intervention, source, target, map);
+      const action = skipped
+        ? null
+        : translateActionToOtherCluster(entry.intervention, source, target, map);
       // Skip an action that the second cluster refuses. The table then marks it as taken in one cluster only.
       unlessRefused(() => {
         if (action !== null) target.intervene(action);

@@ -6,11 +6,11 @@ import { PREPARED_PAIRS } from '../../scenario/prepared-pairs.ts';
 import { Run } from '../../sim/run/run.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { HEADLINE_CHARACTERS } from '../model/stop.ts';
+import { MAX_HEADLINE_CHARACTERS } from '../model/stop.ts';
 import { loadPair } from './prepared.ts';
-import { compareActions, listActions } from './rows.ts';
-import { compareTotals } from './totals.ts';
-import { tourOf, withRepair } from './tour.ts';
+import { buildPairActionTable, listActionsWithResults } from './rows.ts';
+import { comparePairTotals } from './totals.ts';
+import { preparedPairTourOf, withTourRepair } from './tour.ts';
 
 /** What each stop's caption says of the first and the second cluster, in the words of `listFacts`. */
 const CLAIMS = {
@@ -77,11 +77,11 @@ const listFacts = (run: Run): string =>
       const node = run.protocol.describeNode(state);
       return [id, node.role, ...new Set(JSON.stringify(node).match(/\btea|milk|cocoa/g))].join(' ');
     }),
-    ...compareActions([listActions(run)]).map(
+    ...buildPairActionTable([listActionsWithResults(run)]).map(
       ({ cells: [{ detail, text, waitMicros = 0 }], title }) =>
         `${title}: ${text} ${detail} ${Math.round(waitMicros / 1_000)} ms`,
     ),
-    ...compareTotals([run]).map(({ cells, title }) => `${title}: ${cells[0].text}`),
+    ...comparePairTotals([run]).map(({ cells, title }) => `${title}: ${cells[0].text}`),
   ]
     .join('; ')
     .replace(/\s+/g, ' ');
@@ -90,11 +90,11 @@ test.each(PREPARED_PAIRS)(
   'the stops of $id are distinct, and true of both runs',
   async ({ id }) => {
     const pair = await loadPair(`#/pair/${id}`, loadProtocol);
-    const secondCluster = withRepair(pair.secondCluster);
-    const { conclusion, stops } = tourOf(secondCluster);
+    const secondCluster = withTourRepair(pair.secondCluster);
+    const { conclusion, stops } = preparedPairTourOf(secondCluster);
     const texts = [...stops.map(({ text }) => text), conclusion];
     expect(new Set(texts).size).toBe(CLAIMS[id].length + 1);
-    expect(texts.filter(({ length }) => length > HEADLINE_CHARACTERS)).toEqual([]);
+    expect(texts.filter(({ length }) => length > MAX_HEADLINE_CHARACTERS)).toEqual([]);
     expect(texts.slice(0, -2).join()).toContain('?');
     expect(texts.slice(-2).join()).not.toContain('?');
     const runs = [
@@ -115,17 +115,19 @@ test.each(PREPARED_PAIRS)(
 test.each(PREPARED_PAIRS)(
   'a link to $id has the tour only if both runs are unchanged',
   async ({ id }) => {
-    const secondCluster = withRepair((await loadPair(`#/pair/${id}`, loadProtocol)).secondCluster);
+    const secondCluster = withTourRepair(
+      (await loadPair(`#/pair/${id}`, loadProtocol)).secondCluster,
+    );
     const linkedTour = async (side, changes) => {
       const changed = { ...secondCluster, [side]: { ...secondCluster[side], ...changes } };
       const { hash } = encodeLink({ scenario: changed.basis, atMicros: 0, eventCount: null }, []);
-      return tourOf(
+      return preparedPairTourOf(
         (await loadPair(withSecondCluster(hash, changed).hash, loadProtocol)).secondCluster,
       );
     };
     for (const side of ['basis', 'scenario']) {
       expect(await linkedTour(side, { positions: { n1: [0.5, 0.5] } })).toEqual(
-        tourOf(secondCluster),
+        preparedPairTourOf(secondCluster),
       );
       expect(await linkedTour(side, { seed: 99 })).toBeNull();
       expect(await linkedTour(side, { script: secondCluster[side].script.slice(1) })).toBeNull();

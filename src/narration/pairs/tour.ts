@@ -3,10 +3,10 @@ import { sameData } from '../../scenario/schema/same-data.ts';
 import { type Micros, milliseconds } from '../../sim/data/time.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { WRITTEN_STOPS } from './written-stops.ts';
+import { PREPARED_PAIR_CAPTIONS } from './written-stops.ts';
 
 /** The hand-written captions of a prepared pair of clusters, up to the last action that its runs contain. */
-export interface Tour {
+export interface PreparedPairTour {
   readonly stops: readonly {
     readonly atMicros: Micros;
     readonly text: string;
@@ -33,7 +33,9 @@ const eventInputsOf = (scenario: Scenario): Scenario => ({
  * Returns the tour of a prepared pair, or null if the user has changed either run in any way other than by the tour's
  * repair.
  */
-export const tourOf = (secondCluster: SecondCluster | undefined): Tour | null => {
+export const preparedPairTourOf = (
+  secondCluster: SecondCluster | undefined,
+): PreparedPairTour | null => {
   if (!secondCluster?.prepared || !secondCluster.originals) return null;
   const { basis, originals, prepared, scenario } = secondCluster;
   const hasAdded = (...entries: readonly ScriptEntry[]): boolean =>
@@ -41,7 +43,7 @@ export const tourOf = (secondCluster: SecondCluster | undefined): Tour | null =>
       [basis, scenario].map(eventInputsOf),
       originals.map((each) => eventInputsOf(withEntries(each, entries))),
     );
-  const { conclusion, repair, stops: written } = WRITTEN_STOPS[prepared.id];
+  const { conclusion, repair, stops: written } = PREPARED_PAIR_CAPTIONS[prepared.id];
   const stops = written.map(([atMillis, text, side]) => ({
     atMicros: milliseconds(atMillis),
     text,
@@ -66,8 +68,8 @@ export const tourOf = (secondCluster: SecondCluster | undefined): Tour | null =>
 };
 
 /** Adds the repair of a pair's tour to both scenarios, if it is still to be taken. */
-export const withRepair = (secondCluster: SecondCluster): SecondCluster => {
-  const entry = tourOf(secondCluster)?.repair?.entry;
+export const withTourRepair = (secondCluster: SecondCluster): SecondCluster => {
+  const entry = preparedPairTourOf(secondCluster)?.repair?.entry;
   return entry
     ? {
         ...secondCluster,
@@ -78,31 +80,34 @@ export const withRepair = (secondCluster: SecondCluster): SecondCluster => {
 };
 
 /** Returns whether a tour has reached its last caption, and so has shown everything that its conclusion claims. */
-export const isFinished = (tour: Tour | null, nowMicros: Micros): boolean =>
+export const isTourFinished = (tour: PreparedPairTour | null, nowMicros: Micros): boolean =>
   tour !== null && !tour.repair && tour.stops.every(({ atMicros }) => atMicros <= nowMicros);
 
 /**
  * Returns whether the stage should hide its tags and labels, because they would answer the tour's question. That is so
  * at, or while moving between, the captions that lead up to the question.
  */
-export const isAskingAt = (
+export const isTourAskingQuestionAt = (
   secondCluster: SecondCluster | undefined,
   nowMicros: Micros,
   isMoving: boolean,
 ): boolean => {
-  const asking = secondCluster?.prepared && WRITTEN_STOPS[secondCluster.prepared.id].asking;
+  const asking =
+    secondCluster?.prepared && PREPARED_PAIR_CAPTIONS[secondCluster.prepared.id].asking;
   if (!asking || nowMicros < milliseconds(asking[0]) || nowMicros > milliseconds(asking[1]))
     return false;
   return (
-    tourOf(secondCluster)?.stops.some(({ atMicros }) => isMoving || atMicros === nowMicros) === true
+    preparedPairTourOf(secondCluster)?.stops.some(
+      ({ atMicros }) => isMoving || atMicros === nowMicros,
+    ) === true
   );
 };
 
 /** Returns the tour's latest stop, if its caption is mainly about one of the two clusters. */
-export const findOneSidedStop = (
-  tour: Tour | null,
+export const findStopAboutOneCluster = (
+  tour: PreparedPairTour | null,
   nowMicros: Micros,
-): Tour['stops'][number] | undefined => {
+): PreparedPairTour['stops'][number] | undefined => {
   const stop = tour?.stops.findLast(({ atMicros }) => atMicros <= nowMicros);
   return stop?.side === undefined ? undefined : stop;
 };

@@ -30,7 +30,7 @@ const HEAL = { label: 'Heal the network', intervention: { kind: 'heal' } } as co
 const RESTART = { label: 'Restart n1', intervention: { kind: 'restart', node: 'n1' } } as const;
 
 /** The captions of the prepared pairs, whose actions are in `prepared.ts`. */
-export const WRITTEN_STOPS: Readonly<Record<PreparedPair['id'], WrittenStops>> = {
+export const PREPARED_PAIR_CAPTIONS: Readonly<Record<PreparedPair['id'], WrittenStops>> = {
   'who-answers': {
     stops: [
       [

@@ -11,7 +11,7 @@ import { isObject } from '../../sim/data/type-guards.ts';
 import type { ClusterView, Fate } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
-import { holdingsOf, isCopyOf, requestCopies } from '../cluster/copies.ts';
+import { copiesWrittenByRequest, isCopyFromRequest, storedCopiesOf } from '../cluster/copies.ts';
 import { judgeCounterRead } from './counter-reads.ts';
 
 const readField = ({ servers }: ClusterView, name: string): readonly unknown[] =>
@@ -41,15 +41,15 @@ const judgeEntry = (
       : fate;
   }
   const committed = cluster.servers.flatMap(({ id: node }) =>
-    holdingsOf(protocol, cluster.world.node(node).state).copies.flatMap((copy) =>
+    storedCopiesOf(protocol, cluster.world.node(node).state).copies.flatMap((copy) =>
       copy.place.kind === 'index' && copy.state === 'applied'
         ? { copy, node, index: copy.place.index }
         : [],
     ),
   );
-  const copies = requestCopies(protocol, operation);
+  const copies = copiesWrittenByRequest(protocol, operation);
   const own = committed.filter(
-    ({ copy, node }) => holders.includes(node) && isCopyOf({ copies, request }, copy),
+    ({ copy, node }) => holders.includes(node) && isCopyFromRequest({ copies, request }, copy),
   );
   if (own.length === 0)
     return fate.effect === 'pending' ? { ...fate, label: 'Not committed' } : fate;
@@ -125,7 +125,7 @@ const judgeProposal = (
  * Refines a request's fate that was inferred from replies and copies alone. It is returned unchanged unless a user's
  * file declares a commit index, a decision or a counter.
  */
-export const applyDeclaredFields = (
+export const refineFateFromDeclaredFields = (
   protocol: Protocol,
   request: OperationRecord,
   cluster: ClusterView,

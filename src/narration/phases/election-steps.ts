@@ -4,7 +4,7 @@
  */
 
 import type { Phase } from '../../sim/protocol/phases.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
 import type { RecordedNote } from '../lookahead/notes.ts';
 import type { OutcomeLog } from '../outcomes/outcome-log.ts';
 
@@ -26,7 +26,7 @@ export const isInMinority = (
 };
 
 /** Whether a note is a refusal that made no difference: its election would have ended in the same way without it. */
-export const isMootRefusal = (
+export const isIrrelevantVoteRefusal = (
   note: RecordedNote,
   { election, isForRival }: Phase<never>,
   log: OutcomeLog,
@@ -34,7 +34,7 @@ export const isMootRefusal = (
 ): boolean => {
   const { after } = note.record;
   if (election !== 'refusal' || after === null) return false;
-  const { epoch } = descriptionOf(log.protocol, after);
+  const { epoch } = nodeDescriptionOf(log.protocol, after);
   return (
     (isForRival && log.outcomes.some((each) => each.kind === 'elected' && each.epoch === epoch)) ||
     isInMinority(note, log, serverCount)

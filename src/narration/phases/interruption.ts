@@ -2,14 +2,14 @@ import { formatServers } from '../../kit/presentation/words.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { WorldView } from '../../sim/protocol/world-view.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { broadcastName, outgoingMessages, receiversOf } from '../cluster/broadcast.ts';
+import { latestMessageName, outgoingMessages, receiversOf } from '../cluster/broadcast.ts';
 
 /**
  * Describes an interrupted broadcast, by saying which servers it still reaches. This applies if the actions from
  * `firstEvent` on drop or deliver copies of one broadcast, and perhaps then crash or isolate its sender. Returns null
  * for any other actions. `world` must be just after the actions.
  */
-export const describeInterruption = (
+export const describeInterruptedBroadcast = (
   run: Run,
   firstEvent: number,
   world: WorldView,
@@ -33,10 +33,10 @@ export const describeInterruption = (
   const lost = all.flatMap(({ destroyed }) => destroyed).filter(({ from }) => from === sender);
   const outgoing = outgoingMessages(world, sender);
   const kept = faulty ? [...delivered, ...outgoing] : delivered;
-  const name = broadcastName(run.protocol, faulty && lost.length > 0 ? lost : kept);
+  const name = latestMessageName(run.protocol, faulty && lost.length > 0 ? lost : kept);
   if (name === '') return null;
   const [missed = [], reached = []] = [lost, kept].map((messages) =>
-    receiversOf(messages.filter((each) => broadcastName(run.protocol, [each]) === name)),
+    receiversOf(messages.filter((each) => latestMessageName(run.protocol, [each]) === name)),
   );
   const subject = faulty ? `Its ${name} still` : `${sender}’s ${name}`;
   const text =

@@ -90,7 +90,10 @@ const remainingChange = (
  * Returns whether an action changes link settings that `later` actions of the same instant completely replace, as
  * happens when a dial is dragged.
  */
-export const isReplacedChange = (action: Intervention, later: readonly Intervention[]): boolean =>
+export const isLinkChangeSuperseded = (
+  action: Intervention,
+  later: readonly Intervention[],
+): boolean =>
   action.kind === 'setLink' && later.length > 0 && remainingChange(action, later) === null;
 
 /** Returns what remains of an action after the `later` actions of the same instant, or null if they cancel it. */
@@ -124,7 +127,9 @@ const remainderOf = (
 };
 
 /** Leaves out what later actions of the same instant have undone or replaced. The last action always remains. */
-export const netActions = (stops: readonly NarrationStop[]): readonly NarrationStop[] =>
+export const withoutSupersededActions = (
+  stops: readonly NarrationStop[],
+): readonly NarrationStop[] =>
   stops.flatMap((stop, index): NarrationStop | [] => {
     const later = stops
       .slice(index + 1)
@@ -138,7 +143,7 @@ export const netActions = (stops: readonly NarrationStop[]): readonly NarrationS
  * Returns a sentence that counts the messages lost on links that were cut and healed again within one instant. No other
  * sentence mentions such a cut. Returns the empty string if none were lost.
  */
-export const describeBriefCut = (
+export const describeMessagesLostInBriefCut = (
   { interventions }: Run,
   actions: readonly NarrationStop[],
   world: WorldView,

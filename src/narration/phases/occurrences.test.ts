@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findOccurrences } from './occurrences.ts';
+import { findPhaseOccurrences } from './occurrences.ts';
 
 /** Returns the servers that get a stop when n2 and n3 book one round trip apart, with an event of n1 between. */
 const bookings = (between) => {
@@ -22,9 +22,11 @@ const bookings = (between) => {
     untilMicros: 1_000,
     log: { delayMicros: 10, outcomes: [] },
   };
-  return findOccurrences({ stops: { book: { text: () => '' } } }, lookahead, 0).occurrences.map(
-    ({ last }) => last.node,
-  );
+  return findPhaseOccurrences(
+    { stops: { book: { text: () => '' } } },
+    lookahead,
+    0,
+  ).occurrences.map(({ last }) => last.node);
 };
 
 it('gives a stop to a step that the previous one caused', () => {

@@ -1,7 +1,7 @@
 import { groupBy } from '../../check/replicas/difference.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Phase, Phases } from '../../sim/protocol/phases.ts';
-import { causesOf } from '../lookahead/causes.ts';
+import { causalChainOf } from '../lookahead/causes.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { RecordedNote } from '../lookahead/notes.ts';
 
@@ -49,7 +49,7 @@ type Classification = Pick<PhaseOccurrence, 'id' | 'phase' | 'subject'>;
  * Returns a function that finds a note's phase and subject (its ballot, entry or transaction). That function returns
  * null for a note that gets no stop.
  */
-export const createClassifier = ({ skippedNotes = [], stops = {} }: Phases<never>) => {
+export const createNoteClassifier = ({ skippedNotes = [], stops = {} }: Phases<never>) => {
   const byNote = new Map<string, readonly (readonly [string, Phase<never>])[]>(
     skippedNotes.map((id) => [id, []]),
   );
@@ -80,7 +80,7 @@ const groupNotes = (
   phases: Phases<never>,
   lookahead: Lookahead,
 ): readonly PhaseOccurrence[] => {
-  const classify = createClassifier(phases);
+  const classify = createNoteClassifier(phases);
   const occurrences: PhaseOccurrence[] = [];
   const open = new Map<string, PhaseOccurrence>();
   const byEvent = new Map<number, PhaseOccurrence>();
@@ -123,7 +123,7 @@ const triggers = (
   lookahead: Lookahead,
 ): boolean => {
   const events = new Set(earlier.notes.map(({ record }) => record.index));
-  const link = causesOf(later.notes[0].record.index, lookahead).find(
+  const link = causalChainOf(later.notes[0].record.index, lookahead).find(
     ({ cause, kind }) => kind === 'timer' || events.has(cause),
   );
   return link !== undefined && link.kind !== 'timer';
@@ -196,7 +196,7 @@ const withTriggers = (
 ): readonly PhaseOccurrence[] =>
   selected.reduce((kept, one) => {
     const { atMicros, record } = one.notes[0];
-    const sender = causesOf(record.cause, lookahead).find(({ kind }) => kind !== 'diskDone');
+    const sender = causalChainOf(record.cause, lookahead).find(({ kind }) => kind !== 'diskDone');
     const trigger = all.find(
       ({ notes, phase }) => phase && notes.some((note) => note.record === sender),
     );
@@ -225,7 +225,7 @@ const inCausalOrder = (
     const kept = later.filter(({ atMicros }) => atMicros <= untilMicros);
     const last = kept.at(-1) ?? first;
     const chain = new Set(
-      causesOf(first.record.index, lookahead).slice(one.phase?.isNotedLate ? 1 : 0),
+      causalChainOf(first.record.index, lookahead).slice(one.phase?.isNotedLate ? 1 : 0),
     );
     for (const other of pending)
       if (other.notes.some((note) => chain.has(note.record) && byIndex(note, first) < 0))
@@ -255,7 +255,7 @@ const withOvertaking = (one: PhaseOccurrence, all: readonly PhaseOccurrence[]): 
  * Returns a lookahead's notes without those of background traffic. If the user's last action was a `processEvent`,
  * whatever timers set off also counts as background.
  */
-export const narratedNotes = ({
+export const withoutBackgroundTrafficNotes = ({
   fromEvent,
   log,
   notes,
@@ -281,7 +281,7 @@ export const narratedNotes = ({
  * Finds the occurrences from `fromEvent` on that get a stop, in order. Also returns the indices of the events that they
  * cover, and the IDs of the phases that keep recurring.
  */
-export const findOccurrences = (
+export const findPhaseOccurrences = (
   phases: Phases<never>,
   lookahead: Lookahead,
   fromEvent: number,
@@ -290,7 +290,7 @@ export const findOccurrences = (
   readonly events: ReadonlySet<number>;
   readonly recurring: readonly string[];
 } => {
-  const notes = narratedNotes(lookahead);
+  const notes = withoutBackgroundTrafficNotes(lookahead);
   const past = groupNotes(
     notes.filter(({ record }) => record.index < lookahead.fromEvent),
     phases,

@@ -15,7 +15,7 @@ import type { Lookahead } from '../lookahead/lookahead.ts';
 import type { RecordedNote } from '../lookahead/notes.ts';
 import type { NarrationStop } from '../model/stop.ts';
 import { nameMessage } from '../text/message-name.ts';
-import { taskIn } from '../text/operations.ts';
+import { formatOperationInProtocolWords } from '../text/operations.ts';
 import { timerName } from '../waits/timer-names.ts';
 import type { PhaseOccurrence } from './occurrences.ts';
 
@@ -130,7 +130,7 @@ const nameReceived = (record: EventRecord, { history, log }: Lookahead): string 
   const { message } = record.message;
   const request = message.type === 'request' && history.find(({ id }) => id === record.operation);
   return request
-    ? `${request.client}’s request to ${taskIn(log.protocol, request.operation)}`
+    ? `${request.client}’s request to ${formatOperationInProtocolWords(log.protocol, request.operation)}`
     : nameMessage(log.protocol, message);
 };
 
@@ -157,7 +157,7 @@ const describePending = (steps: readonly PendingStep[], lookahead: Lookahead): s
  * the servers that have finished, and a sentence about the others. Returns null if none is still writing.
  * @param word returns the usual caption for some of the occurrence's notes
  */
-export const wordWithDisks = (
+export const captionWithPendingDiskWrites = (
   { id, last, notes, phase }: PhaseOccurrence,
   word: (notes: readonly RecordedNote[]) => string | null,
   { decisions = [] }: Phases<never>,
@@ -180,7 +180,10 @@ export const wordWithDisks = (
  * Rewords the caption of a recovery or of a message's arrival if its step is waiting for a slow disk. These captions
  * come at the instant of the step, so they do not wait for the write.
  */
-export const withPendingSteps = (stop: NarrationStop, lookahead: Lookahead): NarrationStop => {
+export const rewordStopForPendingDiskWrites = (
+  stop: NarrationStop,
+  lookahead: Lookahead,
+): NarrationStop => {
   const { arrival, beganAtMicros = stop.atMicros, event, recovery, subject } = stop;
   if (!arrival && !recovery) return stop;
   const isTold = (record: EventRecord): boolean =>

@@ -16,10 +16,10 @@ import { listRuleLines } from '../../session/testing/list-rules.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { walkAtRandom, walkExperiment, walkToolbar } from '../../session/testing/walks.ts';
 import { seconds } from '../../sim/data/time.ts';
-import { headlineOf, omittedFrom } from '../endings/headline.ts';
+import { headlineOf, sentencesOmittedFromHeadline } from '../endings/headline.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { withLetteredSetup } from '../experiments/lettered.ts';
-import { outcomesOf } from '../outcomes/run-outcomes.ts';
+import { withLettersAsSetupValues } from '../experiments/lettered.ts';
+import { narratedOutcomesOf } from '../outcomes/run-outcomes.ts';
 
 const checkFiles = import.meta.glob('../../protocols/*/testing/claims.testing.ts');
 
@@ -35,7 +35,7 @@ export const tests: SharedTests = async (protocol, runs) => {
     return phase?.id ?? (['ending', 'recovery', 'retry'].includes(type) ? type : kind);
   };
   const lineOf = (stop) =>
-    `${(stop.atMicros / 1e6).toFixed(3)} [${tagOf(stop)}] ${headlineOf(stop)}${['', ...omittedFrom(stop)].join('\n      + ')}`;
+    `${(stop.atMicros / 1e6).toFixed(3)} [${tagOf(stop)}] ${headlineOf(stop)}${['', ...sentencesOmittedFromHeadline(stop)].join('\n      + ')}`;
 
   /** Takes a walk, checking every stop and chart. A failure shows the captions that led to it. */
   const checked = async (walk) => {
@@ -70,7 +70,12 @@ export const tests: SharedTests = async (protocol, runs) => {
   it('shows what each experiment expects, and follows the toolbar’s actions to their endings', async () => {
     const lines = [];
     for (const experiment of experiments) {
-      const { expects = {}, question, scene, title } = withLetteredSetup(protocol, experiment);
+      const {
+        expects = {},
+        question,
+        scene,
+        title,
+      } = withLettersAsSetupValues(protocol, experiment);
       const { run, session, shown } = await checked((see) =>
         walkExperiment(protocol, experiment, see),
       );
@@ -149,7 +154,9 @@ export const tests: SharedTests = async (protocol, runs) => {
     const { session, run } = await openFreePlay(protocol);
     setTraffic(session, true);
     run().advanceTo(run().nowMicros + seconds(1) + trafficOf(protocol).everyMicros[1]);
-    const announced = outcomesOf(run()).filter(({ text }) => text.startsWith('Meanwhile, c'));
+    const announced = narratedOutcomesOf(run()).filter(({ text }) =>
+      text.startsWith('Meanwhile, c'),
+    );
     expect(announced.length).toBeGreaterThan(0);
     expect(announced.map(({ event }) => event)).toEqual(
       run().operations.map(({ invokedByEvent }) => invokedByEvent),

@@ -3,12 +3,19 @@ import { keysOf, type OperationRecord } from '../../sim/clients/operation.ts';
 import { operationIdOf } from '../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
-import { FLIGHT_SHARE, type NarrationStop, PLAIN_STOP } from '../model/stop.ts';
-import { taskText } from '../text/operations.ts';
+import {
+  MESSAGE_PROGRESS_AT_STOP,
+  type NarrationStop,
+  UNMARKED_STOP_DEFAULTS,
+} from '../model/stop.ts';
+import { formatOperationAsTask } from '../text/operations.ts';
 
 const describeRetry = (record: EventRecord, old: OpenOperation, open: OpenOperation): string => {
   const { client } = open.request;
-  const [request, target] = [`request to ${taskText(open.operation)}`, describeTarget(open)];
+  const [request, target] = [
+    `request to ${formatOperationAsTask(open.operation)}`,
+    describeTarget(open),
+  ];
   if (record.kind === 'deliver')
     return old.attempts === 1
       ? `${record.message.from} cannot serve the ${request}, and redirects ${client} to ${target}.`
@@ -43,7 +50,7 @@ const retriesOf = ({ client, id }: OperationRecord, { records }: Lookahead): rea
 
 /** Describes a later retry, together with the number of failed attempts before it. */
 const describeSearch = ({ old, open, record }: Retry): string => {
-  const failed = `After ${old.attempts} unsuccessful attempts to ${taskText(open.operation)}, ${open.request.client}`;
+  const failed = `After ${old.attempts} unsuccessful attempts to ${formatOperationAsTask(open.operation)}, ${open.request.client}`;
   return record.kind === 'deliver'
     ? `${failed} is redirected by ${record.message.from} to ${describeTarget(open)}.`
     : `${failed} retries at ${describeTarget(open)}.`;
@@ -54,9 +61,11 @@ const toStop = (retry: Retry, isFirst: boolean): NarrationStop => {
   const { atMicros, index, node, sent } = record;
   const flights = sent.map((each) => (each.diesAtMicros ?? each.arrivesAtMicros) - atMicros);
   return {
-    ...PLAIN_STOP,
+    ...UNMARKED_STOP_DEFAULTS,
     type: 'retry',
-    atMicros: atMicros + (sent.length === 0 ? 0 : Math.floor(Math.min(...flights) * FLIGHT_SHARE)),
+    atMicros:
+      atMicros +
+      (sent.length === 0 ? 0 : Math.floor(Math.min(...flights) * MESSAGE_PROGRESS_AT_STOP)),
     event: index,
     node,
     text: isFirst ? describeRetry(record, old, open) : describeSearch(retry),
@@ -90,7 +99,7 @@ export const findRetryStops = (lookahead: Lookahead): readonly NarrationStop[] =
     });
 
 /** Whether a stop says that a client is waiting for a request that later succeeds. */
-export const isPassingWait = ({ claim }: NarrationStop, { requests }: Lookahead): boolean => {
+export const isTemporaryWaitStop = ({ claim }: NarrationStop, { requests }: Lookahead): boolean => {
   const evidence = claim?.evidence;
   return (
     evidence?.kind === 'waiting' &&

@@ -1,9 +1,9 @@
 import { type Micros, seconds } from '../../sim/data/time.ts';
 import type { InterventionRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { causesOf } from '../lookahead/causes.ts';
+import { causalChainOf } from '../lookahead/causes.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
-import { touchedBy } from '../messages/arrivals.ts';
+import { messagesAffectedByAction } from '../messages/arrivals.ts';
 import type { NarrationStop } from '../model/stop.ts';
 import type { PhaseOccurrence } from './occurrences.ts';
 
@@ -17,13 +17,13 @@ const MAX_WAIT_MICROS = seconds(61);
  * Returns how far a lookahead must extend beyond its usual horizon, to see the effects of the messages that these
  * actions delayed.
  */
-export const extraWaitMicros = (
+export const extraLookaheadMicros = (
   run: Run,
   fromEvent: number,
   actions: readonly InterventionRecord[],
   horizonMicros: Micros,
 ): Micros => {
-  const ids = actions.flatMap(touchedBy);
+  const ids = actions.flatMap(messagesAffectedByAction);
   if (ids.length === 0) return 0;
   const world = run.fork(fromEvent);
   const waits = ids.map((id) => (world.message(id)?.arrivesAtMicros ?? 0) - world.nowMicros);
@@ -37,7 +37,7 @@ export const extraWaitMicros = (
  * Returns the stops for the arrivals of the messages that these actions targeted. Each is timed after the stops of the
  * phases that precede it.
  */
-export const scheduleArrivals = (
+export const scheduleArrivalStops = (
   lookahead: Lookahead,
   actions: readonly InterventionRecord[],
   phases: readonly { readonly one: PhaseOccurrence; readonly atMicros: Micros }[],
@@ -50,7 +50,7 @@ export const scheduleArrivals = (
         actions.some(({ index }) => index === arrival.actionEvent),
     )
     .map((stop) => {
-      const causes = causesOf(stop.event, lookahead).slice(1);
+      const causes = causalChainOf(stop.event, lookahead).slice(1);
       const before = phases.filter(
         ({ one }) =>
           one.last.record.index < stop.event ||

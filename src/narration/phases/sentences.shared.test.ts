@@ -9,8 +9,8 @@ import { shownClaim } from '../../session/testing/check-stop.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { viewOf } from '../lookahead/lookahead.ts';
-import { notesOf } from '../lookahead/notes.ts';
+import { clusterViewOfLookahead } from '../lookahead/lookahead.ts';
+import { notesOfEvent } from '../lookahead/notes.ts';
 
 const checkFiles = import.meta.glob('../../protocols/*/testing/{claims,notes}.testing.ts');
 
@@ -54,7 +54,7 @@ export const tests: SharedTests = async (protocol, runs) => {
 
   /** Checks a sample of a run's steps, and returns the IDs of their phases. */
   const checkSteps = (run) => {
-    const notes = [...run.records.between(0, run.eventCount)].flatMap(notesOf);
+    const notes = [...run.records.between(0, run.eventCount)].flatMap(notesOfEvent);
     const taken = notes.map(phaseOf);
     const sample = stops.flatMap(([id, phase]) =>
       notes
@@ -66,7 +66,10 @@ export const tests: SharedTests = async (protocol, runs) => {
       .sort((a, b) => a.note.record.index - b.note.record.index)
       .flatMap(({ id, note, phase }) => {
         run.seekToEvent(note.record.index + 1);
-        const cluster = viewOf({ firstActionEvent: 0, notes, requests: [], world: run.world }, []);
+        const cluster = clusterViewOfLookahead(
+          { firstActionEvent: 0, notes, requests: [], world: run.world },
+          [],
+        );
         const sentence = phase.sentence({ ...note, cluster, nodes: [note.node], notes: [note] });
         if (sentence === null) return [];
         const claim = shownClaim(run, { ...sentence, value: phase.subject?.(note) });
@@ -86,7 +89,7 @@ export const tests: SharedTests = async (protocol, runs) => {
     const problems = new Map<string, string>();
     for (const { scenario } of [...protocol.scenarios, ...(protocol.ruleScenarios?.() ?? [])]) {
       const run = runs.of(scenario);
-      for (const { effect, id, node, record } of [...run.records].flatMap(notesOf)) {
+      for (const { effect, id, node, record } of [...run.records].flatMap(notesOfEvent)) {
         // A Byzantine server's messages need not match its ordinary notes.
         if (run.world.node(node).behaviour !== null && !id.startsWith('byzantine-')) continue;
         unreached.delete(id);

@@ -147,7 +147,7 @@ const listWaits = (changes: StateChanges, lookahead: Lookahead): readonly Stay[]
 /**
  * Returns a claim about the servers that are stuck waiting for a message, or else about a livelock, if there is one.
  */
-export function* findStuckServers(
+export function* stuckServersClaimOf(
   changes: StateChanges,
   run: Run,
   lookahead: Lookahead,

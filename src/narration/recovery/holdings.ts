@@ -3,12 +3,12 @@ import { replicaHoldings, SNAPSHOT } from '../../kit/copies/holdings.ts';
 import type { Copy, Holdings } from '../../sim/protocol/copies.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { NodeState } from '../../sim/run/record.ts';
-import { holdingsOf } from '../cluster/copies.ts';
+import { storedCopiesOf } from '../cluster/copies.ts';
 
 /**
  * One thing that a server has: a copy of a write, the knowledge that a log entry is committed, or a lock on a write.
  */
-export interface Holding {
+export interface ReplicatedItem {
   /** A key that is equal at two servers that have the same thing. */
   readonly id: string;
   readonly kind: 'item' | 'commit' | 'lock';
@@ -20,7 +20,7 @@ export interface Holding {
  * copies in its `replicaData` instead.
  */
 const recoveredHoldings = (protocol: Protocol, state: NodeState): Holdings => {
-  const drawn = holdingsOf(protocol, state);
+  const drawn = storedCopiesOf(protocol, state);
   if (drawn.logs?.length) return drawn;
   const data = protocol.replicaData?.(state) ?? [];
   const hasOnlyVariables = drawn.copies.length > 0 && drawn.copies.every((copy) => copy.isVariable);
@@ -58,14 +58,17 @@ export const writesHeldBy = (protocol: Protocol, server: NodeState): ReadonlySet
   );
 
 /** Lists the writes, commits and locks that a server has. For a long log, only the last entries are listed. */
-export const replicatedItemsOf = (protocol: Protocol, server: NodeState): readonly Holding[] =>
-  copiesOf(protocol, server).flatMap((copy): Holding | Holding[] => {
+export const replicatedItemsOf = (
+  protocol: Protocol,
+  server: NodeState,
+): readonly ReplicatedItem[] =>
+  copiesOf(protocol, server).flatMap((copy): ReplicatedItem | ReplicatedItem[] => {
     const { place, request, state, version } = copy;
     const id = `${copy.id} ${version} ${request}`;
     const label = copy.id === SNAPSHOT ? 'a snapshot' : (copy.longLabel ?? copy.label);
     if (place.kind === 'index') {
       const position = `${place.log} ${place.index}`;
-      const item: Holding = { id: `${position} ${id}`, kind: 'item', label };
+      const item: ReplicatedItem = { id: `${position} ${id}`, kind: 'item', label };
       return state === 'applied' ? [item, { id: position, kind: 'commit', label }] : item;
     }
     if (state === 'held') return [];

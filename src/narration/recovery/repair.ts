@@ -9,7 +9,7 @@ import type { Intervention } from '../../sim/scenario/intervention.ts';
 const MAX_SEPARATE = 3;
 
 /** Actions that undo a fault, with the label of their button: `Restart n3`. */
-export interface Repair {
+export interface FaultRepair {
   readonly label: string;
   readonly actions: readonly Intervention[];
 }
@@ -17,8 +17,12 @@ export interface Repair {
 /**
  * Returns the repair that resumes a paused server, or else restarts a crashed one. Returns null if there is neither.
  */
-export const nextReturn = (world: WorldView): Repair | null => {
-  const bringBack = (status: string, kind: 'resume' | 'restart', verb: string): Repair | null => {
+export const nextResumeOrRestart = (world: WorldView): FaultRepair | null => {
+  const bringBack = (
+    status: string,
+    kind: 'resume' | 'restart',
+    verb: string,
+  ): FaultRepair | null => {
     const away = world.nodeIds.filter(
       (id) => isServerId(id) && world.node(id).status === status && !world.node(id).isDestroyed,
     );
@@ -33,11 +37,11 @@ export const nextReturn = (world: WorldView): Repair | null => {
  * Returns the next repair that a cluster needs, or null. The network is repaired first, so that a returning server can
  * reach the others.
  */
-export const nextRepair = (world: WorldView): Repair | null => {
+export const nextFaultRepair = (world: WorldView): FaultRepair | null => {
   if (world.isHolding) return { label: 'Release messages', actions: [{ kind: 'release' }] };
   if (world.badNetwork?.canHeal)
     return { label: 'Heal the network', actions: [{ kind: 'heal', resetsLinks: true }] };
   if (world.cutLinks().length > 0)
     return { label: 'Heal the network', actions: [{ kind: 'heal' }] };
-  return nextReturn(world);
+  return nextResumeOrRestart(world);
 };

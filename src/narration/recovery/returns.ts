@@ -11,10 +11,10 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { NodeView, WorldView } from '../../sim/protocol/world-view.ts';
 import type { InterventionRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
-import { isUpdate } from '../cluster/updates.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
+import { updatesOneKey } from '../cluster/updates.ts';
 import type { CaptionClaim } from '../model/claim.ts';
-import { formatPosition } from '../outcomes/replica-sentences.ts';
+import { formatLogPosition } from '../outcomes/replica-sentences.ts';
 import { replicatedItemsOf, writesHeldBy } from './holdings.ts';
 
 type ReplicaStatuses = ReadonlyMap<NodeId, ReplicaStatus>;
@@ -23,7 +23,7 @@ type ReplicaStatuses = ReadonlyMap<NodeId, ReplicaStatus>;
  * The cluster just after an action. `nodes` lists the servers that are recovering then, after a restart, resume or
  * heal.
  */
-export interface Recovery {
+export interface RecoveringServers {
   readonly nodes: readonly NodeId[];
   /** Those of `nodes` that were down or paused, rather than cut off. */
   readonly restarted: readonly NodeId[];
@@ -42,8 +42,10 @@ const serversOf = (world: WorldView): readonly NodeView[] =>
   world.nodeIds.filter(isServerId).map((id) => world.node(id));
 
 /** Compares a world's replicas. Null if there are not two that the protocol can compare. */
-export const comparisonOf = (protocol: Protocol, world: WorldView): ReplicaComparison | null =>
-  compareReplicas(protocol, serversOf(world));
+export const replicaComparisonOf = (
+  protocol: Protocol,
+  world: WorldView,
+): ReplicaComparison | null => compareReplicas(protocol, serversOf(world));
 
 const restarts = ({ entry: { intervention: action } }: InterventionRecord, id: NodeId): boolean =>
   (action.kind === 'restart' || action.kind === 'resume') && action.node === id;
@@ -65,17 +67,17 @@ const findLacking = (protocol: Protocol, servers: readonly NodeView[]): readonly
  * Finds the servers that the last action has brought back, and those that the action before it brought back and that
  * are still out of date.
  */
-export const recoveryOf = (
+export const recoveringServersOf = (
   { interventions, protocol }: Run,
   fromEvent: number,
   world: WorldView,
-): Recovery => {
+): RecoveringServers => {
   const done = interventions.filter(({ index, skipped }) => index < fromEvent && !skipped);
   const sinceMicros = done.findLast(({ atMicros }) => atMicros < world.nowMicros)?.atMicros ?? 0;
   const recent = done.filter(({ atMicros }) => atMicros >= sinceMicros);
   const running = serversOf(world).filter(({ behaviour, status }) => status === 'up' && !behaviour);
-  const statuses: ReplicaStatuses = comparisonOf(protocol, world)?.statuses ?? new Map();
-  const epochOf = ({ state }: NodeView): number => descriptionOf(protocol, state).epoch ?? 0;
+  const statuses: ReplicaStatuses = replicaComparisonOf(protocol, world)?.statuses ?? new Map();
+  const epochOf = ({ state }: NodeView): number => nodeDescriptionOf(protocol, state).epoch ?? 0;
   const latestEpoch = Math.max(...running.map(epochOf));
   const lacking =
     protocol.replicaData || !recent.some(reconnects) ? [] : findLacking(protocol, running);
@@ -123,7 +125,7 @@ const SENTENCES = {
 
 const kindOf = (
   id: NodeId,
-  recovery: Recovery,
+  recovery: RecoveringServers,
   now: ReplicaStatus,
   uninformed: readonly NodeId[],
 ): keyof typeof SENTENCES | null => {
@@ -147,7 +149,8 @@ const describeLack = (claim: ReplicaClaim, nodes: readonly NodeId[]): string => 
   )
     return `${lacks} ${unnamed}`;
   const { labels, position } = claim;
-  if (position.kind === 'log') return `${lacks} the log from ${formatPosition(position)} onwards`;
+  if (position.kind === 'log')
+    return `${lacks} the log from ${formatLogPosition(position)} onwards`;
   if (position.kind !== 'decisions') return `${lacks} ${formatList(labels) || unnamed}`;
   const { name, verb } = position;
   // Say “has not learned” instead of “lacks”, because a server can store a value without knowing that it was decided.
@@ -159,15 +162,15 @@ const describeLack = (claim: ReplicaClaim, nodes: readonly NodeId[]): string => 
  * repair.
  */
 export const hasRolledBack = (
-  { nodes, running }: Recovery,
+  { nodes, running }: RecoveringServers,
   protocol: Protocol,
   world: WorldView,
 ): boolean =>
   running.some(
     ({ id, state }) =>
       !nodes.includes(id) &&
-      descriptionOf(protocol, world.node(id).state).logLength <
-        descriptionOf(protocol, state).committedLength,
+      nodeDescriptionOf(protocol, world.node(id).state).logLength <
+        nodeDescriptionOf(protocol, state).committedLength,
   );
 
 /**
@@ -193,7 +196,7 @@ const hasMissedData = (protocol: Protocol, cluster: ClusterView, id: NodeId): bo
   const { state } = cluster.world.node(id);
   const kinds = protocol.replicaData?.(state).map(({ kind }) => kind) ?? [];
   if (kinds.includes('decisions') && !kinds.includes('log'))
-    return !cluster.requests.some((each) => isUpdate(each) && each.answeredBy === id);
+    return !cluster.requests.some((each) => updatesOneKey(each) && each.answeredBy === id);
   const own = writesHeldBy(protocol, state);
   return (
     !kinds.includes('log') ||
@@ -206,9 +209,9 @@ const hasMissedData = (protocol: Protocol, cluster: ClusterView, id: NodeId): bo
 };
 
 /** Returns claims (statements for a caption) that say whether the recovering servers have caught up. */
-export const describeReturns = (
+export const describeCatchUp = (
   protocol: Protocol,
-  recovery: Recovery,
+  recovery: RecoveringServers,
   { claim, statuses, uninformed }: ReplicaComparison,
   cluster: ClusterView,
 ): readonly CaptionClaim[] =>

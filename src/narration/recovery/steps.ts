@@ -6,13 +6,13 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { NodeView } from '../../sim/protocol/world-view.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
 import type { Lookahead } from '../lookahead/lookahead.ts';
-import { notesOf } from '../lookahead/notes.ts';
-import { type NarrationStop, PLAIN_STOP } from '../model/stop.ts';
-import { deliveredBy, joinSubjects, subjectOfNote } from '../model/subjects.ts';
-import { type Holding, replicatedItemsOf } from './holdings.ts';
-import type { Recovery } from './returns.ts';
+import { notesOfEvent } from '../lookahead/notes.ts';
+import { type NarrationStop, UNMARKED_STOP_DEFAULTS } from '../model/stop.ts';
+import { mergeStopSubjects, messagesDeliveredBy, subjectOfNote } from '../model/subjects.ts';
+import { type ReplicatedItem, replicatedItemsOf } from './holdings.ts';
+import type { RecoveringServers } from './returns.ts';
 
 const MAX_FOLLOWED = 6;
 const MAX_STOPS = 3;
@@ -27,30 +27,31 @@ interface RecoveryStep {
   readonly record: EventRecord;
   /** The epoch (term, view or ballot) that the server moves to in this event, if any. */
   readonly epoch: number | null;
-  readonly gained: readonly Holding[];
+  readonly gained: readonly ReplicatedItem[];
 }
 
 /** Finds the events in which a server first learns of a later epoch, of missed data, and of a missed commit or abort. */
 const followServer = (
   { id: node, state }: NodeView,
   { log: { protocol }, records }: Lookahead,
-  cluster: { readonly epoch: number; readonly holdings: readonly Holding[] },
+  cluster: { readonly epoch: number; readonly holdings: readonly ReplicatedItem[] },
 ): readonly RecoveryStep[] => {
   const own = replicatedItemsOf(protocol, state);
   const locks = own.filter(({ kind }) => kind === 'lock');
   const missing = new Set(cluster.holdings.flatMap(({ id, kind }) => (kind === 'lock' ? [] : id)));
   for (const { id } of own) missing.delete(id);
   for (const { id } of locks) missing.add(id);
-  const oldEpoch = descriptionOf(protocol, state).epoch ?? 0;
+  const oldEpoch = nodeDescriptionOf(protocol, state).epoch ?? 0;
   let lacksEpoch = oldEpoch < cluster.epoch;
   const steps: RecoveryStep[] = [];
   for (const record of records) {
     if (!lacksEpoch && missing.size === 0) break;
     const { after, before, kind } = record;
     if (record.node !== node || after === null || after === before || kind === 'start') continue;
-    const now = lacksEpoch && kind === 'deliver' ? (descriptionOf(protocol, after).epoch ?? 0) : 0;
+    const now =
+      lacksEpoch && kind === 'deliver' ? (nodeDescriptionOf(protocol, after).epoch ?? 0) : 0;
     const epoch =
-      now > oldEpoch && before && now !== descriptionOf(protocol, before).epoch ? now : null;
+      now > oldEpoch && before && now !== nodeDescriptionOf(protocol, before).epoch ? now : null;
     const held = missing.size > 0 ? replicatedItemsOf(protocol, after) : [];
     const released = locks.filter(({ id }) => held.every((each) => each.id !== id));
     const gained = [...held.filter((each) => each.kind !== 'lock'), ...released].filter(({ id }) =>
@@ -82,7 +83,7 @@ const hasLeftEpoch = (
   const state = records.findLast(
     (each) => each.node === node && each.after !== null && each.atMicros <= atMicros,
   )?.after;
-  return state ? (descriptionOf(log.protocol, state).epoch ?? 0) < epoch : false;
+  return state ? (nodeDescriptionOf(log.protocol, state).epoch ?? 0) < epoch : false;
 };
 
 /** Describes a step from the server's change of state, for a protocol that emits no note about it. */
@@ -106,7 +107,7 @@ const describeChange = (
 
 const describeStep = (step: RecoveryStep, protocol: Protocol): string => {
   const { node, record } = step;
-  const notes = notesOf(record).flatMap(({ effect }) => effect.text || []);
+  const notes = notesOfEvent(record).flatMap(({ effect }) => effect.text || []);
   const clauses =
     notes.length > 0
       ? [...new Set(notes)].slice(0, MAX_NOTES)
@@ -114,7 +115,7 @@ const describeStep = (step: RecoveryStep, protocol: Protocol): string => {
   const isFromPeer =
     record.kind === 'deliver' &&
     record.message.from !== node &&
-    !notesOf(record).some(
+    !notesOfEvent(record).some(
       ({ effect }) => effect.text && effect.data?.['from'] === record.message.from,
     );
   return `${isFromPeer ? `On a message from ${record.message.from}, ` : ''}${node} ${clauses.join('. It ')}.`;
@@ -126,14 +127,14 @@ const describeStep = (step: RecoveryStep, protocol: Protocol): string => {
  * @param narrated the indices of the events that already have a stop
  */
 export const findRecoveryStops = (
-  { nodes, running }: Recovery,
+  { nodes, running }: RecoveringServers,
   lookahead: Lookahead,
   narrated: ReadonlySet<number>,
 ): readonly NarrationStop[] => {
   if (nodes.length === 0) return [];
   const { delayMicros, protocol } = lookahead.log;
   const cluster = {
-    epoch: Math.max(...running.map(({ state }) => descriptionOf(protocol, state).epoch ?? 0)),
+    epoch: Math.max(...running.map(({ state }) => nodeDescriptionOf(protocol, state).epoch ?? 0)),
     holdings: running.flatMap(({ state }) => replicatedItemsOf(protocol, state)),
   };
   const steps = running
@@ -145,7 +146,7 @@ export const findRecoveryStops = (
     JSON.stringify([
       epoch,
       gained.filter(({ kind }) => kind !== 'lock'),
-      notesOf(record).map(({ id }) => id),
+      notesOfEvent(record).map(({ id }) => id),
     ]),
   )
     .flatMap(([first, ...later]): NarrationStop | [] => {
@@ -159,16 +160,16 @@ export const findRecoveryStops = (
       if ([first, ...others].some((step) => hasLeftEpoch(step, lookahead, atMicros))) return [];
       const records = [first, ...others].map(({ record }) => record);
       return {
-        ...PLAIN_STOP,
+        ...UNMARKED_STOP_DEFAULTS,
         type: 'recovery',
         atMicros,
         beganAtMicros: first.record.atMicros,
         event: index,
         node: first.node,
         text: `${describeStep(first, protocol)}${likewise}`,
-        subject: joinSubjects(
-          { nodes: [first.node, ...names], messages: deliveredBy(records) },
-          ...records.flatMap(notesOf).map(({ effect, node }) => subjectOfNote(node, effect)),
+        subject: mergeStopSubjects(
+          { nodes: [first.node, ...names], messages: messagesDeliveredBy(records) },
+          ...records.flatMap(notesOfEvent).map(({ effect, node }) => subjectOfNote(node, effect)),
         ),
         recovery: { nodes: [first.node, ...names], epoch: first.epoch },
       };
@@ -181,8 +182,8 @@ export const findRecoveryStops = (
  * Returns the time by which the restarted servers have each received a first message, ignoring any that wait longer
  * than `DELAYS_TO_CONTACT`. Lost data cannot show before that contact.
  */
-export const firstContactMicros = (
-  { restarted }: Recovery,
+export const firstPeerContactAfterRestartMicros = (
+  { restarted }: RecoveringServers,
   { fromMicros, log, records }: Lookahead,
 ): Micros =>
   Math.max(

@@ -3,20 +3,25 @@ import { type InterventionRecord, scriptEntryOf } from '../../sim/run/record.ts'
 import type { Run } from '../../sim/run/run.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import { parseMessagePattern } from '../../sim/scenario/message-pattern.ts';
-import { listInstants } from '../cluster/gestures.ts';
-import { complete, type InterruptibleTask } from '../lookahead/task.ts';
-import { isSetupEntry } from '../setup/setup-entry.ts';
-import { prepareEpisodeAt } from '../stops/narrator.ts';
-import { type Anchor, actorsAt, readAnchor, stretchAt } from './anchor.ts';
-import { rolesOf } from './roles.ts';
-import { type RoleSteps, readStep } from './step.ts';
+import { groupByInstant } from '../cluster/gestures.ts';
+import { type InterruptibleTask, runToCompletion } from '../lookahead/task.ts';
+import { isSetupScriptEntry } from '../setup/setup-entry.ts';
+import { computeEpisodeIncrementallyAt } from '../stops/narrator.ts';
+import {
+  type PhaseAnchor,
+  serversOfLastStepAt,
+  spanOfLastActionAt,
+  timeToPhaseAnchor,
+} from './anchor.ts';
+import { serverRolesOf } from './roles.ts';
+import { type InterventionsWithRoles, toReplayableIntervention } from './step.ts';
 
 /**
  * Everything that the user did at one instant, recorded by the phase that it followed and the roles that it affected,
  * so that it can be replayed in another setup.
  */
-export interface ReplayableAction extends RoleSteps {
-  readonly after: Anchor;
+export interface ReplayableAction extends InterventionsWithRoles {
+  readonly after: PhaseAnchor;
 }
 
 /**
@@ -38,33 +43,39 @@ const isMatch = (record: InterventionRecord): boolean =>
 /**
  * Returns the actions that a run has taken so far, in replayable form. `loadNarrator` must have finished for the protocol.
  */
-export const readActions = (run: Run): readonly ReplayableAction[] =>
-  complete(readActionsInSteps(run));
+export const readReplayableActions = (run: Run): readonly ReplayableAction[] =>
+  runToCompletion(readReplayableActionsIncrementally(run));
 
-/** Like `readActions`, but incremental, and without the first `skipped` interventions. */
-export function* readActionsInSteps(
+/** Like `readReplayableActions`, but incremental, and without the first `skipped` interventions. */
+export function* readReplayableActionsIncrementally(
   run: Run,
   skipped = 0,
 ): InterruptibleTask<readonly ReplayableAction[]> {
   const records = run.interventions
     .slice(skipped)
-    .filter((each) => !isSetupEntry(each.entry) && each.skipped === undefined && !isMatch(each));
+    .filter(
+      (each) => !isSetupScriptEntry(each.entry) && each.skipped === undefined && !isMatch(each),
+    );
   const actions: ReplayableAction[] = [];
-  for (const [index, group] of listInstants(records).entries()) {
+  for (const [index, group] of groupByInstant(records).entries()) {
     const [first] = group;
     yield;
-    if (index < MAX_ANCHORED_ACTIONS) yield* prepareEpisodeAt(run, first.index);
-    const stretch = stretchAt(run, first.index, index < MAX_ANCHORED_ACTIONS);
+    if (index < MAX_ANCHORED_ACTIONS) yield* computeEpisodeIncrementallyAt(run, first.index);
+    const stretch = spanOfLastActionAt(run, first.index, index < MAX_ANCHORED_ACTIONS);
     actions.push({
-      after: readAnchor(stretch, first.atMicros),
-      roles: rolesOf(
+      after: timeToPhaseAnchor(stretch, first.atMicros),
+      roles: serverRolesOf(
         run.protocol,
         run.fork(first.index),
-        actorsAt(stretch, first.atMicros),
+        serversOfLastStepAt(stretch, first.atMicros),
         run.scenario.regions,
       ),
       steps: group.map(({ entry, index: event }) =>
-        readStep(entry.intervention, () => run.fork(event), entry.afterStep !== undefined),
+        toReplayableIntervention(
+          entry.intervention,
+          () => run.fork(event),
+          entry.afterStep !== undefined,
+        ),
       ),
     });
   }
@@ -75,7 +86,7 @@ export function* readActionsInSteps(
  * Removes the target server from each request, so that its client chooses one. A script does not record whether the
  * user or the page chose the server.
  */
-export const leaveToClients = (action: ReplayableAction): ReplayableAction => ({
+export const letClientsChooseServers = (action: ReplayableAction): ReplayableAction => ({
   ...action,
   steps: action.steps.map((step) => {
     if (step.intervention.kind !== 'operation') return step;

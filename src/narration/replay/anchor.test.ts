@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { locateAnchor, readAnchor } from './anchor.ts';
+import { phaseAnchorToTime, timeToPhaseAnchor } from './anchor.ts';
 
 const stretchOf = (gapMicros: number, ...ids: string[]) => ({
   fromMicros: 0,
@@ -12,10 +12,13 @@ const original = stretchOf(100, 'prepare', 'promise', 'prepare', 'accept');
 
 it('finds the second occurrence of a phase in another run', () => {
   const other = stretchOf(10, 'prepare', 'prepare', 'prepare');
-  expect(locateAnchor(other, readAnchor(original, 300))).toEqual({ atMicros: 20, isFound: true });
+  expect(phaseAnchorToTime(other, timeToPhaseAnchor(original, 300))).toEqual({
+    atMicros: 20,
+    isFound: true,
+  });
 });
 
 it('stays before the next phase in a faster run', () => {
   const other = stretchOf(10, 'prepare', 'promise');
-  expect(locateAnchor(other, readAnchor(original, 150)).atMicros).toBe(19);
+  expect(phaseAnchorToTime(other, timeToPhaseAnchor(original, 150)).atMicros).toBe(19);
 });

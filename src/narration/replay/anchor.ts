@@ -1,13 +1,13 @@
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { NarrationStop } from '../model/stop.ts';
-import { episodeAt } from '../stops/narrator.ts';
+import { episodeOfLastActionAt } from '../stops/narrator.ts';
 
 /**
  * An anchor: a moment described by what has happened since the previous action, so that the same moment can be found in
  * another run.
  */
-export interface Anchor {
+export interface PhaseAnchor {
   /** The names of the stops (moments at which Next pauses) that have passed: a phase's ID, or else the kind of stop. */
   readonly stops: readonly string[];
   /** True if the previous action has reached its ending, which is its final stop. */
@@ -28,9 +28,9 @@ interface Stretch {
  * Returns the time and stops of the last action before a position. Finding the stops costs a lookahead simulation, so
  * pass false for `findsStops` to get none.
  */
-export const stretchAt = (run: Run, eventCount: number, findsStops = true): Stretch => {
+export const spanOfLastActionAt = (run: Run, eventCount: number, findsStops = true): Stretch => {
   const fromMicros = run.interventions.findLast(({ index }) => index < eventCount)?.atMicros ?? 0;
-  const stops = (findsStops && episodeAt(run, eventCount)?.stops) || [];
+  const stops = (findsStops && episodeOfLastActionAt(run, eventCount)?.stops) || [];
   return { fromMicros, stops: stops.filter(({ atMicros }) => atMicros > fromMicros) };
 };
 
@@ -38,7 +38,10 @@ const nameOf = ({ kind, phase, type }: NarrationStop): string =>
   phase?.id ?? (type === 'retry' || type === 'recovery' ? type : kind);
 
 /** Returns the anchor for a time, which describes it by the stops before it. */
-export const readAnchor = ({ fromMicros, stops }: Stretch, atMicros: Micros): Anchor => {
+export const timeToPhaseAnchor = (
+  { fromMicros, stops }: Stretch,
+  atMicros: Micros,
+): PhaseAnchor => {
   const passed = stops.filter((stop) => stop.atMicros <= atMicros);
   return {
     stops: passed.filter(({ ending }) => !ending).map(nameOf),
@@ -65,9 +68,9 @@ const findStop = (
  * Finds an anchor's time in another run. If the anchor's phase does not occur there, the latest earlier phase is used
  * instead, and `isFound` is false.
  */
-export const locateAnchor = (
+export const phaseAnchorToTime = (
   { fromMicros, stops }: Stretch,
-  { delayMicros, isEnding, offsetMicros, stops: names }: Anchor,
+  { delayMicros, isEnding, offsetMicros, stops: names }: PhaseAnchor,
 ): { readonly atMicros: Micros; readonly isFound: boolean } => {
   const ending = stops.findLast((stop) => stop.ending);
   if (ending === undefined) return { atMicros: fromMicros + delayMicros, isFound: true };
@@ -87,7 +90,7 @@ export const locateAnchor = (
 };
 
 /** Returns the servers that took the last step up to a time. */
-export const actorsAt = ({ stops }: Stretch, atMicros: Micros): readonly string[] => {
+export const serversOfLastStepAt = ({ stops }: Stretch, atMicros: Micros): readonly string[] => {
   const stop = stops.findLast((each) => each.atMicros <= atMicros);
   return stop?.phase?.step.nodes ?? [];
 };

@@ -2,11 +2,11 @@ import { commandText, formatList } from '../../kit/presentation/words.ts';
 import { uncapitalised } from '../../scenario/wording.ts';
 import { isRead, keysOf, type OperationRecord } from '../../sim/clients/operation.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import type { CaptionClaim, FateClaim } from '../model/claim.ts';
-import { gravityOf, harmOf } from '../model/harm.ts';
-import { formatPredicate, wordOf } from '../model/report.ts';
-import { isSameResult, judge } from '../model/result.ts';
-import { taskIn } from '../text/operations.ts';
+import type { CaptionClaim, RequestFateClaim } from '../model/claim.ts';
+import { harmOfClaim, harmSeverityOf } from '../model/harm.ts';
+import { formatResultPredicate, resultWordOf } from '../model/report.ts';
+import { isSameResult, judgeRequestResult } from '../model/result.ts';
+import { formatOperationInProtocolWords } from '../text/operations.ts';
 
 /** What is true at the end of a run. */
 export interface EndingFacts {
@@ -32,19 +32,21 @@ export const nameRequest = (protocol: Protocol, { client, operation }: Operation
   if (isData && isRead(operation.kind))
     return `${client}’s read of ${formatList(keysOf(operation))}`;
   if (isData && operation.kind === 'put') return `${client}’s write ${commandText(operation)}`;
-  return `${client}’s request to ${taskIn(protocol, operation)}`;
+  return `${client}’s request to ${formatOperationInProtocolWords(protocol, operation)}`;
 };
 
-const isFate = (claim: CaptionClaim): claim is FateClaim => claim.result !== undefined;
+const isFate = (claim: CaptionClaim): claim is RequestFateClaim => claim.result !== undefined;
 
-const isAnswered = ({ result: { reply } }: FateClaim): boolean =>
+const isAnswered = ({ result: { reply } }: RequestFateClaim): boolean =>
   reply === 'ok' || reply === 'fail';
 
 /**
  * Returns two predicates for what has become of a request: one in the present tense, to follow the request's name, and
  * one in the past tense, to follow “it”.
  */
-const describeFate = (fate: FateClaim): { readonly present: string; readonly past: string } => {
+const describeFate = (
+  fate: RequestFateClaim,
+): { readonly present: string; readonly past: string } => {
   const { request, result } = fate;
   if (result.reply === 'ok' && (result.value !== null || isRead(request.operation.kind))) {
     const value = result.value ?? 'no value';
@@ -52,12 +54,16 @@ const describeFate = (fate: FateClaim): { readonly present: string; readonly pas
   }
   if (!isAnswered(fate) && (result.holders === null || isRead(request.operation.kind)))
     return { present: 'has no reply', past: 'had no reply' };
-  if (judge(result).status === 'will-be-lost')
-    return { present: formatPredicate(fate), past: `was about to be ${result.effect}` };
-  return { present: formatPredicate(fate), past: `was ${wordOf(fate)}` };
+  if (judgeRequestResult(result).status === 'will-be-lost')
+    return { present: formatResultPredicate(fate), past: `was about to be ${result.effect}` };
+  return { present: formatResultPredicate(fate), past: `was ${resultWordOf(fate)}` };
 };
 
-const compareFates = (name: string, old: FateClaim, fresh: FateClaim): EndingDifference | null => {
+const compareFates = (
+  name: string,
+  old: RequestFateClaim,
+  fresh: RequestFateClaim,
+): EndingDifference | null => {
   const [{ past, present: same }, { present }] = [describeFate(old), describeFate(fresh)];
   const staleness =
     old.result.isStale !== fresh.result.isStale &&
@@ -90,7 +96,9 @@ const listRequestDifferences = (
       const difference = fresh
         ? compareFates(name, old, fresh)
         : { now: `${name} is not sent`, before: `it ${describeFate(old).past}` };
-      const gravity = Math.max(...[old, fresh ?? old].map((each) => gravityOf(harmOf(each))));
+      const gravity = Math.max(
+        ...[old, fresh ?? old].map((each) => harmSeverityOf(harmOfClaim(each))),
+      );
       return difference ? { ...difference, gravity } : [];
     });
 
@@ -102,7 +110,10 @@ const listViolations = (
   one.violated
     .filter(({ id }) => other.violated.every((each) => each.id !== id))
     .slice(0, 1)
-    .map(({ title }) => ({ now: `“${title}” is ${when} violated`, gravity: gravityOf('damage') }));
+    .map(({ title }) => ({
+      now: `“${title}” is ${when} violated`,
+      gravity: harmSeverityOf('damage'),
+    }));
 
 const conditionOf = ({ allClaims }: EndingFacts): CaptionClaim | undefined =>
   allClaims.findLast(({ result, source }) => !result && source !== 'recovery');
@@ -115,7 +126,7 @@ const quoteCondition = (condition: CaptionClaim | undefined): string =>
  * different values, since they otherwise differ only in details such as which server leads.
  */
 const signatureOf = (condition: CaptionClaim | undefined): string | undefined =>
-  condition && harmOf(condition) ? condition.kind : condition?.decided;
+  condition && harmOfClaim(condition) ? condition.kind : condition?.decided;
 
 const compareConditions = (
   before: EndingFacts,
@@ -124,7 +135,7 @@ const compareConditions = (
   const [old, fresh] = [conditionOf(before), conditionOf(after)];
   if (signatureOf(old) === signatureOf(fresh)) return [];
   const [was, is] = [quoteCondition(old), quoteCondition(fresh)];
-  const gravity = Math.max(...[old, fresh].map((each) => gravityOf(harmOf(each ?? {}))));
+  const gravity = Math.max(...[old, fresh].map((each) => harmSeverityOf(harmOfClaim(each ?? {}))));
   return was === is
     ? []
     : [{ now: `the cluster’s state is ${is}`, before: `it was ${was}`, gravity }];

@@ -2,13 +2,13 @@ import { groupBy } from '../../check/replicas/difference.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { namedIn } from '../../sim/scenario/intervention.ts';
 import type { ServerRoleAtMoment } from './roles.ts';
-import type { ReplayableIntervention, RoleSteps } from './step.ts';
+import type { InterventionsWithRoles, ReplayableIntervention } from './step.ts';
 
 /**
  * Maps each server of a replay to the original server whose part it plays. If several play the same part, the closest
  * match comes first.
  */
-export type Counterparts = ReadonlyMap<NodeId, NodeId>;
+export type ReplayServerMapping = ReadonlyMap<NodeId, NodeId>;
 
 /**
  * Returns a key for what an action's steps do to a server. It is equal for servers that are treated alike, and empty
@@ -37,7 +37,7 @@ const treatmentOf = (steps: readonly ReplayableIntervention[], id: NodeId): stri
  * the others were.
  */
 const chooseOriginals = (
-  { roles, steps }: RoleSteps,
+  { roles, steps }: InterventionsWithRoles,
   size: number,
 ): readonly ServerRoleAtMoment[] => {
   const isTreated = ([first]: readonly ServerRoleAtMoment[]): number =>
@@ -71,7 +71,7 @@ const chooseOriginals = (
  * of a single server is matched by role instead, even if it is alone in its region.
  */
 const hitsRegions = (
-  { roles: originals, steps }: RoleSteps,
+  { roles: originals, steps }: InterventionsWithRoles,
   roles: readonly ServerRoleAtMoment[],
 ): boolean => {
   const listRegions = (some: readonly ServerRoleAtMoment[]): string =>
@@ -91,11 +91,11 @@ const hitsRegions = (
 };
 
 /** Matches the servers of a replay to those of an action, by role. Ties keep the matches of the previous action. */
-export const findCounterparts = (
-  action: RoleSteps,
+export const matchReplayServersByRole = (
+  action: InterventionsWithRoles,
   roles: readonly ServerRoleAtMoment[],
-  previous: Counterparts,
-): Counterparts => {
+  previous: ReplayServerMapping,
+): ReplayServerMapping => {
   const isResized = roles.length !== action.roles.length;
   const sides = new Map(action.roles.map(({ id, side }) => [id, side]));
   const isSplit = new Set(sides.values()).size > 1;

@@ -4,11 +4,11 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { scriptEntryOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { advanceInSteps, type InterruptibleTask } from '../lookahead/task.ts';
-import { episodeAt, prepareEpisodeAt } from '../stops/narrator.ts';
-import { type ReplayableAction, readActionsInSteps } from './actions.ts';
-import { readAnchor, stretchAt } from './anchor.ts';
-import { resolveInSteps } from './resolve.ts';
+import { advanceIncrementally, type InterruptibleTask } from '../lookahead/task.ts';
+import { computeEpisodeIncrementallyAt, episodeOfLastActionAt } from '../stops/narrator.ts';
+import { type ReplayableAction, readReplayableActionsIncrementally } from './actions.ts';
+import { spanOfLastActionAt, timeToPhaseAnchor } from './anchor.ts';
+import { replayActionsByRoleIncrementally } from './resolve.ts';
 
 type Script = Scenario['script'];
 
@@ -29,7 +29,7 @@ interface Correction {
  * Divides a script just after an action that the user took in the run's past. Taking that action has removed the later
  * actions from `corrected`, unless they came from a shared link.
  */
-export const divideAtAction = (original: Script, corrected: Script): Correction => {
+export const splitScriptAtAction = (original: Script, corrected: Script): Correction => {
   const end = corrected.findLastIndex((entry) => !original.includes(entry)) + 1;
   const script = corrected.slice(0, end);
   const later = original.filter((entry) => !script.includes(entry));
@@ -46,7 +46,7 @@ const countShared = (one: Script, other: Script): number => {
  * Divides a script after the last entry that an edit has added, changed or deleted. Returns null if no action follows.
  * If `write, read` becomes `write, crash, read`, the corrected script is `write, crash`, and `read` is later.
  */
-export const divideAtEdit = (original: Script, edited: Script): Correction | null => {
+export const splitScriptAtEdit = (original: Script, edited: Script): Correction | null => {
   const start = countShared(original, edited);
   if (start === original.length) return null;
   const sharedCount = countShared(
@@ -73,13 +73,13 @@ function* readLaterActions(
 ): InterruptibleTask<readonly ReplayableAction[]> {
   const skipped = run.interventions.findIndex((each) => later.includes(scriptEntryOf(each)));
   const record = run.interventions[skipped];
-  const [first, ...others] = record ? yield* readActionsInSteps(run, skipped) : [];
+  const [first, ...others] = record ? yield* readReplayableActionsIncrementally(run, skipped) : [];
   if (record === undefined || first === undefined) return [];
   const startMicros = Math.min(record.atMicros, fromMicros);
-  const stops = stretchAt(run, record.index).stops.filter(
+  const stops = spanOfLastActionAt(run, record.index).stops.filter(
     ({ atMicros, ending }) => atMicros > startMicros || ending,
   );
-  const after = readAnchor({ fromMicros: startMicros, stops }, record.atMicros);
+  const after = timeToPhaseAnchor({ fromMicros: startMicros, stops }, record.atMicros);
   return [{ ...first, after }, ...others];
 }
 
@@ -88,27 +88,30 @@ function* readLaterActions(
  * The returned run is at its final stop, and `gaps` describes whatever could not be repeated. `loadNarrator` must have
  * finished for the protocol.
  */
-export function* repeatLaterInSteps(
+export function* replayLaterActionsIncrementally(
   protocol: Protocol,
   original: Scenario,
   corrected: Scenario,
   correction: Correction,
 ): InterruptibleTask<{ readonly run: Run; readonly gaps: readonly string[] }> {
   const whole = Run.start(protocol, original);
-  yield* advanceInSteps(whole, original.script.at(-1)?.atMicros ?? 0);
+  yield* advanceIncrementally(whole, original.script.at(-1)?.atMicros ?? 0);
   const actions = yield* readLaterActions(whole, correction);
   const { fromMicros, script } = correction;
   // After a deletion, keep the next action from coming before the deleted one's time. It would otherwise be timed from
   // an earlier action, or from the start of the run.
   const isDeletion = script.every((entry) => original.script.some((each) => sameData(each, entry)));
-  const { gaps, run } = yield* resolveInSteps(
+  const { gaps, run } = yield* replayActionsByRoleIncrementally(
     protocol,
     { ...corrected, script },
     actions,
     isDeletion ? fromMicros : 0,
   );
-  yield* prepareEpisodeAt(run);
-  const endMicros = Math.min(episodeAt(run)?.stops.at(-1)?.atMicros ?? 0, corrected.untilMicros);
-  yield* advanceInSteps(run, Math.max(run.nowMicros, endMicros));
+  yield* computeEpisodeIncrementallyAt(run);
+  const endMicros = Math.min(
+    episodeOfLastActionAt(run)?.stops.at(-1)?.atMicros ?? 0,
+    corrected.untilMicros,
+  );
+  yield* advanceIncrementally(run, Math.max(run.nowMicros, endMicros));
   return { run, gaps: gaps.map(({ text }) => text) };
 }

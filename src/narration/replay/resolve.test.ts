@@ -5,15 +5,15 @@ import { twoPhaseCommit } from '../../protocols/two-phase-commit/index.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { parseActions } from '../experiments/experiment.ts';
-import { changeSetup, setupOf } from '../setup/setup.ts';
-import { episodeAt } from '../stops/narrator.ts';
-import { readActions } from './actions.ts';
-import { resolve } from './resolve.ts';
-import { rolesOf } from './roles.ts';
+import { parseStoryActions } from '../experiments/experiment.ts';
+import { changeSetup, scenarioWithoutActions } from '../setup/setup.ts';
+import { episodeOfLastActionAt } from '../stops/narrator.ts';
+import { readReplayableActions } from './actions.ts';
+import { replayActionsByRole } from './resolve.ts';
+import { serverRolesOf } from './roles.ts';
 
 const act = (run, text) => {
-  for (const each of parseActions(run, text)) run.intervene(each);
+  for (const each of parseStoryActions(run, text)) run.intervene(each);
   run.advanceTo(run.nowMicros);
 };
 const open = async (protocol) => {
@@ -23,13 +23,13 @@ const open = async (protocol) => {
   return run;
 };
 const toPhase = (run, index) =>
-  run.advanceTo(episodeAt(run).stops.filter(({ phase }) => phase)[index].atMicros);
-const toEnding = (run) => run.advanceTo(episodeAt(run).stops.at(-1).atMicros);
+  run.advanceTo(episodeOfLastActionAt(run).stops.filter(({ phase }) => phase)[index].atMicros);
+const toEnding = (run) => run.advanceTo(episodeOfLastActionAt(run).stops.at(-1).atMicros);
 const replay = (run, changes) =>
-  resolve(
+  replayActionsByRole(
     run.protocol,
-    changeSetup(run.protocol, setupOf(run.scenario), changes),
-    readActions(run),
+    changeSetup(run.protocol, scenarioWithoutActions(run.scenario), changes),
+    readReplayableActions(run),
   );
 
 describe('actions in another setup', () => {
@@ -43,10 +43,10 @@ describe('actions in another setup', () => {
       toEnding(run);
       act(run, 'restart crashed');
       const { gaps, run: again } = replay(run, changes);
-      const [, { after, roles, steps }, restart] = readActions(again);
+      const [, { after, roles, steps }, restart] = readReplayableActions(again);
       const { node } = steps[0].intervention;
       expect(gaps).toEqual([]);
-      expect(after.stops.at(-1)).toBe(readActions(run)[1].after.stops.at(-1));
+      expect(after.stops.at(-1)).toBe(readReplayableActions(run)[1].after.stops.at(-1));
       expect(roles.find(({ id }) => id === node).leads).toBe(true);
       expect(restart).toMatchObject({
         after: { isEnding: true },
@@ -83,7 +83,7 @@ describe('actions in another setup', () => {
   ])('keep the leader of %i servers on a side of %i', async (nodes, size) => {
     const run = await open(raft);
     run.intervene({ kind: 'partition', groups: [['leader', 'follower']] });
-    const roles = rolesOf(run.protocol, replay(run, { nodes }).run.world);
+    const roles = serverRolesOf(run.protocol, replay(run, { nodes }).run.world);
     expect(roles.filter(({ side }) => side === roles.find(({ leads }) => leads).side)).toHaveLength(
       size,
     );

@@ -6,14 +6,22 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { beginMove, finishMove } from '../../sim/run/by-hand.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { advanceInSteps, complete, type InterruptibleTask } from '../lookahead/task.ts';
-import { prepareEpisodeAt } from '../stops/narrator.ts';
+import {
+  advanceIncrementally,
+  type InterruptibleTask,
+  runToCompletion,
+} from '../lookahead/task.ts';
+import { computeEpisodeIncrementallyAt } from '../stops/narrator.ts';
 import { MAX_ANCHORED_ACTIONS, type ReplayableAction } from './actions.ts';
-import { actorsAt, locateAnchor, stretchAt } from './anchor.ts';
-import { type Counterparts, findCounterparts } from './counterparts.ts';
-import { rolesOf } from './roles.ts';
+import { phaseAnchorToTime, serversOfLastStepAt, spanOfLastActionAt } from './anchor.ts';
+import { matchReplayServersByRole, type ReplayServerMapping } from './counterparts.ts';
+import { serverRolesOf } from './roles.ts';
 import type { ReplayableIntervention } from './step.ts';
-import { type Gap, quoteStep, takeSteps } from './take-steps.ts';
+import {
+  applyReplayedInterventions,
+  quoteInterventionName,
+  type UnmatchedReplayAction,
+} from './take-steps.ts';
 
 /** The result of replaying actions in a setup. */
 interface Resolution {
@@ -21,7 +29,7 @@ interface Resolution {
   readonly run: Run;
   /** The time of each action. */
   readonly timesMicros: readonly Micros[];
-  readonly gaps: readonly Gap[];
+  readonly gaps: readonly UnmatchedReplayAction[];
 }
 
 /**
@@ -57,14 +65,14 @@ const resizeTransaction = (
  * script that the setup has. `loadNarrator` must have finished for the protocol.
  * @throws ScenarioError if the setup cannot run
  */
-export const resolve = (
+export const replayActionsByRole = (
   protocol: Protocol,
   setup: Scenario,
   actions: readonly ReplayableAction[],
-): Resolution => complete(resolveInSteps(protocol, setup, actions));
+): Resolution => runToCompletion(replayActionsByRoleIncrementally(protocol, setup, actions));
 
-/** Like `resolve`, but incremental, and takes no action before `earliestMicros`. */
-export function* resolveInSteps(
+/** Like `replayActionsByRole`, but incremental, and takes no action before `earliestMicros`. */
+export function* replayActionsByRoleIncrementally(
   protocol: Protocol,
   setup: Scenario,
   actions: readonly ReplayableAction[],
@@ -73,34 +81,34 @@ export function* resolveInSteps(
   const run = Run.start(protocol, setup, runOptions);
   run.advanceTo(setup.script.at(-1)?.atMicros ?? 0);
   const timesMicros: Micros[] = [];
-  const gaps: Gap[] = [];
-  let counterparts: Counterparts = new Map();
+  const gaps: UnmatchedReplayAction[] = [];
+  let counterparts: ReplayServerMapping = new Map();
   for (const [index, action] of actions.entries()) {
     yield;
-    if (index < MAX_ANCHORED_ACTIONS) yield* prepareEpisodeAt(run);
-    const stretch = stretchAt(run, run.eventCount, index < MAX_ANCHORED_ACTIONS);
-    const { atMicros, isFound } = locateAnchor(stretch, action.after);
+    if (index < MAX_ANCHORED_ACTIONS) yield* computeEpisodeIncrementallyAt(run);
+    const stretch = spanOfLastActionAt(run, run.eventCount, index < MAX_ANCHORED_ACTIONS);
+    const { atMicros, isFound } = phaseAnchorToTime(stretch, action.after);
     const { isByHand } = run.world;
     if (isByHand) beginMove(run);
-    else yield* advanceInSteps(run, Math.max(atMicros, earliestMicros, run.nowMicros));
-    const roles = rolesOf(
+    else yield* advanceIncrementally(run, Math.max(atMicros, earliestMicros, run.nowMicros));
+    const roles = serverRolesOf(
       protocol,
       run.world,
-      actorsAt(stretch, run.nowMicros),
+      serversOfLastStepAt(stretch, run.nowMicros),
       run.scenario.regions,
     );
     // In By hand mode, keep the mapping of servers fixed, because the moves together reproduce one figure.
     if (!isByHand || counterparts.size !== roles.length)
-      counterparts = findCounterparts(action, roles, counterparts);
+      counterparts = matchReplayServersByRole(action, roles, counterparts);
     const steps = action.steps.map((step) =>
       resizeTransaction(protocol, step, action.roles.length, roles.length),
     );
-    const omitted = takeSteps(run, { ...action, steps }, roles, counterparts);
+    const omitted = applyReplayedInterventions(run, { ...action, steps }, roles, counterparts);
     const last = action.steps.at(-1);
     if (!isFound && last && omitted.length === 0)
       gaps.push({
         kind: 'moved',
-        text: `This setup has no “${action.after.stops.at(-1)?.replaceAll('-', ' ')}” step, so ${quoteStep(last)} happens at the nearest one.`,
+        text: `This setup has no “${action.after.stops.at(-1)?.replaceAll('-', ' ')}” step, so ${quoteInterventionName(last)} happens at the nearest one.`,
       });
     gaps.push(...omitted);
     timesMicros.push(run.nowMicros);

@@ -2,7 +2,7 @@ import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { NodeView, WorldView } from '../../sim/protocol/world-view.ts';
 import { type Regions, regionNameOf } from '../../sim/scenario/regions.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
 
 /** The part that a server plays at one moment. */
 export interface ServerRoleAtMoment {
@@ -23,7 +23,7 @@ export interface ServerRoleAtMoment {
 }
 
 /** Returns the role of each server. `actors` are those that took the latest step. */
-export const rolesOf = (
+export const serverRolesOf = (
   protocol: Protocol,
   world: WorldView,
   actors: readonly NodeId[] = [],
@@ -37,7 +37,7 @@ export const rolesOf = (
   );
   return servers.map((id) => {
     const { state, status } = world.node(id);
-    const { leads, role, value } = descriptionOf(protocol, state);
+    const { leads, role, value } = nodeDescriptionOf(protocol, state);
     return {
       id,
       name: role,

@@ -13,13 +13,13 @@ export interface ReplayableIntervention {
 }
 
 /** Simultaneous steps, and the roles that the servers had just before them. */
-export interface RoleSteps {
+export interface InterventionsWithRoles {
   readonly roles: readonly ServerRoleAtMoment[];
   readonly steps: readonly ReplayableIntervention[];
 }
 
 /** Returns the messages of one type on a link, oldest first. */
-export const messagesOn = (
+export const messagesOfTypeOnLink = (
   world: WorldView,
   from: string,
   to: string,
@@ -34,7 +34,7 @@ export const messagesOn = (
  * Converts an intervention to a replayable step. `getWorld` returns the world just before it, and is called only if the
  * intervention names a message.
  */
-export const readStep = (
+export const toReplayableIntervention = (
   intervention: Intervention,
   getWorld: () => WorldView,
   isImmediate: boolean,
@@ -45,6 +45,6 @@ export const readStep = (
   const sent = world.message(intervention.message);
   if (sent === null) return step;
   const { type } = sent.message;
-  const alike = messagesOn(world, sent.from, sent.to, type).map(messageIdOf);
+  const alike = messagesOfTypeOnLink(world, sent.from, sent.to, type).map(messageIdOf);
   return { ...step, message: { type, index: alike.indexOf(intervention.message) } };
 };

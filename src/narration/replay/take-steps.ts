@@ -8,12 +8,16 @@ import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
 import { type Intervention, namedIn, withNodes } from '../../sim/scenario/intervention.ts';
 import { isSelector } from '../../sim/scenario/selector.ts';
 import { interventionText } from '../text/interventions.ts';
-import type { Counterparts } from './counterparts.ts';
+import type { ReplayServerMapping } from './counterparts.ts';
 import type { ServerRoleAtMoment } from './roles.ts';
-import { messagesOn, type ReplayableIntervention, type RoleSteps } from './step.ts';
+import {
+  type InterventionsWithRoles,
+  messagesOfTypeOnLink,
+  type ReplayableIntervention,
+} from './step.ts';
 
 /** A notice about an action that could not be replayed exactly in another setup. */
-export interface Gap {
+export interface UnmatchedReplayAction {
   /** Whether the action was left out, or taken at another phase. */
   readonly kind: 'omitted' | 'moved';
   readonly text: string;
@@ -26,7 +30,7 @@ export interface Gap {
 const translate = (
   { world }: Run,
   { intervention, message }: ReplayableIntervention,
-  counterparts: Counterparts,
+  counterparts: ReplayServerMapping,
 ): readonly Intervention[] => {
   const several = (id: NodeId): readonly NodeId[] =>
     isServerId(id)
@@ -37,7 +41,7 @@ const translate = (
   const links = several(sender).flatMap((from) => several(receiver).map((to) => ({ from, to })));
   if ('message' in intervention && message)
     return links.flatMap(({ from, to }) => {
-      const sent = messagesOn(world, from, to, message.type)
+      const sent = messagesOfTypeOnLink(world, from, to, message.type)
         .slice(0, message.index + 1)
         .at(-1);
       return sent ? { ...intervention, message: messageIdOf(sent) } : [];
@@ -73,7 +77,7 @@ const translate = (
  */
 const findMissingRole = (
   { intervention }: ReplayableIntervention,
-  action: RoleSteps,
+  action: InterventionsWithRoles,
   roles: readonly ServerRoleAtMoment[],
 ): string | null => {
   const target = action.roles.find(({ id }) => 'node' in intervention && id === intervention.node);
@@ -88,7 +92,7 @@ const findMissingRole = (
 const takeStep = (
   run: Run,
   step: ReplayableIntervention,
-  counterparts: Counterparts,
+  counterparts: ReplayServerMapping,
 ): string | null => {
   if (!step.isImmediate) run.advanceTo(run.nowMicros);
   const interventions = translate(run, step, counterparts);
@@ -104,19 +108,19 @@ const takeStep = (
 };
 
 /** Names a step in quotation marks. */
-export const quoteStep = ({ intervention }: ReplayableIntervention): string =>
+export const quoteInterventionName = ({ intervention }: ReplayableIntervention): string =>
   `“${interventionText(intervention)}”`;
 
 /**
  * Carries out an action's steps, and reports those that were left out. Steps on links or messages are reported only if
  * all of them fail, since a smaller cluster naturally has fewer of those.
  */
-export const takeSteps = (
+export const applyReplayedInterventions = (
   run: Run,
-  action: RoleSteps,
+  action: InterventionsWithRoles,
   roles: readonly ServerRoleAtMoment[],
-  counterparts: Counterparts,
-): readonly Gap[] => {
+  counterparts: ReplayServerMapping,
+): readonly UnmatchedReplayAction[] => {
   const results = action.steps.map((step, index) => {
     const missing = findMissingRole(step, action, roles);
     const { kind } = step.intervention;
@@ -137,6 +141,6 @@ export const takeSteps = (
     .flatMap((group) => group.slice(0, 1))
     .map(({ reason, step }) => ({
       kind: 'omitted',
-      text: `The replay leaves out ${quoteStep(step)}: ${reason}`,
+      text: `The replay leaves out ${quoteInterventionName(step)}: ${reason}`,
     }));
 };

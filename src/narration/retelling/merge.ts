@@ -4,12 +4,12 @@ import type { Caption } from '../../sim/scenario/scenario.ts';
 import type { ComputedNarration, NarratedStep } from './narrate.ts';
 import {
   hasSameText,
-  isNear,
+  isNearlySimultaneous,
   isSimultaneous,
-  pairActions,
-  pairSteps,
-  pairUp,
-  type Timed,
+  matchActionsAcrossEdit,
+  matchListsOneToOne,
+  matchStepsAcrossEdit,
+  type TimedStoryItem,
 } from './pair-steps.ts';
 
 /** A story's captions after an edit of its run. */
@@ -38,10 +38,10 @@ const findPlaces = (
   before: ComputedNarration,
   after: ComputedNarration,
 ): ReadonlyMap<Caption, NarratedStep> =>
-  pairUp(captions, before.steps, [
-    [isCopy, isNear],
+  matchListsOneToOne(captions, before.steps, [
+    [isCopy, isNearlySimultaneous],
     [isSimultaneous, (caption, step) => hasBegun(step, caption, before, after)],
-    [isNear, (caption, step) => hasBegun(step, caption, before, after)],
+    [isNearlySimultaneous, (caption, step) => hasBegun(step, caption, before, after)],
   ]);
 
 /**
@@ -50,18 +50,18 @@ const findPlaces = (
  */
 const hasBegun = (
   { action }: NarratedStep,
-  { atMicros }: Timed,
+  { atMicros }: TimedStoryItem,
   before: ComputedNarration,
   after: ComputedNarration,
 ): boolean => {
   if (action === undefined) return true;
   const countNear = ({ actions }: ComputedNarration): number =>
-    actions.filter((each) => isNear(each, action)).length;
+    actions.filter((each) => isNearlySimultaneous(each, action)).length;
   const delayed =
-    isNear(action, { atMicros }) &&
+    isNearlySimultaneous(action, { atMicros }) &&
     countNear(after) <= countNear(before) &&
-    pairActions(before, after).get(action);
-  return (delayed && isNear(action, delayed) ? delayed : action).atMicros <= atMicros;
+    matchActionsAcrossEdit(before, after).get(action);
+  return (delayed && isNearlySimultaneous(action, delayed) ? delayed : action).atMicros <= atMicros;
 };
 
 /**
@@ -69,7 +69,7 @@ const hasBegun = (
  * step, but stays before the next step.
  */
 const placeAfter = (
-  caption: Timed,
+  caption: TimedStoryItem,
   step: NarratedStep,
   moved: NarratedStep,
   { steps }: ComputedNarration,
@@ -109,7 +109,8 @@ const separate = (
 /** Whether an edit has changed the run's steps, and has not merely delayed actions to make room for a caption. */
 const isNoticeable = (before: ComputedNarration, after: ComputedNarration): boolean =>
   before.steps.length !== after.steps.length ||
-  pairUp(before.steps, after.steps, [[hasSameText, isNear]]).size < before.steps.length;
+  matchListsOneToOne(before.steps, after.steps, [[hasSameText, isNearlySimultaneous]]).size <
+    before.steps.length;
 
 /**
  * Updates a story's captions after an edit of its run, by a three-way merge with the computed captions `before` and
@@ -121,9 +122,12 @@ export const mergeCaptions = (
   before: ComputedNarration,
   after: ComputedNarration,
 ): Merge => {
-  const successors = pairSteps(before, after);
+  const successors = matchStepsAcrossEdit(before, after);
   const places = findPlaces(captions, before, after);
-  const sources = pairUp(captions, before.steps, [[isCopy, isNear], [isCopy]]);
+  const sources = matchListsOneToOne(captions, before.steps, [
+    [isCopy, isNearlySimultaneous],
+    [isCopy],
+  ]);
   const isChanged = isNoticeable(before, after);
   const toCheck: string[] = [];
 

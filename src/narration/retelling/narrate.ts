@@ -6,11 +6,11 @@ import { Run } from '../../sim/run/run.ts';
 import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { listInstants } from '../cluster/gestures.ts';
-import { advanceInSteps, type InterruptibleTask } from '../lookahead/task.ts';
-import { type NarrationStop, stepOf } from '../model/stop.ts';
-import { episodeAt, prepareEpisodeAt } from '../stops/narrator.ts';
-import { forReader, listCaptions } from '../stops/to-story.ts';
+import { groupByInstant } from '../cluster/gestures.ts';
+import { advanceIncrementally, type InterruptibleTask } from '../lookahead/task.ts';
+import { lastStepOfStop, type NarrationStop } from '../model/stop.ts';
+import { computeEpisodeIncrementallyAt, episodeOfLastActionAt } from '../stops/narrator.ts';
+import { listCaptionsSoFar, rewordForStoryReader } from '../stops/to-story.ts';
 
 /** The script entries of one instant. */
 export interface NarratedAction {
@@ -75,7 +75,7 @@ export const isSameRun = (one: Scenario, other: Scenario): boolean =>
   sameData(withoutAnnotations(one), withoutAnnotations(other));
 
 const listActions = ({ script }: Scenario): readonly NarratedAction[] =>
-  listInstants(script).map((entries) => ({
+  groupByInstant(script).map((entries) => ({
     atMicros: entries[0].atMicros,
     interventions: entries.map(({ intervention }) => intervention),
   }));
@@ -85,12 +85,12 @@ export function* playToEnding(protocol: Protocol, scenario: Scenario): Interrupt
   const run = Run.start(protocol, asFreePlay(scenario));
   try {
     for (const { atMicros } of listActions(scenario)) {
-      yield* advanceInSteps(run, atMicros);
-      yield* prepareEpisodeAt(run);
+      yield* advanceIncrementally(run, atMicros);
+      yield* computeEpisodeIncrementallyAt(run);
     }
-    yield* advanceInSteps(
+    yield* advanceIncrementally(
       run,
-      Math.max(run.nowMicros, episodeAt(run)?.stops.at(-1)?.atMicros ?? 0),
+      Math.max(run.nowMicros, episodeOfLastActionAt(run)?.stops.at(-1)?.atMicros ?? 0),
     );
   } catch (error) {
     // If a changed formula ends the run with an error, narrate the run as far as it goes.
@@ -100,17 +100,17 @@ export function* playToEnding(protocol: Protocol, scenario: Scenario): Interrupt
 }
 
 /** Computes the captions of a scenario's whole run. Call `loadNarrator` first. */
-export function* narrate(
+export function* computeNarration(
   protocol: Protocol,
   scenario: Scenario,
 ): InterruptibleTask<ComputedNarration> {
   const run = yield* playToEnding(protocol, scenario);
   const actions = listActions(scenario);
-  const steps = listCaptions(run).map(({ caption, stop }): NarratedStep => {
+  const steps = listCaptionsSoFar(run).map(({ caption, stop }): NarratedStep => {
     const actedMicros = run.interventions.findLast(({ index }) => index <= stop.event)?.atMicros;
-    const { kind, phase, type } = stepOf(stop);
+    const { kind, phase, type } = lastStepOfStop(stop);
     return {
-      ...forReader(caption, scenario),
+      ...rewordForStoryReader(caption, scenario),
       directText: caption.text,
       name: phase?.id ?? `${type} ${kind}`,
       isAction: type === 'action',

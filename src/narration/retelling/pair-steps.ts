@@ -14,24 +14,24 @@ import {
 const SLACK_MICROS = 20;
 
 /** A caption, step or action. */
-export interface Timed {
+export interface TimedStoryItem {
   readonly atMicros: Micros;
 }
 
 type Test<Before, After = Before> = (before: Before, after: After) => boolean;
 
 /** Returns whether two times are equal. */
-export const isSimultaneous: Test<Timed> = (one, other) => one.atMicros === other.atMicros;
+export const isSimultaneous: Test<TimedStoryItem> = (one, other) => one.atMicros === other.atMicros;
 
 /** Returns whether two times differ by no more than inserted captions can explain. */
-export const isNear: Test<Timed> = (one, other) =>
+export const isNearlySimultaneous: Test<TimedStoryItem> = (one, other) =>
   Math.abs(one.atMicros - other.atMicros) <= SLACK_MICROS;
 
 /** Returns whether two captions or steps have the same words. */
 export const hasSameText: Test<{ readonly text: string }> = (one, other) => one.text === other.text;
 
 /** Pairs two lists one to one. Each round pairs, in order, the remaining items that pass all its tests. */
-export const pairUp = <Before, After>(
+export const matchListsOneToOne = <Before, After>(
   before: readonly Before[],
   after: readonly After[],
   rounds: readonly (readonly Test<NoInfer<Before>, NoInfer<After>>[])[],
@@ -66,7 +66,7 @@ const isSameRequest: Test<NarratedAction> = (one, other) =>
   sameData(requestIn(one), requestIn(other));
 
 /** Maps each action before an edit to the same action after it. The edit may have moved or changed the action. */
-export const pairActions = (
+export const matchActionsAcrossEdit = (
   before: ComputedNarration,
   after: ComputedNarration,
 ): ReadonlyMap<NarratedAction, NarratedAction> => {
@@ -74,7 +74,7 @@ export const pairActions = (
   // If the setup has changed, match actions only by order and kind, because different servers may now have the same
   // roles.
   const isReplay = !isSameRun({ ...before.scenario, clients, script }, after.scenario);
-  return pairUp(
+  return matchListsOneToOne(
     before.actions,
     after.actions,
     isReplay && before.actions.length === after.actions.length
@@ -83,9 +83,9 @@ export const pairActions = (
           [sharesEntry, isSimultaneous],
           [sharesEntry],
           [isSameRequest],
-          [hasSameKind, isNear],
+          [hasSameKind, isNearlySimultaneous],
           [hasSameKind],
-          [isNear],
+          [isNearlySimultaneous],
         ],
   );
 };
@@ -104,11 +104,11 @@ const requestOf = (
  * Maps each step before an edit to the same step after it, matching by action, phase and occurrence. A step that no
  * longer happens has no entry.
  */
-export const pairSteps = (
+export const matchStepsAcrossEdit = (
   before: ComputedNarration,
   after: ComputedNarration,
 ): ReadonlyMap<NarratedStep, NarratedStep> => {
-  const actions = pairActions(before, after);
+  const actions = matchActionsAcrossEdit(before, after);
   const isPair: Test<NarratedAction | undefined> = (one, other) =>
     one === undefined || other === undefined ? one === other : actions.get(one) === other;
   const hasSameAction: Test<NarratedStep> = (one, other) => isPair(one.action, other.action);
@@ -122,7 +122,7 @@ export const pairSteps = (
   const isUnique = (step: NarratedStep): boolean =>
     !step.isAction &&
     [...before.steps, ...after.steps].filter((each) => hasSameText(each, step)).length === 2;
-  return pairUp(before.steps, after.steps, [
+  return matchListsOneToOne(before.steps, after.steps, [
     [hasSameText, hasSameAction],
     [hasSameText, isUnique],
     [areEndings, hasSameAction],

@@ -1,7 +1,13 @@
 import type { Micros } from '../../sim/data/time.ts';
 import type { Caption, Scenario } from '../../sim/scenario/scenario.ts';
 import type { ComputedNarration, NarratedStep } from './narrate.ts';
-import { hasSameText, isNear, isSimultaneous, pairUp, type Timed } from './pair-steps.ts';
+import {
+  hasSameText,
+  isNearlySimultaneous,
+  isSimultaneous,
+  matchListsOneToOne,
+  type TimedStoryItem,
+} from './pair-steps.ts';
 
 /**
  * For a story to count as an edited run, it needs more than this many captions on computed steps for each caption
@@ -14,7 +20,7 @@ const MATCHES_PER_OTHER_CAPTION = 2;
  * stored field says so. Such a story either still has a computed caption, or has its captions at the exact microseconds
  * of computed steps. Captions at an action prove nothing, because any author puts one there.
  */
-export const isEditedRun = (
+export const isStoryMadeFromFreePlay = (
   { actions, steps }: ComputedNarration,
   { captions = [] }: Scenario,
 ): boolean => {
@@ -23,10 +29,12 @@ export const isEditedRun = (
   const isCopied = (step: NarratedStep): boolean =>
     captions.some((each) => isSimultaneous(each, step));
   if (steps.length > actions.length && steps.every(isCopied)) return true;
-  const between = captions.filter((caption) => !actions.some((each) => isNear(caption, each)));
+  const between = captions.filter(
+    (caption) => !actions.some((each) => isNearlySimultaneous(caption, each)),
+  );
   const matches = between.filter((caption) => steps.some((each) => isSimultaneous(caption, each)));
   const others = between.filter(
-    (caption) => !caption.ask && !steps.some((each) => isNear(caption, each)),
+    (caption) => !caption.ask && !steps.some((each) => isNearlySimultaneous(caption, each)),
   );
   return matches.length > MATCHES_PER_OTHER_CAPTION * others.length;
 };
@@ -35,24 +43,26 @@ export const isEditedRun = (
  * Whether a caption at this time would show the run as it is at the step: after the step's event, and not after the
  * next action.
  */
-const canShow = ({ atMicros }: Timed, { eventMicros, nextAction }: NarratedStep): boolean =>
-  eventMicros <= atMicros && atMicros <= (nextAction?.atMicros ?? atMicros);
+const canShow = (
+  { atMicros }: TimedStoryItem,
+  { eventMicros, nextAction }: NarratedStep,
+): boolean => eventMicros <= atMicros && atMicros <= (nextAction?.atMicros ?? atMicros);
 
 /**
  * Finds the computed step that each caption of an edited run describes. The map is keyed by the caption's time, and has
  * no entry for a caption that the author added.
  */
-export const findToldSteps = (
+export const findStepOfEachCaption = (
   { steps }: ComputedNarration,
   captions: readonly Caption[],
 ): ReadonlyMap<Micros, NarratedStep> => {
-  const pairs = pairUp(
+  const pairs = matchListsOneToOne(
     captions.filter(({ ask }) => !ask),
     steps,
     [
-      [hasSameText, isNear, canShow],
+      [hasSameText, isNearlySimultaneous, canShow],
       [isSimultaneous, canShow],
-      [isNear, canShow],
+      [isNearlySimultaneous, canShow],
     ],
   );
   return new Map([...pairs].map(([{ atMicros }, step]) => [atMicros, step]));

@@ -5,10 +5,10 @@ import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { scriptEntryOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { type Clause, listClauses } from '../episodes/account-clauses.ts';
-import { foldClauses, formatClauses } from '../episodes/fold-clauses.ts';
+import { listNarrationClauses, type NarrationClause } from '../episodes/account-clauses.ts';
+import { formatClauses, groupClausesIntoStops } from '../episodes/fold-clauses.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { joinSubjects } from '../model/subjects.ts';
+import { mergeStopSubjects } from '../model/subjects.ts';
 import { hasWorkload, outcomeLogOf } from '../outcomes/run-outcomes.ts';
 
 /**
@@ -29,7 +29,10 @@ interface RunFailure {
 }
 
 /** Returns the last result of each node that a verdict names: an election, a decision or a reply. */
-const listCited = (clauses: readonly Clause[], { nodes }: RunFailure): readonly Clause[] =>
+const listCited = (
+  clauses: readonly NarrationClause[],
+  { nodes }: RunFailure,
+): readonly NarrationClause[] =>
   nodes.flatMap(
     (node) => clauses.findLast(({ content, isResult }) => isResult && content.node === node) ?? [],
   );
@@ -38,7 +41,8 @@ const listCited = (clauses: readonly Clause[], { nodes }: RunFailure): readonly 
  * Ranks a clause: 1 for an action or a result, and 0 for the steps between them. Actions and results rank alike,
  * because they explain each other.
  */
-const rankOf = ({ content, isResult }: Clause): number => Number(isResult || 'action' in content);
+const rankOf = ({ content, isResult }: NarrationClause): number =>
+  Number(isResult || 'action' in content);
 
 /**
  * Whether a clause is for an action that only waits for a matching message, and a later clause describes that action
@@ -46,8 +50,8 @@ const rankOf = ({ content, isResult }: Clause): number => Number(isResult || 'ac
  */
 const isToldAgain = (
   { interventions }: Run,
-  { event }: Clause,
-  told: readonly Clause[],
+  { event }: NarrationClause,
+  told: readonly NarrationClause[],
 ): boolean => {
   const waiting = interventions.find(({ index }) => index === event)?.entry;
   return (
@@ -67,7 +71,7 @@ const isToldAgain = (
  * Returns computed captions for the steps of a finished run that lead to a failure. They fit between the captions and
  * violations that the run already has, whose times are passed in.
  */
-export const tellSteps = async (
+export const captionStepsToFailure = async (
   run: Run,
   failure: RunFailure,
   captionsMicros: readonly Micros[],
@@ -75,12 +79,12 @@ export const tellSteps = async (
 ): Promise<readonly { atMicros: Micros; text: string; subject: StopSubject }[]> => {
   const { phases } = await loadNarrator(run.protocol);
   const records = [...run.records.between(0, run.events.countUntil(failure.atMicros))];
-  const all = listClauses(outcomeLogOf(run), phases, records, {
+  const all = listNarrationClauses(outcomeLogOf(run), phases, records, {
     event: records.length - 1,
     nodes: failure.nodes,
   }).filter(({ atMicros, isOmission }) => atMicros <= failure.atMicros && !isOmission);
   const unmatched = run.interventions.filter(({ selected }) => selected?.isDone === false);
-  const isUntold = ({ atMicros, content, event, isResult }: Clause): boolean =>
+  const isUntold = ({ atMicros, content, event, isResult }: NarrationClause): boolean =>
     (atMicros === 0 || !captionsMicros.includes(atMicros)) &&
     // Skip a reply that causes a violation, since the verdict quotes it. Also skip an action that has not matched
     // anything, which is narrated when it does.
@@ -108,11 +112,11 @@ export const tellSteps = async (
   const breaksMicros = [...captionsMicros, ...violationsMicros]
     .flatMap((micros) => [micros, micros + 1])
     .flatMap((micros) => clauses.findLast(({ atMicros }) => atMicros < micros)?.atMicros ?? []);
-  return foldClauses(clauses, breaksMicros).map((group) => ({
+  return groupClausesIntoStops(clauses, breaksMicros).map((group) => ({
     atMicros: group.at(-1)?.atMicros ?? 0,
     text: formatClauses(group),
     subject: {
-      ...joinSubjects(...group.map(({ subject }) => subject).reverse()),
+      ...mergeStopSubjects(...group.map(({ subject }) => subject).reverse()),
       messages: group.at(-1)?.subject.messages ?? [],
     },
   }));

@@ -7,14 +7,14 @@ import { isPlaced, latencyByRegion, type Regions } from '../../sim/scenario/regi
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { regionsFor } from '../../sim/scenario/world-regions.ts';
 import { clientSettingsOf, parametersOf, serverIds } from '../../sim/world/nodes.ts';
-import { findReadyPlacement, layOut, placementOf } from './placement.ts';
+import { findPresetPlacement, regionPlacementOf, spreadNodesOverRegions } from './placement.ts';
 import type { ScenarioChanges } from './rebase.ts';
 import { changeSetup } from './setup.ts';
 import {
-  clientScaleOf,
+  clientTimeoutScaleOf,
   hasManualTimeouts,
-  scaledValuesOf,
-  scaleTimeouts,
+  scaledTimeoutsChange,
+  scaledTimeoutValuesOf,
   timeoutScaleOf,
 } from './timeouts.ts';
 
@@ -22,7 +22,7 @@ import {
 const MAX_PLACED_SERVERS = 9;
 
 /** The value of `regions` for a cluster without regions. */
-export const NO_REGIONS: Regions = { names: [], latencyMicros: [] };
+export const NO_REGIONS_SETTING: Regions = { names: [], latencyMicros: [] };
 
 /**
  * Whether the user can assign a cluster's nodes to regions. It is not possible in a story, whose times would not suit
@@ -40,16 +40,19 @@ export const supportsRegionPlacement = (protocol: Protocol, scenario: Scenario):
  * the nodes stay where they are.
  */
 const resizePlacement = (protocol: Protocol, before: Scenario, after: Scenario): Regions => {
-  if (!supportsRegionPlacement(protocol, after)) return NO_REGIONS;
-  const ready = findReadyPlacement(before);
-  const servers = Object.entries(ready ? layOut(protocol, ready, after) : {}).filter(([id]) =>
-    isServerId(id),
-  );
-  return regionsFor({ ...placementOf(after), ...Object.fromEntries(servers) });
+  if (!supportsRegionPlacement(protocol, after)) return NO_REGIONS_SETTING;
+  const ready = findPresetPlacement(before);
+  const servers = Object.entries(
+    ready ? spreadNodesOverRegions(protocol, ready, after) : {},
+  ).filter(([id]) => isServerId(id));
+  return regionsFor({ ...regionPlacementOf(after), ...Object.fromEntries(servers) });
 };
 
 /** Makes each client prefer its nearest server. Without regions, each prefers the server that it does in free play. */
-export const followRegions = (protocol: Protocol, scenario: Scenario): Scenario['clients'] => {
+export const assignClientsToNearestServers = (
+  protocol: Protocol,
+  scenario: Scenario,
+): Scenario['clients'] => {
   const { clients, regions } = scenario;
   return clients.map((client, index) => {
     const distance = (id: string): number =>
@@ -65,19 +68,24 @@ export const followRegions = (protocol: Protocol, scenario: Scenario): Scenario[
  * Scales the timeouts to suit new distances. Manual timeouts are kept, and so are server timeouts that the user has
  * set, if they are long enough.
  */
-export const fitTimeouts = (protocol: Protocol, before: Scenario, after: Scenario): Scenario => {
+export const scaleTimeoutsToDistances = (
+  protocol: Protocol,
+  before: Scenario,
+  after: Scenario,
+): Scenario => {
   if (hasManualTimeouts(protocol, after)) return after;
   const [old, fresh] = [timeoutScaleOf(protocol, before), Math.ceil(slownessOf(protocol, after))];
   const values = parametersOf(protocol, after);
-  const hasOwn = Object.entries(scaledValuesOf(protocol, old)).some(
+  const hasOwn = Object.entries(scaledTimeoutValuesOf(protocol, old)).some(
     ([name, value]) => values[name] !== value,
   );
-  const scaled = scaleTimeouts(protocol, after, fresh);
+  const scaled = scaledTimeoutsChange(protocol, after, fresh);
   // Scale the clients' present timeout and not the default, because a pair of compared clusters has a client timeout of
   // its own.
   const timeoutMicros = Math.round(
-    (clientSettingsOf(protocol, after).timeoutMicros * clientScaleOf(protocol, after, fresh)) /
-      clientScaleOf(protocol, before, old),
+    (clientSettingsOf(protocol, after).timeoutMicros *
+      clientTimeoutScaleOf(protocol, after, fresh)) /
+      clientTimeoutScaleOf(protocol, before, old),
   );
   const clientSettings = { ...scaled.clientSettings, ...(!hasOwn && { timeoutMicros }) };
   const kept = changeSetup(protocol, after, { clientSettings });
@@ -90,7 +98,7 @@ export const fitTimeouts = (protocol: Protocol, before: Scenario, after: Scenari
  * Like `changeSetup`, but in free play it also adapts the regions to a new size, and the clients and timeouts to new
  * regions.
  */
-export const changePlacedSetup = (
+export const changeSetupWithRegions = (
   protocol: Protocol,
   before: Scenario,
   changes: ScenarioChanges,
@@ -103,9 +111,9 @@ export const changePlacedSetup = (
       ? changeSetup(protocol, changed, { regions: resizePlacement(protocol, before, changed) })
       : changed;
   if (isSameValue(after.regions, before.regions)) return after;
-  return fitTimeouts(
+  return scaleTimeoutsToDistances(
     protocol,
     before,
-    changeSetup(protocol, after, { clients: followRegions(protocol, after) }),
+    changeSetup(protocol, after, { clients: assignClientsToNearestServers(protocol, after) }),
   );
 };

@@ -16,24 +16,24 @@ import { clientSettingsOf, parametersOf } from '../../sim/world/nodes.ts';
 import {
   formatParameter,
   formatParameterValue,
-  inSentence,
-  shortLabelOf,
+  lowerFirstLetterUnlessName,
+  shortParameterLabelOf,
 } from './parameter-text.ts';
-import { describeMove, describePlacement } from './placement.ts';
+import { describeMovedNodeRegion, describePlacement } from './placement.ts';
 import type { ScenarioChanges } from './rebase.ts';
-import { changeSetup, setFormula, setParameters, setRule } from './setup.ts';
+import { changeSetup, formulaChange, parametersChange, ruleSwitchChange } from './setup.ts';
 import {
-  clientScaleOf,
+  clientTimeoutScaleOf,
   hasManualTimeouts,
-  manualValuesOf,
-  scaledValuesOf,
-  scaleTimeouts,
-  setManualTimeouts,
+  manualTimeoutsChange,
+  manualTimeoutValuesOf,
+  scaledTimeoutsChange,
+  scaledTimeoutValuesOf,
   timeoutScaleOf,
 } from './timeouts.ts';
 
 /** One setting of a scenario, in words. */
-export interface Setting {
+export interface DescribedSetting {
   /** The name of a parameter, the ID of a rule or of an editable formula, or the name of a scenario's field. */
   readonly id: string;
   readonly kind:
@@ -52,13 +52,13 @@ export interface Setting {
 }
 
 /** A setting in which a scenario differs from a base scenario. */
-export interface SettingDifference extends Setting {
+export interface SettingDifference extends DescribedSetting {
   readonly basePhrase: string;
   /** The changes that reset this setting, and no other, to its value in the base scenario. */
   readonly revert: ScenarioChanges;
 }
 
-interface CopyableSetting extends Setting {
+interface CopyableSetting extends DescribedSetting {
   readonly data: unknown;
   readonly copyTo: (target: Scenario) => ScenarioChanges;
 }
@@ -79,7 +79,7 @@ const otherSettingsOf = (protocol: Protocol, scenario: Scenario): readonly Copya
     kind: 'other',
     label,
     value,
-    phrase: `${inSentence(label)} = ${value}`,
+    phrase: `${lowerFirstLetterUnlessName(label)} = ${value}`,
     data,
     copyTo,
   });
@@ -152,7 +152,10 @@ export const formatTimeoutScale = (scale: number): string =>
   scale > 1 ? `${scale}× longer` : 'automatic';
 
 /** Lists all settings of a scenario, in the same order for every scenario of the protocol. */
-export const settingsOf = (protocol: Protocol, scenario: Scenario): readonly CopyableSetting[] => {
+export const describedSettingsOf = (
+  protocol: Protocol,
+  scenario: Scenario,
+): readonly CopyableSetting[] => {
   const { nodes, rulesOff = [] } = scenario;
   const values = parametersOf(protocol, scenario);
   const isManual = hasManualTimeouts(protocol, scenario);
@@ -173,11 +176,11 @@ export const settingsOf = (protocol: Protocol, scenario: Scenario): readonly Cop
       return {
         id: parameter.name,
         kind: 'parameter',
-        label: shortLabelOf(parameter),
+        label: shortParameterLabelOf(parameter),
         value: formatParameterValue(parameter, data, values),
         phrase: formatParameter(parameter, data, values),
         data,
-        copyTo: (target) => setParameters(protocol, target, { [parameter.name]: data }),
+        copyTo: (target) => parametersChange(protocol, target, { [parameter.name]: data }),
       };
     }),
     {
@@ -189,8 +192,8 @@ export const settingsOf = (protocol: Protocol, scenario: Scenario): readonly Cop
       data: [isManual, scale],
       copyTo: (target) =>
         isManual || scale === timeoutScaleOf(protocol, target)
-          ? setManualTimeouts(protocol, target, isManual)
-          : scaleTimeouts(protocol, target, scale),
+          ? manualTimeoutsChange(protocol, target, isManual)
+          : scaledTimeoutsChange(protocol, target, scale),
     },
     ...protocol.rules.map(({ id, title }): CopyableSetting => {
       const value = rulesOff.includes(id) ? offText(scenario) : 'on';
@@ -201,7 +204,7 @@ export const settingsOf = (protocol: Protocol, scenario: Scenario): readonly Cop
         value,
         phrase: `“${title}” ${value}`,
         data: value,
-        copyTo: (target) => setRule(target, id, value === 'on'),
+        copyTo: (target) => ruleSwitchChange(target, id, value === 'on'),
       };
     }),
     ...blanksOf(protocol).map((blank): CopyableSetting => {
@@ -214,7 +217,7 @@ export const settingsOf = (protocol: Protocol, scenario: Scenario): readonly Cop
         phrase:
           formula === null ? `the original “${blank.original}”` : formatChange({ blank, formula }),
         data: formula,
-        copyTo: (target) => setFormula(target, blank, formula),
+        copyTo: (target) => formulaChange(target, blank, formula),
       };
     }),
     ...otherSettingsOf(protocol, scenario),
@@ -223,11 +226,11 @@ export const settingsOf = (protocol: Protocol, scenario: Scenario): readonly Cop
 
 const impliedByTimeouts = (protocol: Protocol, scenario: Scenario): readonly string[] => {
   if (hasManualTimeouts(protocol, scenario))
-    return [...Object.keys(manualValuesOf(protocol)), 'attempts', 'timeoutMicros'];
+    return [...Object.keys(manualTimeoutValuesOf(protocol)), 'attempts', 'timeoutMicros'];
   const scale = timeoutScaleOf(protocol, scenario);
   return [
-    ...(scale > 1 ? Object.keys(scaledValuesOf(protocol, 1)) : []),
-    ...(clientScaleOf(protocol, scenario, scale) > 1 ? ['timeoutMicros'] : []),
+    ...(scale > 1 ? Object.keys(scaledTimeoutValuesOf(protocol, 1)) : []),
+    ...(clientTimeoutScaleOf(protocol, scenario, scale) > 1 ? ['timeoutMicros'] : []),
   ];
 };
 
@@ -235,24 +238,24 @@ const impliedByTimeouts = (protocol: Protocol, scenario: Scenario): readonly str
  * Lists the settings in which a scenario differs from a base scenario, by default that of free play. Differences that
  * merely follow from another setting are left out.
  */
-export const differencesOf = (
+export const settingDifferencesOf = (
   protocol: Protocol,
   scenario: Scenario,
   base: Scenario = freePlayOf(protocol).scenario,
 ): readonly SettingDifference[] => {
   const { nodes, parameters = {} } = scenario;
-  const usual = settingsOf(protocol, base);
-  const implied = settingsOf(protocol, changeSetup(protocol, base, { nodes, parameters }));
+  const usual = describedSettingsOf(protocol, base);
+  const implied = describedSettingsOf(protocol, changeSetup(protocol, base, { nodes, parameters }));
   const timeouts = [scenario, base].flatMap((each) => impliedByTimeouts(protocol, each));
-  return settingsOf(protocol, scenario).flatMap(({ copyTo, data, ...setting }, index) => {
+  return describedSettingsOf(protocol, scenario).flatMap(({ copyTo, data, ...setting }, index) => {
     const other = (setting.kind === 'other' ? implied : usual)[index];
     const isPlacement = setting.kind === 'placement';
     return other === undefined || isSameValue(data, other.data) || timeouts.includes(setting.id)
       ? []
       : {
           ...setting,
-          phrase: (isPlacement && describeMove(scenario, base)) || setting.phrase,
-          basePhrase: (isPlacement && describeMove(base, scenario)) || other.phrase,
+          phrase: (isPlacement && describeMovedNodeRegion(scenario, base)) || setting.phrase,
+          basePhrase: (isPlacement && describeMovedNodeRegion(base, scenario)) || other.phrase,
           revert: other.copyTo(scenario),
         };
   });

@@ -10,7 +10,7 @@ export const MAX_REGIONS = names.length;
  * Divides servers into equal regions. `near` is the latency within a region; between regions it is
  * `far` plus up to 10%.
  */
-export const evenRegions = (
+export const divideIntoEqualRegions = (
   servers: number,
   count: number,
   near: MicrosRange,

@@ -3,7 +3,7 @@ import { Run } from '../../sim/run/run.ts';
 import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { currentLeader, type LeadingNode } from '../cluster/leader.ts';
-import { setupOf } from './setup.ts';
+import { scenarioWithoutActions } from './setup.ts';
 import { freePlayStartMicrosOf } from './timeouts.ts';
 
 /**
@@ -15,7 +15,7 @@ const MAX_EVENTS = 5_000;
 /** Returns the server that leads when free play opens in a setup, or null. It runs the setup until then. */
 export const firstLeaderOf = (protocol: Protocol, scenario: Scenario): LeadingNode | null => {
   try {
-    const run = Run.start(protocol, setupOf(scenario), { monitors: false });
+    const run = Run.start(protocol, scenarioWithoutActions(scenario), { monitors: false });
     run.advanceSome(
       Math.min(freePlayStartMicrosOf(protocol, scenario), scenario.untilMicros),
       MAX_EVENTS,

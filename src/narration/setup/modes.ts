@@ -5,7 +5,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import { formatParameter, formatParameterValue } from './parameter-text.ts';
 import type { ScenarioChanges } from './rebase.ts';
-import { canChange, setParameters } from './setup.ts';
+import { isSetupChangeValid, parametersChange } from './setup.ts';
 
 /** A setup that differs from another in one mode: a parameter that selects a variant of the protocol. */
 export interface SetupVariant {
@@ -23,7 +23,7 @@ const range = (first: number, last: number): readonly number[] =>
   Array.from({ length: last - first + 1 }, (_, index) => first + index);
 
 /** Returns every cluster size that runs with a scenario's parameters. */
-export const sizesOf = (protocol: Protocol, scenario: Scenario): readonly number[] =>
+export const validClusterSizesOf = (protocol: Protocol, scenario: Scenario): readonly number[] =>
   range(protocol.nodeCounts.minimum, protocol.nodeCounts.maximum).filter(
     (nodes) => !protocol.checkParameters?.(parametersOf(protocol, scenario), nodes),
   );
@@ -32,7 +32,7 @@ const isMode = ({ kind }: ParameterSpecification): boolean =>
   kind === 'choice' || kind === 'switch';
 
 /** Returns the modes that are always shown above the stage: those that the protocol names, or else its first. */
-export const mainModesOf = ({
+export const mainModeParametersOf = ({
   freePlay,
   parameters,
 }: Protocol): readonly ParameterSpecification[] =>
@@ -40,8 +40,8 @@ export const mainModesOf = ({
   parameters.filter(isMode).slice(0, 1);
 
 /** Returns the main modes, followed by all other choices and switches. */
-export const modesOf = (protocol: Protocol): readonly ParameterSpecification[] => [
-  ...new Set([...mainModesOf(protocol), ...protocol.parameters.filter(isMode)]),
+export const modeParametersOf = (protocol: Protocol): readonly ParameterSpecification[] => [
+  ...new Set([...mainModeParametersOf(protocol), ...protocol.parameters.filter(isMode)]),
 ];
 
 /** Lists a mode's values, except those that name a server which the cluster lacks. */
@@ -60,7 +60,7 @@ const valuesOf = (mode: ParameterSpecification, nodes: number): readonly Paramet
  * Like `valuesOf`, but of several values that mean the same in a scenario, keeps only one: the scenario's own, or else
  * the last.
  */
-export const distinctValuesOf = (
+export const distinctParameterValuesOf = (
   protocol: Protocol,
   scenario: Scenario,
   mode: ParameterSpecification,
@@ -75,18 +75,18 @@ export const distinctValuesOf = (
 };
 
 /** Returns every valid setup that differs from a scenario's in one mode, main modes first. */
-export const variantsOf = (protocol: Protocol, scenario: Scenario): readonly SetupVariant[] =>
-  modesOf(protocol)
+export const setupVariantsOf = (protocol: Protocol, scenario: Scenario): readonly SetupVariant[] =>
+  modeParametersOf(protocol)
     .flatMap((mode) =>
-      distinctValuesOf(protocol, scenario, mode)
+      distinctParameterValuesOf(protocol, scenario, mode)
         .filter((value) => value !== parametersOf(protocol, scenario)[mode.name])
         .map((value) => ({
           id: mode.name,
           phrase: formatParameter(mode, value, parametersOf(protocol, scenario)),
-          changes: setParameters(protocol, scenario, { [mode.name]: value }),
+          changes: parametersChange(protocol, scenario, { [mode.name]: value }),
         })),
     )
-    .filter(({ changes }) => canChange(protocol, scenario, changes));
+    .filter(({ changes }) => isSetupChangeValid(protocol, scenario, changes));
 
 /** Returns the rules that have an effect in a scenario's modes. */
 export const applicableRulesOf = (protocol: Protocol, scenario: Scenario): readonly Rule[] => {

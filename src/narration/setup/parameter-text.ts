@@ -5,11 +5,11 @@ import type { ParameterValue } from '../../sim/protocol/protocol-setup.ts';
 type Values = Readonly<Record<string, ParameterValue>>;
 
 /** Lowers a label's first letter, unless the word is a name such as `PreVote` or `N`. */
-export const inSentence = (label: string): string =>
+export const lowerFirstLetterUnlessName = (label: string): string =>
   label.replace(/^[A-Z][a-z-]+(?=\s|$)/, (word) => word.toLowerCase());
 
 /** Returns a parameter's label, or only its symbol if it has one: `W` for `Write quorum (W)`. */
-export const shortLabelOf = ({ label }: ParameterSpecification): string =>
+export const shortParameterLabelOf = ({ label }: ParameterSpecification): string =>
   /\((\p{L})\)$/u.exec(label)?.[1] ?? label;
 
 /** Formats a value in a few words. A choice loses the explanation that follows a colon or comma, or is in brackets. */
@@ -36,8 +36,8 @@ export const formatParameter = (
   value: ParameterValue,
   others: Values = {},
 ): string => {
-  const label = shortLabelOf(parameter);
+  const label = shortParameterLabelOf(parameter);
   const text = formatParameterValue(parameter, value, others);
   if (parameter.kind === 'choice') return `“${label}: ${text}”`;
-  return `${inSentence(label)} ${parameter.kind === 'switch' ? '' : '= '}${text}`;
+  return `${lowerFirstLetterUnlessName(label)} ${parameter.kind === 'switch' ? '' : '= '}${text}`;
 };

@@ -8,12 +8,21 @@ import {
   type WorldRegion,
 } from '../../sim/scenario/world-regions.ts';
 import { clientIds, serverIds } from '../../sim/world/nodes.ts';
-import { changePlacedSetup, followRegions, supportsRegionPlacement } from './change-placement.ts';
+import {
+  assignClientsToNearestServers,
+  changeSetupWithRegions,
+  supportsRegionPlacement,
+} from './change-placement.ts';
 import { firstLeaderOf } from './first-leader.ts';
-import { countReplicas, placementOf, serverRegionsOf, withServersIn } from './placement.ts';
+import {
+  countReplicas,
+  regionPlacementOf,
+  serverRegionsOf,
+  withServersInRegions,
+} from './placement.ts';
 import type { ScenarioChanges } from './rebase.ts';
 import { changeSetup, findSetupProblem } from './setup.ts';
-import { hasManualTimeouts, scaleTimeouts } from './timeouts.ts';
+import { hasManualTimeouts, scaledTimeoutsChange } from './timeouts.ts';
 
 /*
  * No field of a scenario stores the first leader's region. It follows from the servers' names and the seed, which this
@@ -35,13 +44,15 @@ const chosenLeaderOf = (protocol: Protocol, scenario: Scenario): NodeId | undefi
   firstLeaderOf(
     protocol,
     hasManualTimeouts(protocol, scenario)
-      ? { ...scenario, ...scaleTimeouts(protocol, scenario) }
+      ? { ...scenario, ...scaledTimeoutsChange(protocol, scenario) }
       : scenario,
   )?.id;
 
 /** Returns the region of the first leader, if the cluster has regions and a leader. */
 export const leaderRegionOf = (protocol: Protocol, scenario: Scenario): WorldRegion | undefined =>
-  isPlaced(scenario) ? placementOf(scenario)[chosenLeaderOf(protocol, scenario) ?? ''] : undefined;
+  isPlaced(scenario)
+    ? regionPlacementOf(scenario)[chosenLeaderOf(protocol, scenario) ?? '']
+    : undefined;
 
 /**
  * Lists the scenarios that result from rotating the servers' regions, so that neighbours stay neighbours and a
@@ -65,8 +76,8 @@ const listRotations = (
       ...regions.slice(0, shift),
       ...all.slice(regions.length),
     ];
-    const rotated = { ...scenario, regions: regionsFor(withServersIn(moved, scenario)) };
-    return { ...rotated, clients: followRegions(protocol, rotated) };
+    const rotated = { ...scenario, regions: regionsFor(withServersInRegions(moved, scenario)) };
+    return { ...rotated, clients: assignClientsToNearestServers(protocol, rotated) };
   });
 };
 
@@ -80,7 +91,7 @@ const seedsFrom = (scenario: Scenario): readonly Scenario[] =>
  * Puts the first leader in `region`, provided that the region has a server. Nothing changes if the leader is already
  * there. Otherwise the servers' names are rotated, and if that fails, the next seeds are tried.
  */
-export const withLeaderIn = (
+export const withLeaderInRegion = (
   protocol: Protocol,
   scenario: Scenario,
   region: WorldRegion | undefined,
@@ -93,7 +104,7 @@ export const withLeaderIn = (
       if (protocol.needsLeader) continue;
       break;
     }
-    if (placementOf(seeded)[leader] === region) return seeded;
+    if (regionPlacementOf(seeded)[leader] === region) return seeded;
     const rotated = listRotations(protocol, seeded, leader, region).find(
       (each) => leaderRegionOf(protocol, each) === region,
     );
@@ -105,10 +116,10 @@ export const withLeaderIn = (
 /**
  * Returns a free-play scenario whose size, clients, regions and timeouts follow a placement (the region of each node).
  * The placement must name n1… and c1… without gaps. Passing `leaderRegion` may rename the servers, as in
- * `withLeaderIn`.
+ * `withLeaderInRegion`.
  * @throws ScenarioError if the protocol cannot run at that size
  */
-export const placeScenario = (
+export const scenarioForRegionPlacement = (
   protocol: Protocol,
   base: Scenario,
   placement: RegionPlacement,
@@ -124,46 +135,50 @@ export const placeScenario = (
   // Equal placements must give equal scenarios, whatever the order of their keys.
   const ordered = [...serverIds(sized), ...clientIds(sized)].map((id) => [id, placement[id]]);
   const regions = regionsFor(Object.fromEntries(ordered));
-  return withLeaderIn(protocol, changePlacedSetup(protocol, sized, { regions }), leaderRegion);
+  return withLeaderInRegion(
+    protocol,
+    changeSetupWithRegions(protocol, sized, { regions }),
+    leaderRegion,
+  );
 };
 
 /**
  * Moves one node to a region. The first leader stays in its region unless it is the node being moved, and the servers
  * keep their names if some seed allows that.
  */
-export const moveNode = (
+export const moveNodeToRegion = (
   protocol: Protocol,
   scenario: Scenario,
   id: NodeId,
   region: WorldRegion,
 ): Scenario => {
-  const placement = { ...placementOf(scenario), [id]: region };
-  const moved = placeScenario(protocol, scenario, placement);
+  const placement = { ...regionPlacementOf(scenario), [id]: region };
+  const moved = scenarioForRegionPlacement(protocol, scenario, placement);
   const wanted = placement[chosenLeaderOf(protocol, scenario) ?? ''];
   if (wanted === undefined) return moved;
   return (
     seedsFrom(moved).find((each) => leaderRegionOf(protocol, each) === wanted) ??
-    withLeaderIn(protocol, moved, wanted)
+    withLeaderInRegion(protocol, moved, wanted)
   );
 };
 
 /**
- * Like `changePlacedSetup`, but also keeps the first leader in its region. It does not if `changes` sets the regions,
+ * Like `changeSetupWithRegions`, but also keeps the first leader in its region. It does not if `changes` sets the regions,
  * since such a change has already chosen its leader.
  */
-export const changeKeepingLeader = (
+export const changeSetupKeepingLeaderRegion = (
   protocol: Protocol,
   before: Scenario,
   changes: ScenarioChanges,
 ): Scenario => {
-  const after = changePlacedSetup(protocol, before, changes);
+  const after = changeSetupWithRegions(protocol, before, changes);
   if (!isPlaced(after) || !supportsRegionPlacement(protocol, after)) return after;
   if (changes.regions || findSetupProblem(protocol, after)) return after;
   const region = leaderRegionOf(protocol, before);
   if (region === undefined || serverRegionsOf(after).includes(region))
-    return withLeaderIn(protocol, after, region);
+    return withLeaderInRegion(protocol, after, region);
   // Shrinking the cluster has removed the leader's region, so move the last server there and give up another region
   // instead.
-  const placement = { ...placementOf(after), [`n${after.nodes}`]: region };
-  return placeScenario(protocol, after, placement, region);
+  const placement = { ...regionPlacementOf(after), [`n${after.nodes}`]: region };
+  return scenarioForRegionPlacement(protocol, after, placement, region);
 };

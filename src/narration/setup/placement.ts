@@ -33,7 +33,7 @@ const WORLD_TOUR: readonly WorldRegion[] = [
 ];
 
 /** The placement that is meant to survive the loss of any one region. */
-export const THREE_REGIONS: ReadyPlacement = {
+export const THREE_REGION_PLACEMENT: ReadyPlacement = {
   label: 'Three regions',
   servers: ['virginia', 'dublin', 'california'],
   abroad: 'dublin',
@@ -41,10 +41,10 @@ export const THREE_REGIONS: ReadyPlacement = {
 };
 
 /** The placements that the map offers. */
-export const READY_PLACEMENTS: readonly ReadyPlacement[] = [
+export const PRESET_PLACEMENTS: readonly ReadyPlacement[] = [
   { label: 'One region', servers: ['virginia'], abroad: 'virginia' },
   { label: 'Two regions', servers: ['virginia', 'dublin'], abroad: 'dublin' },
-  THREE_REGIONS,
+  THREE_REGION_PLACEMENT,
   { label: 'Around the world', servers: WORLD_TOUR, abroad: 'tokyo' },
 ];
 
@@ -80,28 +80,30 @@ const arrange = (
     .map(({ region }) => region);
 
 /** Returns a scenario's placement with n1, n2 and so on in these regions. */
-export const withServersIn = (
+export const withServersInRegions = (
   regions: readonly WorldRegion[],
   scenario: Scenario,
 ): RegionPlacement => ({
   ...Object.fromEntries(regions.map((region, index) => [`n${index + 1}`, region])),
-  ...Object.fromEntries(Object.entries(placementOf(scenario)).filter(([id]) => !isServerId(id))),
+  ...Object.fromEntries(
+    Object.entries(regionPlacementOf(scenario)).filter(([id]) => !isServerId(id)),
+  ),
 });
 
 /** Returns a placement that spreads a scenario's nodes evenly over the regions of a predefined placement. */
-export const layOut = (
+export const spreadNodesOverRegions = (
   protocol: Protocol,
   ready: ReadyPlacement,
   scenario: Scenario,
 ): RegionPlacement => ({
-  ...withServersIn(arrange(protocol, spreadServers(ready, scenario)), scenario),
+  ...withServersInRegions(arrange(protocol, spreadServers(ready, scenario)), scenario),
   ...Object.fromEntries(
     clientIds(scenario).map((id, index) => [id, index % 2 === 0 ? 'virginia' : ready.abroad]),
   ),
 });
 
 /** Returns a predefined placement for `nodes` servers and one client, c1. n1 and c1 are in Virginia. */
-export const placeReady = (ready: ReadyPlacement, nodes: number): RegionPlacement => ({
+export const applyPresetPlacement = (ready: ReadyPlacement, nodes: number): RegionPlacement => ({
   ...Object.fromEntries(
     spreadEvenly(ready, nodes).map((region, index) => [`n${index + 1}`, region]),
   ),
@@ -111,7 +113,7 @@ export const placeReady = (ready: ReadyPlacement, nodes: number): RegionPlacemen
 /**
  * Returns the region of each initial server and client. It is empty unless the cluster is placed in the map's regions.
  */
-export const placementOf = (scenario: Scenario): RegionPlacement =>
+export const regionPlacementOf = (scenario: Scenario): RegionPlacement =>
   Object.fromEntries(
     [...serverIds(scenario), ...clientIds(scenario)].flatMap((id) => {
       const { regions } = scenario;
@@ -122,10 +124,12 @@ export const placementOf = (scenario: Scenario): RegionPlacement =>
 
 /** Returns the regions of n1, n2 and so on. */
 export const serverRegionsOf = (scenario: Scenario): readonly WorldRegion[] =>
-  Object.entries(placementOf(scenario)).flatMap(([id, region]) => (isServerId(id) ? region : []));
+  Object.entries(regionPlacementOf(scenario)).flatMap(([id, region]) =>
+    isServerId(id) ? region : [],
+  );
 
 /** Whether every server is in one of the map's regions. */
-export const isOnMap = (scenario: Scenario): boolean =>
+export const areServersInMapRegions = (scenario: Scenario): boolean =>
   serverRegionsOf(scenario).length === scenario.nodes;
 
 const hasServersIn = (scenario: Scenario, regions: readonly WorldRegion[]): boolean =>
@@ -135,28 +139,28 @@ const hasServersIn = (scenario: Scenario, regions: readonly WorldRegion[]): bool
  * Whether two placements differ at most in the servers' names: they have equally many servers in each region, and each
  * client in the same region.
  */
-export const isRenamedPlacement = (one: Scenario, other: Scenario): boolean =>
+export const isEquivalentPlacement = (one: Scenario, other: Scenario): boolean =>
   hasServersIn(one, serverRegionsOf(other)) &&
-  isSameValue(withServersIn([], one), withServersIn([], other));
+  isSameValue(withServersInRegions([], one), withServersInRegions([], other));
 
 /** Returns the predefined placement that has as many servers in each region as a scenario, if any. */
-export const findReadyPlacement = (scenario: Scenario): ReadyPlacement | undefined =>
-  READY_PLACEMENTS.find((ready) => hasServersIn(scenario, spreadServers(ready, scenario)));
+export const findPresetPlacement = (scenario: Scenario): ReadyPlacement | undefined =>
+  PRESET_PLACEMENTS.find((ready) => hasServersIn(scenario, spreadServers(ready, scenario)));
 
 /**
  * Returns the placement of the `other` scenario, adapted to `protocol`. If `own` already has as many servers in each
  * region, its servers keep their regions.
  */
-export const adoptPlacement = (
+export const copyPlacementFromScenario = (
   protocol: Protocol,
   own: Scenario,
   other: Scenario,
 ): RegionPlacement => {
   const regions = serverRegionsOf(other);
-  if (hasServersIn(own, regions)) return withServersIn(serverRegionsOf(own), other);
-  const order = [...(findReadyPlacement(other)?.servers ?? []), ...WORLD_TOUR];
+  if (hasServersIn(own, regions)) return withServersInRegions(serverRegionsOf(own), other);
+  const order = [...(findPresetPlacement(other)?.servers ?? []), ...WORLD_TOUR];
   const grouped = regions.toSorted((a, b) => order.indexOf(a) - order.indexOf(b));
-  return withServersIn(arrange(protocol, grouped), other);
+  return withServersInRegions(arrange(protocol, grouped), other);
 };
 
 /**
@@ -175,24 +179,27 @@ export const findLeaderRegion = (
 export const describePlacement = (scenario: Scenario): string => {
   const [first = 'regions', ...others] = new Set(serverRegionsOf(scenario));
   const few = [formatRegion(first), 'two regions', 'three regions'][others.length];
-  const ready = findReadyPlacement(scenario);
-  if (ready === THREE_REGIONS && !few) return 'in three regions and a fourth site';
-  return few && ready !== READY_PLACEMENTS.at(-1) ? `in ${few}` : 'around the world';
+  const ready = findPresetPlacement(scenario);
+  if (ready === THREE_REGION_PLACEMENT && !few) return 'in three regions and a fourth site';
+  return few && ready !== PRESET_PLACEMENTS.at(-1) ? `in ${few}` : 'around the world';
 };
 
 /**
  * If exactly one node is in a different region in the `other` scenario, names it with its region in `scenario`: `n2 in
  * Tokyo`.
  */
-export const describeMove = (scenario: Scenario, other: Scenario): string | undefined => {
+export const describeMovedNodeRegion = (
+  scenario: Scenario,
+  other: Scenario,
+): string | undefined => {
   if (!isPlaced(other) || scenario.nodes !== other.nodes) return undefined;
-  const there = placementOf(other);
-  const [moved, ...more] = Object.entries(placementOf(scenario)).filter(
+  const there = regionPlacementOf(other);
+  const [moved, ...more] = Object.entries(regionPlacementOf(scenario)).filter(
     ([id, region]) => there[id] !== region,
   );
   return moved && more.length === 0 ? `${moved[0]} in ${formatRegion(moved[1])}` : undefined;
 };
 
 /** Whether a change of setup adds, changes or removes a placement. */
-export const isNewPlacement = (before: Scenario, after: Scenario): boolean =>
+export const changesPlacement = (before: Scenario, after: Scenario): boolean =>
   [before, after].some(isPlaced) && !isSameValue(before.regions, after.regions);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { rebaseScenario } from './rebase.ts';
+import { applySettingsToScenario } from './rebase.ts';
 
 const scenario = (...script: readonly Intervention[]): Scenario => ({
   protocol: 'raft',
@@ -20,7 +20,7 @@ const kinds = ({ script }: Scenario): readonly string[] =>
 
 describe('rebasing a scenario on new settings', () => {
   it('keeps interventions on nodes that still exist', () => {
-    const changed = rebaseScenario(
+    const changed = applySettingsToScenario(
       scenario({ kind: 'kill', node: 'n1' }, { kind: 'kill', node: 'n5' }, { kind: 'heal' }),
       { nodes: 3 },
     );
@@ -29,7 +29,7 @@ describe('rebasing a scenario on new settings', () => {
   });
 
   it('drops a partition or a write that names a node that is gone', () => {
-    const changed = rebaseScenario(
+    const changed = applySettingsToScenario(
       scenario(
         { kind: 'partition', groups: [['n1'], ['n4', 'n5']] },
         {
@@ -45,7 +45,7 @@ describe('rebasing a scenario on new settings', () => {
   });
 
   it('drops interventions on the old run’s messages and timers', () => {
-    const changed = rebaseScenario(
+    const changed = applySettingsToScenario(
       scenario(
         { kind: 'drop', message: 'n1>n2#3' },
         { kind: 'fireTimer', node: 'n1', timer: 'election' },
@@ -58,25 +58,25 @@ describe('rebasing a scenario on new settings', () => {
 
   it('keeps them where only a rule is switched off', () => {
     const before = scenario({ kind: 'fireTimer', node: 'n1', timer: 'election' });
-    expect(kinds(rebaseScenario(before, { rulesOff: ['raft/rule'], seed: 1 }))).toEqual([
+    expect(kinds(applySettingsToScenario(before, { rulesOff: ['raft/rule'], seed: 1 }))).toEqual([
       'fireTimer',
     ]);
   });
 
   it('drops the old run’s captions and expectations, and keeps the title', () => {
-    const changed = rebaseScenario(scenario(), { seed: 2 });
+    const changed = applySettingsToScenario(scenario(), { seed: 2 });
     expect(changed).not.toHaveProperty('captions');
     expect(changed).not.toHaveProperty('expectations');
     expect(changed.title).toBe('A story');
   });
 
   it('clears the preferred server of a client when that server is removed', () => {
-    expect(rebaseScenario(scenario(), { nodes: 3 }).clients).toEqual([{}]);
-    expect(rebaseScenario(scenario(), { nodes: 7 }).clients).toEqual([{ prefers: 'n5' }]);
+    expect(applySettingsToScenario(scenario(), { nodes: 3 }).clients).toEqual([{}]);
+    expect(applySettingsToScenario(scenario(), { nodes: 7 }).clients).toEqual([{ prefers: 'n5' }]);
   });
 
   it('keeps nodes that the script itself adds', () => {
-    const changed = rebaseScenario(
+    const changed = applySettingsToScenario(
       scenario({ kind: 'addNode', node: 'n6' }, { kind: 'kill', node: 'n6' }),
       { seed: 9 },
     );
@@ -84,7 +84,7 @@ describe('rebasing a scenario on new settings', () => {
   });
 
   it('omits settings that are back at their defaults', () => {
-    const changed = rebaseScenario(
+    const changed = applySettingsToScenario(
       { ...scenario(), network: { loss: 0.1 }, rulesOff: ['raft/rule'] },
       { network: {}, parameters: {}, rulesOff: [] },
     );
@@ -96,7 +96,7 @@ describe('rebasing a scenario on new settings', () => {
   it('leaves the original scenario unchanged', () => {
     const before = scenario({ kind: 'kill', node: 'n5' });
     const copy = structuredClone(before);
-    rebaseScenario(before, { nodes: 3 });
+    applySettingsToScenario(before, { nodes: 3 });
     expect(before).toEqual(copy);
   });
 });

@@ -99,7 +99,7 @@ const surroundingsOf = ({
  * longer exist. If the run changes from its start, it also removes the entries for specific messages and timers. Rules
  * that are off are then off from the start.
  */
-export const rebaseScenario = (scenario: Scenario, changes: ScenarioChanges): Scenario => {
+export const applySettingsToScenario = (scenario: Scenario, changes: ScenarioChanges): Scenario => {
   const rest = omitFields(scenario, 'actions', 'narration', 'expectations');
   const next = withoutEmpty({ ...rest, ...changes });
   // These settings change a run from its start, whereas a rule or a parameter changes it only from the point where it

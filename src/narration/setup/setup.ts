@@ -10,27 +10,27 @@ import { omitFields } from '../../sim/scenario/fields.ts';
 import { defaultLinkSettings, type Scenario } from '../../sim/scenario/scenario.ts';
 import { checkScenario } from '../../sim/world/check-scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
-import { evenRegions } from './even-regions.ts';
-import { rebaseScenario, type ScenarioChanges } from './rebase.ts';
-import { isSetupEntry } from './setup-entry.ts';
+import { divideIntoEqualRegions } from './even-regions.ts';
+import { applySettingsToScenario, type ScenarioChanges } from './rebase.ts';
+import { isSetupScriptEntry } from './setup-entry.ts';
 
 /** A typical one-way latency between continents. */
-export const DEFAULT_FAR_MICROS: Micros = 40_000;
+export const DEFAULT_INTERCONTINENTAL_MICROS: Micros = 40_000;
 
 /**
  * Returns a scenario without its actions. The fields that matter only for those actions, an earlier revision of the
  * engine and a late time for switching rules off, are removed too.
  */
-export const setupOf = (scenario: Scenario): Scenario => ({
+export const scenarioWithoutActions = (scenario: Scenario): Scenario => ({
   ...omitFields(scenario, 'actions', 'engine'),
-  script: scenario.script.filter(isSetupEntry),
+  script: scenario.script.filter(isSetupScriptEntry),
 });
 
 /**
  * Returns the change that sets some parameters and keeps the others. Default values are omitted. A parameter with one
  * number for each server also sets the number of servers.
  */
-export const setParameters = (
+export const parametersChange = (
   protocol: Protocol,
   scenario: Scenario,
   values: Readonly<Record<string, ParameterValue>>,
@@ -49,7 +49,7 @@ export const setParameters = (
 };
 
 /** Returns the change that switches one rule on or off. */
-export const setRule = (
+export const ruleSwitchChange = (
   { rulesOff = [] }: Scenario,
   id: string,
   isOn: boolean,
@@ -61,7 +61,7 @@ export const setRule = (
  * Returns the change that replaces one editable formula of the pseudocode, and keeps the others. A null `formula`
  * restores the original.
  */
-export const setFormula = (
+export const formulaChange = (
   scenario: Scenario,
   blank: Blank,
   formula: string | null,
@@ -70,7 +70,7 @@ export const setFormula = (
 });
 
 /** Spreads the clients over the data centres in turn, by making each prefer the first server of one data centre. */
-export const spreadClients = (
+export const spreadClientsOverDataCentres = (
   clients: Scenario['clients'],
   nodes: number,
   centres: number,
@@ -99,9 +99,14 @@ const followDataCentres = (
   const [near = { ...defaultLinkSettings, ...network }.latencyMicros, far] =
     before.regions?.latencyMicros[0] ?? [];
   return {
-    regions: evenRegions(nodes, centres, near, far?.[0] ?? DEFAULT_FAR_MICROS),
+    regions: divideIntoEqualRegions(
+      nodes,
+      centres,
+      near,
+      far?.[0] ?? DEFAULT_INTERCONTINENTAL_MICROS,
+    ),
     positions: {},
-    clients: spreadClients(clients, nodes, centres),
+    clients: spreadClientsOverDataCentres(clients, nodes, centres),
   };
 };
 
@@ -129,7 +134,7 @@ export const changeSetup = (
   changes: ScenarioChanges,
 ): Scenario => {
   const after = { ...scenario, ...changes };
-  return rebaseScenario(scenario, {
+  return applySettingsToScenario(scenario, {
     ...(after.nodes !== scenario.nodes && followSize(protocol, after)),
     ...followDataCentres(protocol, scenario, after),
     ...changes,
@@ -139,7 +144,7 @@ export const changeSetup = (
 /** Returns why a setup cannot run, with the remedy, or null. */
 export const findSetupProblem = (protocol: Protocol, scenario: Scenario): string | null => {
   try {
-    checkScenario(protocol, setupOf(scenario));
+    checkScenario(protocol, scenarioWithoutActions(scenario));
     return null;
   } catch (error) {
     if (error instanceof ScenarioError) return error.message;
@@ -148,9 +153,10 @@ export const findSetupProblem = (protocol: Protocol, scenario: Scenario): string
 };
 
 /** Whether a setup still runs after a change. */
-export const canChange = (
+export const isSetupChangeValid = (
   protocol: Protocol,
   scenario: Scenario,
   changes: ScenarioChanges,
 ): boolean =>
-  findSetupProblem(protocol, changeSetup(protocol, setupOf(scenario), changes)) === null;
+  findSetupProblem(protocol, changeSetup(protocol, scenarioWithoutActions(scenario), changes)) ===
+  null;

@@ -8,7 +8,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { formatRegion } from '../../sim/scenario/regions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
-import { findReadyPlacement, serverRegionsOf, THREE_REGIONS } from './placement.ts';
+import { findPresetPlacement, serverRegionsOf, THREE_REGION_PLACEMENT } from './placement.ts';
 
 /** Whether each key is on N neighbours of a ring, and not on every server. */
 const isRing = (protocol: Protocol, scenario: Scenario): boolean =>
@@ -19,17 +19,17 @@ const isRing = (protocol: Protocol, scenario: Scenario): boolean =>
  * Returns the number of servers for a cluster in the “Three regions” placement. A ring is enlarged to a multiple of
  * three, so that the regions can alternate all the way round.
  */
-export const sizeOnThreeRegions = (protocol: Protocol, scenario: Scenario): number =>
+export const clusterSizeForThreeRegions = (protocol: Protocol, scenario: Scenario): number =>
   isRing(protocol, scenario) ? 3 * Math.ceil(scenario.nodes / 3) : scenario.nodes;
 
 /**
  * Explains how the “Three regions” placement has arranged a ring or a controller. Returns the empty string if there is
  * nothing to explain.
  */
-export const explainThreeRegions = (protocol: Protocol, scenario: Scenario): string => {
-  if (findReadyPlacement(scenario) !== THREE_REGIONS) return '';
+export const explainThreeRegionAdjustment = (protocol: Protocol, scenario: Scenario): string => {
+  if (findPresetPlacement(scenario) !== THREE_REGION_PLACEMENT) return '';
   const regions = serverRegionsOf(scenario);
-  const { controller } = THREE_REGIONS;
+  const { controller } = THREE_REGION_PLACEMENT;
   if (controller && regions.at(-1) === controller)
     return `The controller stores no data, so it has a fourth site, ${formatRegion(controller)}.`;
   if (!isRing(protocol, scenario)) return '';

@@ -8,10 +8,10 @@ import { milliseconds, seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import { currentLeader } from '../cluster/leader.ts';
-import { arrangeOperations, operationFor } from '../cluster/named-operations.ts';
-import { differencesOf } from './differences.ts';
+import { operationForButton, splitToolbarAndMenuOperations } from '../cluster/named-operations.ts';
+import { settingDifferencesOf } from './differences.ts';
 import { findSetupProblem } from './setup.ts';
-import { scaleTimeouts } from './timeouts.ts';
+import { scaledTimeoutsChange } from './timeouts.ts';
 
 export const appliesTo = isRegistered;
 
@@ -27,14 +27,19 @@ export const tests: SharedTests = (protocol, runs) => {
     ...scenario,
     network: { latencyMicros: [milliseconds(millis - 10), milliseconds(millis)] },
   });
-  const scaled = (scenario) => ({ ...scenario, ...scaleTimeouts(protocol, scenario) });
+  const scaled = (scenario) => ({ ...scenario, ...scaledTimeoutsChange(protocol, scenario) });
   const isServed = (scenario): boolean => {
     const run = Run.start(protocol, scenario);
     run.advanceTo(seconds(1));
-    const [named] = arrangeOperations(run).buttons;
+    const [named] = splitToolbarAndMenuOperations(run).buttons;
     if (named === undefined) return true;
     const to = currentLeader(run)?.id ?? 'n1';
-    run.intervene({ kind: 'operation', client: 'c1', to, operation: operationFor(run, named, to) });
+    run.intervene({
+      kind: 'operation',
+      client: 'c1',
+      to,
+      operation: operationForButton(run, named, to),
+    });
     for (let second = 2; second < 200 && run.operations[0]?.completedAtMicros == null; second++)
       run.advanceTo(seconds(second));
     return servedKinds(run).size > 0;
@@ -55,7 +60,7 @@ export const tests: SharedTests = (protocol, runs) => {
       expect(shortTimeoutsOf(protocol, slow).length > 0 || isServed(slow), 'warns').toBe(true);
       expect(shortTimeoutsOf(protocol, scaled(slow))).toEqual([]);
       expect(isServed(scaled(slow)), 'serves').toBe(true);
-      expect(differencesOf(protocol, scaled(slow), slow).length).toBeLessThanOrEqual(1);
+      expect(settingDifferencesOf(protocol, scaled(slow), slow).length).toBeLessThanOrEqual(1);
     },
   );
 

@@ -8,11 +8,11 @@ import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { hasMovesByHand } from '../../sim/run/by-hand.ts';
 import type { Run } from '../../sim/run/run.ts';
-import type { tagReplies } from '../clients/reply-tags.ts';
+import type { tagMisleadingReplies } from '../clients/reply-tags.ts';
 import type { WriteLossEvent } from '../endings/live-news.ts';
 import type { InterruptibleTask } from '../lookahead/task.ts';
 import type { CaptionClaim } from '../model/claim.ts';
-import type { Episode, NarrationStop } from '../model/stop.ts';
+import type { ActionEpisode, NarrationStop } from '../model/stop.ts';
 import type { PlayCaption } from '../model/topics.ts';
 import type { OutcomeLog } from '../outcomes/outcome-log.ts';
 
@@ -21,21 +21,21 @@ import type { OutcomeLog } from '../outcomes/outcome-log.ts';
  * `preview` stands in for it, with only the action's own stop.
  */
 interface PendingEpisode {
-  readonly preview: Episode;
-  readonly steps: InterruptibleTask<Episode>;
+  readonly preview: ActionEpisode;
+  readonly steps: InterruptibleTask<ActionEpisode>;
 }
 
 /** A source of episodes, which computes them either synchronously or incrementally. */
-export interface Episodes {
+export interface EpisodeSource {
   /**
    * Returns the episode of the action just before `fromEvent`, or of the start of the run. Computes it synchronously if
    * necessary.
    */
-  readonly episodeFrom: (run: Run, fromEvent: number) => Episode;
+  readonly episodeFrom: (run: Run, fromEvent: number) => ActionEpisode;
   /** Computes an episode incrementally and caches it, so that `episodeFrom` then returns at once. */
-  readonly prepareEpisode: (run: Run, fromEvent: number) => InterruptibleTask<Episode>;
+  readonly prepareEpisode: (run: Run, fromEvent: number) => InterruptibleTask<ActionEpisode>;
   /** Returns the first action of the episode at `fromEvent`, without simulating ahead. */
-  readonly firstActionOf: (run: Run, fromEvent: number) => Episode['firstAction'];
+  readonly firstActionOf: (run: Run, fromEvent: number) => ActionEpisode['firstAction'];
   /** Returns whether the episode at `fromEvent` has been computed. */
   readonly hasEpisode: (run: Run, fromEvent: number) => boolean;
   /** Starts computing the episode of the action that the run has just taken. `log` is that run's own outcome log. */
@@ -55,22 +55,22 @@ export interface ViolationRow {
 /**
  * A protocol's narrator: the object that computes the stops and captions of its runs, from its phases and experiments.
  */
-export interface Narrator extends Episodes {
+export interface Narrator extends EpisodeSource {
   readonly phases: Phases<never>;
   readonly experiments: readonly FreePlayExperiment[];
   /** The source of episodes for a run that has moves made in By hand mode. */
-  readonly moves: Episodes;
+  readonly moves: EpisodeSource;
   // The functions below are needed only once the narrator has loaded, since no episode exists before then. Passing them
   // here keeps their code out of the page's first download.
   readonly withViolations: (
     run: Run,
-    episode: Episode,
+    episode: ActionEpisode,
     all: readonly NarrationStop<'outcome'>[],
   ) => readonly NarrationStop[];
   readonly headlineOf: (stop: NarrationStop) => string;
   readonly mergeEnding: (run: Run, stops: readonly NarrationStop[]) => readonly NarrationStop[];
   readonly toEndingPlayCaption: (stop: NarrationStop<'ending'>, run: Run) => PlayCaption;
-  readonly tagReplies: typeof tagReplies;
+  readonly tagReplies: typeof tagMisleadingReplies;
   readonly inheritResults: (run: Run, before: Run) => void;
   readonly pendingResultsOf: (run: Run) => InterruptibleTask<void> | null;
   readonly lossesSince: (run: Run, fromEvent: number) => readonly WriteLossEvent[];
@@ -81,8 +81,8 @@ export interface Narrator extends Episodes {
 /** The narrators that have loaded, by protocol. */
 export const loadedNarrators = new LoadCache<Protocol, Narrator>();
 
-/** By protocol, the source of episodes that replaces the narrator's own in a run for which `hasAccount` is true. */
-export const accountSources = new LoadCache<Protocol, Episodes>();
+/** By protocol, the source of episodes that replaces the narrator's own in a run for which `isNarratedAsWholeScript` is true. */
+export const wholeScriptEpisodeSources = new LoadCache<Protocol, EpisodeSource>();
 
 /** Returns a protocol's narrator, and calls `create` only if none is cached. */
 export const cachedNarrator = async (
@@ -95,7 +95,7 @@ export const cachedNarrator = async (
 };
 
 /** Returns a protocol's phases, or undefined until its narrator has loaded. */
-export const loadedPhases = (protocol: Protocol): Narrator['phases'] | undefined =>
+export const loadedPhasesOf = (protocol: Protocol): Narrator['phases'] | undefined =>
   loadedNarrators.entries.get(protocol)?.phases;
 
 /** Returns a protocol's experiments, or an empty list until its narrator has loaded. */
@@ -106,11 +106,11 @@ export const loadedExperiments = (protocol: Protocol): Narrator['experiments'] =
  * Returns the tags, such as “stale” or “lost”, of some requests' replies at the moment shown. The map is empty until
  * the narrator and the run's results are ready.
  */
-export const loadedTags = (
+export const loadedReplyTags = (
   run: Run,
   requests: readonly OperationRecord[],
-): ReturnType<typeof tagReplies> => {
-  const narrator = awaitsResults(run) ? undefined : loadedNarrators.entries.get(run.protocol);
+): ReturnType<typeof tagMisleadingReplies> => {
+  const narrator = isWaitingForResults(run) ? undefined : loadedNarrators.entries.get(run.protocol);
   return narrator?.tagReplies(run, narrator.phases, requests) ?? new Map();
 };
 
@@ -118,9 +118,9 @@ export const loadedTags = (
  * Whether Next steps through a run by the protocol's phases. Otherwise the run is a story, which has its own stops, or
  * a busy cluster, in which Next moves from outcome to outcome.
  */
-export const followsPhases = ({ protocol, scenario }: Run): boolean =>
+export const isSteppedByPhase = ({ protocol, scenario }: Run): boolean =>
   isFreePlay(scenario) ||
-  hasAccount({ scenario }) ||
+  isNarratedAsWholeScript({ scenario }) ||
   ((scenario.captions ?? []).length === 0 &&
     (hasMovesByHand({ scenario }) ||
       (protocol.phases !== undefined &&
@@ -128,7 +128,7 @@ export const followsPhases = ({ protocol, scenario }: Run): boolean =>
 
 /** Returns the narrator for a run. Returns undefined if it has not loaded, or if the run is not stepped by phase. */
 export const loadedNarrator = (run: Run): Narrator | undefined =>
-  followsPhases(run) ? loadedNarrators.entries.get(run.protocol) : undefined;
+  isSteppedByPhase(run) ? loadedNarrators.entries.get(run.protocol) : undefined;
 
 const unguidedRuns = new WeakSet<Run>();
 
@@ -137,14 +137,14 @@ export const stopWaitingForNarrator = (run: Run): void => void unguidedRuns.add(
 
 /** Whether a run's stops are unknown until `loadNarrator` has finished. */
 export const isWaitingForNarrator = (run: Run): boolean =>
-  followsPhases(run) && !narratorOf(run) && !unguidedRuns.has(run);
+  isSteppedByPhase(run) && !narratorOf(run) && !unguidedRuns.has(run);
 
 /** Whether a run has actions whose captions are still loading. */
-export const awaitsCaptions = (run: Run): boolean =>
+export const isWaitingForCaptions = (run: Run): boolean =>
   run.scenario.script.length > 0 && isWaitingForNarrator(run);
 
 /**
- * The latest time of an action or request in a run for which `hasAccount` can be true. Narrating such a run replays its
+ * The latest time of an action or request in a run for which `isNarratedAsWholeScript` can be true. Narrating such a run replays its
  * whole script, which would take too long beyond this.
  */
 const MAX_ACCOUNT_MICROS = seconds(60);
@@ -153,7 +153,7 @@ const MAX_ACCOUNT_MICROS = seconds(60);
  * Whether a run is narrated as an account: one episode that covers its whole script. That is so for a scripted run of a
  * changed algorithm, such as a run that the search has found.
  */
-export const hasAccount = ({ scenario }: Pick<Run, 'scenario'>): boolean =>
+export const isNarratedAsWholeScript = ({ scenario }: Pick<Run, 'scenario'>): boolean =>
   isChanged(scenario) &&
   !isFreePlay(scenario) &&
   !hasMovesByHand({ scenario }) &&
@@ -162,10 +162,12 @@ export const hasAccount = ({ scenario }: Pick<Run, 'scenario'>): boolean =>
     scenario.clients.every(({ workload }) => workload === undefined)) &&
   scenario.script.every(({ atMicros }) => atMicros <= MAX_ACCOUNT_MICROS);
 
-const narratorOf = (run: Run): Episodes | undefined => {
+const narratorOf = (run: Run): EpisodeSource | undefined => {
   const narrator = loadedNarrator(run);
   if (narrator && hasMovesByHand(run)) return narrator.moves;
-  return hasAccount(run) ? accountSources.entries.get(run.protocol) : narrator;
+  return isNarratedAsWholeScript(run)
+    ? wholeScriptEpisodeSources.entries.get(run.protocol)
+    : narrator;
 };
 
 const startOf = (run: Run, eventCount: number): number =>
@@ -174,17 +176,21 @@ const startOf = (run: Run, eventCount: number): number =>
 
 /**
  * Returns the episode of the last action before a position, by default the position shown. Returns null unless the run
- * is stepped by phase. It blocks while it simulates ahead if the episode is not cached, so views use `shownEpisode`.
+ * is stepped by phase. It blocks while it simulates ahead if the episode is not cached, so views use `episodeComputedSoFar`.
  */
-export const episodeAt = (run: Run, eventCount: number = run.eventCount): Episode | null =>
-  narratorOf(run)?.episodeFrom(run, startOf(run, eventCount)) ?? null;
+export const episodeOfLastActionAt = (
+  run: Run,
+  eventCount: number = run.eventCount,
+): ActionEpisode | null => narratorOf(run)?.episodeFrom(run, startOf(run, eventCount)) ?? null;
 
-/** Returns the first action of the episode that `episodeAt` would return, without simulating ahead. */
-export const firstActionAt = (run: Run, eventCount: number): Episode['firstAction'] =>
-  narratorOf(run)?.firstActionOf(run, startOf(run, eventCount));
+/** Returns the first action of the episode that `episodeOfLastActionAt` would return, without simulating ahead. */
+export const firstActionOfEpisodeAt = (
+  run: Run,
+  eventCount: number,
+): ActionEpisode['firstAction'] => narratorOf(run)?.firstActionOf(run, startOf(run, eventCount));
 
-/** Computes the episode that `episodeAt` would return, incrementally. */
-export function* prepareEpisodeAt(
+/** Computes the episode that `episodeOfLastActionAt` would return, incrementally. */
+export function* computeEpisodeIncrementallyAt(
   run: Run,
   eventCount: number = run.eventCount,
 ): InterruptibleTask<void> {
@@ -196,17 +202,17 @@ export function* prepareEpisodeAt(
  * For each run whose episode is being computed, a function that returns the episode's preview. The function returns
  * null once the run has left that episode or no longer needs the preview.
  */
-const previews = new WeakMap<Run, () => Episode | null>();
+const previews = new WeakMap<Run, () => ActionEpisode | null>();
 const animated = new WeakSet<Run>();
 
 /**
- * Records whether an animation frame loop computes a run's episodes. If so, `shownEpisode` never blocks to compute one.
+ * Records whether an animation frame loop computes a run's episodes. If so, `episodeComputedSoFar` never blocks to compute one.
  */
-export const setAnimated = (run: Run, hasLoop: boolean): void =>
+export const setDrivenByFrameLoop = (run: Run, hasLoop: boolean): void =>
   void (hasLoop ? animated.add(run) : animated.delete(run));
 
-/** Whether an animation frame loop computes a run's episodes, as set by `setAnimated`. */
-export const isAnimated = (run: Run): boolean => animated.has(run);
+/** Whether an animation frame loop computes a run's episodes, as set by `setDrivenByFrameLoop`. */
+export const isDrivenByFrameLoop = (run: Run): boolean => animated.has(run);
 
 const missedLessons = new WeakMap<Run, ReadonlySet<string>>();
 
@@ -214,11 +220,11 @@ const missedLessons = new WeakMap<Run, ReadonlySet<string>>();
  * Records the lessons (explanations of a phase) that Play has passed without showing them. The `play` steps of a later
  * action then include those lessons again.
  */
-export const setMissedLessons = (run: Run, lessons: ReadonlySet<string>): void =>
+export const setPhasesSkippedByPlay = (run: Run, lessons: ReadonlySet<string>): void =>
   void missedLessons.set(run, lessons);
 
-/** Returns the lessons that Play has passed without showing them, as set by `setMissedLessons`. */
-export const missedLessonsOf = (run: Run): ReadonlySet<string> =>
+/** Returns the lessons that Play has passed without showing them, as set by `setPhasesSkippedByPlay`. */
+export const phasesSkippedByPlayOf = (run: Run): ReadonlySet<string> =>
   missedLessons.get(run) ?? new Set();
 
 const isMissing = (run: Run, eventCount: number): boolean =>
@@ -228,7 +234,7 @@ const isMissing = (run: Run, eventCount: number): boolean =>
  * Returns a task that finishes computing the results of an animated run's requests, for the frame loop to run. Returns
  * null if no work is left. The task is valid until the run moves.
  */
-export const deferredResultsOf = (run: Run): InterruptibleTask<void> | null =>
+export const deferredResultsTaskOf = (run: Run): InterruptibleTask<void> | null =>
   (animated.has(run) && loadedNarrator(run)?.pendingResultsOf(run)) || null;
 
 /**
@@ -242,20 +248,23 @@ export const inheritResults = (run: Run, before: Run): void =>
  * Whether reading a run's results now would block the page, so that views should wait until the frame loop has computed
  * them.
  */
-export const awaitsResults = (run: Run): boolean => deferredResultsOf(run) !== null;
+export const isWaitingForResults = (run: Run): boolean => deferredResultsTaskOf(run) !== null;
 
 /** Whether the frame loop has yet to compute the episode or the results at a run's position. */
-export const isForecasting = (run: Run): boolean =>
-  Boolean(previews.get(run)?.()) || isMissing(run, run.eventCount) || awaitsResults(run);
+export const isLookaheadPending = (run: Run): boolean =>
+  Boolean(previews.get(run)?.()) || isMissing(run, run.eventCount) || isWaitingForResults(run);
 
 /**
- * Like `episodeAt`, but does not block in an animated run, so views use it. Until the frame loop has finished the
+ * Like `episodeOfLastActionAt`, but does not block in an animated run, so views use it. Until the frame loop has finished the
  * lookahead, the episode has at most the action's own stop.
  */
-export const shownEpisode = (run: Run, eventCount: number = run.eventCount): Episode | null => {
+export const episodeComputedSoFar = (
+  run: Run,
+  eventCount: number = run.eventCount,
+): ActionEpisode | null => {
   const preview = eventCount === run.eventCount ? previews.get(run)?.() : null;
   if (preview) return preview;
-  if (!isMissing(run, eventCount)) return episodeAt(run, eventCount);
+  if (!isMissing(run, eventCount)) return episodeOfLastActionAt(run, eventCount);
   const fromEvent = startOf(run, eventCount);
   return { firstAction: undefined, fromEvent, stops: [], traffic: null, question: null };
 };
@@ -263,7 +272,7 @@ export const shownEpisode = (run: Run, eventCount: number = run.eventCount): Epi
 const whileInEpisode = (
   run: Run,
   steps: InterruptibleTask<unknown>,
-  preview: Episode | null,
+  preview: ActionEpisode | null,
 ): InterruptibleTask<boolean> => {
   const { eventCount, nowMicros } = run;
   const action = run.interventions.at(-1);
@@ -283,7 +292,7 @@ const whileInEpisode = (
       return isThere();
     } catch (error) {
       // Take the run out of the frame loop, or every frame would repeat the failing computation.
-      setAnimated(run, false);
+      setDrivenByFrameLoop(run, false);
       throw error;
     } finally {
       previews.delete(run);
@@ -308,4 +317,6 @@ export const beginLookahead = (
  * not missing.
  */
 export const beginMissingLookahead = (run: Run): InterruptibleTask<boolean> | null =>
-  isMissing(run, run.eventCount) ? whileInEpisode(run, prepareEpisodeAt(run), null) : null;
+  isMissing(run, run.eventCount)
+    ? whileInEpisode(run, computeEpisodeIncrementallyAt(run), null)
+    : null;

@@ -12,7 +12,7 @@ import { pressNext } from '../../session/free-play/next-step.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { outcomeSentence } from '../../session/text/announcements.ts';
 import { worstClaim } from '../model/harm.ts';
-import { episodeAt, loadedExperiments } from './narrator.ts';
+import { episodeOfLastActionAt, loadedExperiments } from './narrator.ts';
 import { listRunStops } from './stops.ts';
 
 const at = (server) => ({ client: null, server });
@@ -236,7 +236,7 @@ describe('an experiment', () => {
       const { follow, run, session } = await partition();
       session.intervene(action);
       expect(follow().at(-1)).not.toContain('Your turn');
-      expect(episodeAt(run()).question).toBeNull();
+      expect(episodeOfLastActionAt(run()).question).toBeNull();
     },
   );
 

@@ -1,16 +1,16 @@
 import type { Micros } from '../../sim/data/time.ts';
 import { findMoveEnd, hasMovesByHand } from '../../sim/run/by-hand.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { complete, type InterruptibleTask } from '../lookahead/task.ts';
-import { hasHappened, type Outcome } from '../model/outcome.ts';
+import { type InterruptibleTask, runToCompletion } from '../lookahead/task.ts';
+import { hasHappened, type NarratedOutcome } from '../model/outcome.ts';
 import type { NarrationStop } from '../model/stop.ts';
-import { stopsOf } from './current-stop.ts';
+import { stopsAroundPosition } from './current-stop.ts';
 import {
-  episodeAt,
-  firstActionAt,
-  followsPhases,
-  hasAccount,
-  prepareEpisodeAt,
+  computeEpisodeIncrementallyAt,
+  episodeOfLastActionAt,
+  firstActionOfEpisodeAt,
+  isNarratedAsWholeScript,
+  isSteppedByPhase,
 } from './narrator.ts';
 
 /** A position in a run. It includes the event count, because several positions can have the same time. */
@@ -34,16 +34,16 @@ const actionTimesAhead = ({
  * Returns the time of the next stop, where Next pauses: a phase, an ending or a scripted action. Returns null if there
  * is none, or if the run is not stepped by phase.
  */
-export const nextStopMicros = (run: Run): Micros | null => {
-  const episode = episodeAt(run);
+export const nextStopTimeMicros = (run: Run): Micros | null => {
+  const episode = episodeOfLastActionAt(run);
   if (episode === null) return null;
   const { stops, traffic } = episode;
-  const shown = stopsOf(run);
+  const shown = stopsAroundPosition(run);
   const merged = shown.find(({ lastStep }) => lastStep)?.lastStep;
   const violations = shown.filter(
     ({ event, kind }) => kind === 'violated' && event < run.eventCount,
   );
-  const actionTimes = hasAccount(run) ? [] : actionTimesAhead(run);
+  const actionTimes = isNarratedAsWholeScript(run) ? [] : actionTimesAhead(run);
   const times = [
     ...stops.filter((stop) => stop !== merged),
     ...violations,
@@ -63,16 +63,18 @@ export const nextStopMicros = (run: Run): Micros | null => {
 
 /** Returns the stops of the episode (all that follows one action) at a position, up to that position. */
 const stopsUpTo = (run: Run, end: RunPosition): readonly NarrationStop[] => {
-  // Compute the episode first. In an animated run, `stopsOf` would otherwise return no stops.
-  episodeAt(run, end.eventCount);
-  return stopsOf(run, end.eventCount).filter((stop) => !stop.isRoutine && hasHappened(stop, end));
+  // Compute the episode first. In an animated run, `stopsAroundPosition` would otherwise return no stops.
+  episodeOfLastActionAt(run, end.eventCount);
+  return stopsAroundPosition(run, end.eventCount).filter(
+    (stop) => !stop.isRoutine && hasHappened(stop, end),
+  );
 };
 
 /** Yields the position shown, and then the position at which each earlier episode was left. */
 function* episodeEnds(run: Run): Generator<RunPosition, void> {
   for (let end: RunPosition = run; ; ) {
     yield end;
-    const action = firstActionAt(run, end.eventCount);
+    const action = firstActionOfEpisodeAt(run, end.eventCount);
     if (action === undefined || action.atMicros === 0) return;
     end = { eventCount: action.index, nowMicros: action.atMicros };
   }
@@ -103,20 +105,20 @@ export const stopsSince = (
  * Returns the moment to seek to in order to show a stop. If the user took an action at that stop, `eventCount` selects
  * the position just before the action. Otherwise it is null.
  */
-export const momentOf = (
+export const positionOfStop = (
   run: Run,
-  { atMicros, event }: Pick<Outcome, 'atMicros' | 'event'>,
+  { atMicros, event }: Pick<NarratedOutcome, 'atMicros' | 'event'>,
 ): { readonly atMicros: Micros; readonly eventCount: number | null } => {
   const action = run.interventions.find((each) => each.atMicros === atMicros && each.index > event);
-  return { atMicros, eventCount: action && followsPhases(run) ? action.index : null };
+  return { atMicros, eventCount: action && isSteppedByPhase(run) ? action.index : null };
 };
 
 /** Finds the last stop before the position shown, incrementally. */
 export function* findPreviousStop(run: Run): InterruptibleTask<NarrationStop | null> {
   for (const end of episodeEnds(run)) {
-    yield* prepareEpisodeAt(run, end.eventCount);
+    yield* computeEpisodeIncrementallyAt(run, end.eventCount);
     const found = stopsUpTo(run, end).findLast((stop) => {
-      const { atMicros, eventCount } = momentOf(run, stop);
+      const { atMicros, eventCount } = positionOfStop(run, stop);
       return atMicros < run.nowMicros || (eventCount ?? run.eventCount) < run.eventCount;
     });
     if (found !== undefined) return found;
@@ -125,7 +127,8 @@ export function* findPreviousStop(run: Run): InterruptibleTask<NarrationStop | n
 }
 
 /** Returns the last stop before the position shown, or null. It blocks while it computes any missing lookahead. */
-export const previousStop = (run: Run): NarrationStop | null => complete(findPreviousStop(run));
+export const previousStop = (run: Run): NarrationStop | null =>
+  runToCompletion(findPreviousStop(run));
 
 /** Yields a run's stops in order. Each action's lookahead is computed only when the iteration reaches it. */
 export function* stopsInOrder(run: Run): Generator<NarrationStop, void> {

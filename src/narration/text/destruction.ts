@@ -5,21 +5,22 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
 
 /** The ID of the What if question that destroys single servers. */
-export const SERVER_FAILURES = 'server-fails';
+export const SERVER_FAILURES_QUESTION_ID = 'server-fails';
 
 /** Returns the name of the region whose servers are exactly `nodes`, if there is one. */
 export const findDestroyedRegion = (
   scenario: Scenario,
   nodes: readonly NodeId[],
 ): string | undefined => {
-  if (!isPlaced(scenario) || scenario.freePlay?.question === SERVER_FAILURES) return undefined;
+  if (!isPlaced(scenario) || scenario.freePlay?.question === SERVER_FAILURES_QUESTION_ID)
+    return undefined;
   const name = regionNameOf(scenario.regions, nodes[0] ?? '');
   const isThere = (id: NodeId): boolean => regionNameOf(scenario.regions, id) === name;
   return serverIds(scenario).every((id) => isThere(id) === nodes.includes(id)) ? name : undefined;
 };
 
 /** Words the destruction of some servers at one instant as one event: `Virginia is destroyed`. */
-export const describeDestruction = (
+export const describeServerDestruction = (
   scenario: Scenario,
   nodes: readonly NodeId[],
 ): { readonly label: string; readonly clause: string } => {

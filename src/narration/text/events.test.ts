@@ -5,7 +5,7 @@ import type { ClientContext } from '../../sim/clients/client.ts';
 import type { Operation } from '../../sim/clients/operation.ts';
 import type { AnyEffect } from '../../sim/machine/effect.ts';
 import { defaultClientSettings } from '../../sim/scenario/scenario.ts';
-import { describeEvent, narration } from './events.ts';
+import { describeEvent, eventNarrationOf } from './events.ts';
 
 const request = { client: 'c1', sequence: 1 };
 
@@ -52,13 +52,16 @@ const completed = (more: Partial<Extract<AnyEffect, { kind: 'complete' }>>) =>
     },
   ] as const;
 
-const textOf = (event: Parameters<typeof narration>[1]) => narration(plainProtocol, event)?.text;
+const textOf = (event: Parameters<typeof eventNarrationOf>[1]) =>
+  eventNarrationOf(plainProtocol, event)?.text;
 
 describe('an intervention', () => {
   it('is narrated as a full clause', () => {
-    expect(narration(plainProtocol, intervened(0, 0, { kind: 'kill', node: 'n1' }))).toEqual({
-      text: 'n1 crashes',
-    });
+    expect(eventNarrationOf(plainProtocol, intervened(0, 0, { kind: 'kill', node: 'n1' }))).toEqual(
+      {
+        text: 'n1 crashes',
+      },
+    );
   });
 
   it('names the client that sends the request', () => {
@@ -68,7 +71,7 @@ describe('an intervention', () => {
       operation: put,
       to: 'n2',
     });
-    expect(narration(plainProtocol, operation)).toEqual({
+    expect(eventNarrationOf(plainProtocol, operation)).toEqual({
       text: 'c1 asks n2 to write x=7',
     });
   });
@@ -135,7 +138,7 @@ describe('a client operation', () => {
 describe('every event', () => {
   it('has a description in the full event list, even without narration', () => {
     const lost = record('lost', 0, { message: message('n1', 'n2', 1, 0), reason: 'cut' });
-    expect(narration(plainProtocol, lost)).toBeNull();
+    expect(eventNarrationOf(plainProtocol, lost)).toBeNull();
     expect(describeEvent(plainProtocol, lost).text).toBe(
       'a message from n1 to n2 (ping) is lost: the link is cut',
     );

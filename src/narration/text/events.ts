@@ -6,16 +6,19 @@ import type { ClientEffect } from '../../sim/machine/effect.ts';
 import type { Narration } from '../../sim/protocol/descriptions.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord, LossReason } from '../../sim/run/record.ts';
-import { describeIntervention, timerText } from './interventions.ts';
-import { describeResult, taskText } from './operations.ts';
+import { describeIntervention, formatTimerName } from './interventions.ts';
+import { describeOperationResult, formatOperationAsTask } from './operations.ts';
 
-export type Narrator = Pick<Protocol, 'narrate' | 'isLossFinal' | 'describeMessage'>;
+export type EventDescriber = Pick<Protocol, 'narrate' | 'isLossFinal' | 'describeMessage'>;
 
 /**
  * Narrates an event without its node's name: `wins term 3`. Interventions are full clauses. Null for
  * routine events.
  */
-export const narration = (protocol: Narrator, record: EventRecord): Narration | null => {
+export const eventNarrationOf = (
+  protocol: EventDescriber,
+  record: EventRecord,
+): Narration | null => {
   if (record.kind === 'intervention') {
     if (record.skipped !== undefined)
       return {
@@ -28,8 +31,8 @@ export const narration = (protocol: Narrator, record: EventRecord): Narration | 
 };
 
 /** Returns an event's narration, or a generic description if it has none. */
-export const describeEvent = (protocol: Narrator, record: EventRecord): Narration =>
-  narration(protocol, record) ?? { text: plainText(protocol, record) };
+export const describeEvent = (protocol: EventDescriber, record: EventRecord): Narration =>
+  eventNarrationOf(protocol, record) ?? { text: plainText(protocol, record) };
 
 /** Describes the nodes that selectors matched, as in ` (leader: n3)`, or a selector without a match. */
 const selectedText = ({
@@ -42,7 +45,7 @@ const selectedText = ({
   return ` (${met.join('; ')})`;
 };
 
-const plainText = (protocol: Narrator, record: EventRecord): string => {
+const plainText = (protocol: EventDescriber, record: EventRecord): string => {
   switch (record.kind) {
     case 'start':
       return record.incarnation === 0 ? 'starts' : 'restarts from its disk';
@@ -58,11 +61,11 @@ const plainText = (protocol: Narrator, record: EventRecord): string => {
     case 'lost': {
       const { message, from, to } = record.message;
       const { label, longLabel = label } = protocol.describeMessage(message);
-      return `a message from ${from} to ${to} (${longLabel}) is lost: ${lossText(record.reason)}`;
+      return `a message from ${from} to ${to} (${longLabel}) is lost: ${describeMessageLoss(record.reason)}`;
     }
     case 'timer':
       if (record.isInput) return `handles the event “${record.timer}”`;
-      return `handles its ${timerText(record.timer)}${record.byHand ? ' early' : ''}`;
+      return `handles its ${formatTimerName(record.timer)}${record.byHand ? ' early' : ''}`;
     case 'diskDone':
       return record.stored
         ? `completes a disk write${record.sent.length > 0 ? ' and sends the messages that waited for it' : ''}`
@@ -77,7 +80,7 @@ const plainText = (protocol: Narrator, record: EventRecord): string => {
 };
 
 /** Describes why a message was lost. */
-export const lossText = (reason: LossReason): string => {
+export const describeMessageLoss = (reason: LossReason): string => {
   switch (reason) {
     case 'loss':
       return 'the network lost it';
@@ -107,15 +110,15 @@ const clientSentence = (record: EventRecord, effect: ClientEffect): string => {
   switch (effect.kind) {
     case 'invoke': {
       const open = record.after && describeClient(record.after).open;
-      return `asks ${open ? describeTarget(open) : 'a server'} to ${taskText(effect.operation)}`;
+      return `asks ${open ? describeTarget(open) : 'a server'} to ${formatOperationAsTask(effect.operation)}`;
     }
     case 'complete': {
       const operation = openOperation(record);
-      const what = operation ? `its request to ${taskText(operation)}` : 'its request';
+      const what = operation ? `its request to ${formatOperationAsTask(operation)}` : 'its request';
       switch (effect.outcome) {
         case 'ok':
           return operation && effect.result
-            ? `receives a reply from ${effect.answeredBy ?? 'a server'}: ${describeResult(operation, effect.result)}`
+            ? `receives a reply from ${effect.answeredBy ?? 'a server'}: ${describeOperationResult(operation, effect.result)}`
             : `learns that ${what} succeeded`;
         case 'fail':
           return `learns that ${what} failed${effect.reason ? `: ${formatFailureReason(effect.reason)}` : ''}`;
@@ -135,7 +138,7 @@ const retryNarration = (record: EventRecord): Narration | null => {
   if (request === undefined) return null;
   const operation = openOperation(record);
   if (operation === null) return null;
-  const what = taskText(operation);
+  const what = formatOperationAsTask(operation);
   const open = record.after && describeClient(record.after).open;
   const whom = open ? describeTarget(open) : request.to;
   if (record.kind === 'timer' && record.timer === 'requestTimeout') {

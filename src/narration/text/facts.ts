@@ -4,7 +4,7 @@ import { inNodeOrder } from '../../kit/replica/quorum.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 
 /** What a server did, without its name: `votes for n2 in term 1`. */
-export interface ServerFact {
+export interface ServerActionPhrase {
   /** The ID of the step's note. Set it if repeated steps of the same kind should be merged. */
   readonly id?: string;
   readonly node: NodeId;
@@ -12,7 +12,7 @@ export interface ServerFact {
 }
 
 /** Gives each distinct fact one sentence: `n1 votes for n2 in term 1, and so does n3.` */
-export const formatFacts = (facts: readonly ServerFact[]): string =>
+export const formatServerFacts = (facts: readonly ServerActionPhrase[]): string =>
   groupBy(facts, ({ text }) => text)
     .map((alike) => {
       const [first, ...others] = inNodeOrder([...new Set(alike.map(({ node }) => node))]);

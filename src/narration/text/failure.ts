@@ -14,7 +14,7 @@ export const formatViolation = (title: string, sentence: string): string =>
     : `“${title}” is violated. ${sentence.replace(/^(no|one) /, capitalised)}`;
 
 /** Says how a changed algorithm has failed. */
-export const formatFailure = ({
+export const formatChangedAlgorithmFailure = ({
   kind,
   sentence,
   title,

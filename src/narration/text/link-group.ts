@@ -11,7 +11,7 @@ const MAX_LISTED_NODES = 8;
 const FIRST_NODES = 3;
 
 /** Names the nodes on one side of a partition, or only the first few of a large side. */
-export const sideText = (nodes: readonly NodeId[]): string =>
+export const formatPartitionSide = (nodes: readonly NodeId[]): string =>
   nodes.length > MAX_LISTED_NODES ? formatTruncatedList(nodes, FIRST_NODES) : formatList(nodes);
 
 /**
@@ -19,12 +19,12 @@ export const sideText = (nodes: readonly NodeId[]): string =>
  * a list.
  */
 export const linkGroupText = (kind: 'cut' | 'mend', links: readonly DirectedLink[]): string => {
-  const sides = sidesOf(links);
+  const sides = partitionSidesOfLinks(links);
   if (sides !== null) {
     const [few, many] = sides;
     return kind === 'cut'
-      ? `a partition separates ${sideText(few)} from ${sideText(many)}`
-      : `the network reconnects ${sideText(few)} to ${sideText(many)}`;
+      ? `a partition separates ${formatPartitionSide(few)} from ${formatPartitionSide(many)}`
+      : `the network reconnects ${formatPartitionSide(few)} to ${formatPartitionSide(many)}`;
   }
   const names = linkNames(links);
   const rest = names.length - SHOWN_LINKS;
@@ -48,7 +48,7 @@ const linkNames = (links: readonly DirectedLink[]): readonly string[] => {
 };
 
 /** Returns the two node sets, smaller first, that these links connect completely; otherwise null. */
-export const sidesOf = (
+export const partitionSidesOfLinks = (
   links: readonly DirectedLink[],
 ): readonly [readonly NodeId[], readonly NodeId[]] | null => {
   const neighbours = new Map<NodeId, Set<NodeId>>();

@@ -30,7 +30,7 @@ const QUERIES: Readonly<Record<string, { readonly asks: string; readonly answer:
 };
 
 /** Returns whether an operation asks a server for its own view, such as its decision. */
-export const isQuery = ({ kind }: Pick<Operation, 'kind'>): boolean => kind in QUERIES;
+export const isLocalQuery = ({ kind }: Pick<Operation, 'kind'>): boolean => kind in QUERIES;
 
 /** The wording of the custom operations of built-in protocols, whose names do not read as a task. */
 const TASKS: Readonly<Record<string, (...values: string[]) => string>> = {
@@ -60,7 +60,7 @@ const customTask = (operation: CustomOperation): string =>
   TASKS[operation.kind]?.(...argumentsOf(operation)) ?? operationText(operation);
 
 /** Describes an operation as a task: `write x=7`, `remove 8 from cart`. */
-export const taskText = (operation: Operation, server?: NodeId): string => {
+export const formatOperationAsTask = (operation: Operation, server?: NodeId): string => {
   const query = QUERIES[operation.kind];
   if (query !== undefined) return `report ${query.asks}`;
   if (isCustomOperation(operation)) return customTask(operation);
@@ -104,7 +104,7 @@ export const taskText = (operation: Operation, server?: NodeId): string => {
 };
 
 /** Describes an operation as a task, in its protocol's own words if it has any: `give the order to attack`. */
-export const taskIn = (
+export const formatOperationInProtocolWords = (
   { namedOperations }: Pick<Protocol, 'namedOperations'>,
   operation: Operation,
   server?: NodeId,
@@ -112,7 +112,7 @@ export const taskIn = (
   const task = namedOperations?.find(({ kind }) => kind === operation.kind)?.task;
   return task && operation.kind === 'put'
     ? `${task} ${operation.value}`
-    : taskText(operation, server);
+    : formatOperationAsTask(operation, server);
 };
 
 /** Labels a client's request, in words where its short form would need symbols: `put x=7`, `add 8 to cart`. */
@@ -127,15 +127,15 @@ export const requestLabel = (operation: Operation): string => {
     case 'insert':
     case 'remove':
     case 'deleteAt':
-      return taskText(operation);
+      return formatOperationAsTask(operation);
     default:
       return operationText(operation);
   }
 };
 
 /** Describes the result of a successful operation, as a clause. */
-export const describeResult = (operation: Operation, result: OperationResult): string => {
-  const request = `the request to ${taskText(operation)}`;
+export const describeOperationResult = (operation: Operation, result: OperationResult): string => {
+  const request = `the request to ${formatOperationAsTask(operation)}`;
   if (result.kind === 'done') return `${request} succeeded`;
   if (result.kind === 'swapped')
     return `${request} ${result.swapped ? 'succeeded' : 'changed nothing, because the value did not match'}`;
@@ -152,7 +152,7 @@ export const describeResult = (operation: Operation, result: OperationResult): s
 };
 
 /** Returns the word for a request that has failed. A protocol that offers transactions runs a single write as one too. */
-export const refusalWordOf = (
+export const failedRequestWordOf = (
   { namedOperations = [] }: Pick<Protocol, 'namedOperations'>,
   operation: Operation,
 ): string =>

@@ -1,17 +1,23 @@
 import type { CaptionClaim } from '../model/claim.ts';
-import { harmOf } from '../model/harm.ts';
+import { harmOfClaim } from '../model/harm.ts';
 import { isSameResult } from '../model/result.ts';
 import type { NarrationStop } from '../model/stop.ts';
-import { quote } from './quote.ts';
+import { rewordForThirdParty } from './quote.ts';
 
 /**
- * Joins claims into one caption for a reader who did not send the requests (see `quote`). A claim about the cluster
+ * Joins claims into one caption for a reader who did not send the requests (see `rewordForThirdParty`). A claim about the cluster
  * that only repeats a request's sentence is left out.
  */
-export const quoteAll = (claims: readonly CaptionClaim[]): string => {
-  const fates = claims.flatMap(({ request, ...told }) => (request ? quote(told) : []));
+export const joinClaimsIntoCaption = (claims: readonly CaptionClaim[]): string => {
+  const fates = claims.flatMap(({ request, ...told }) =>
+    request ? rewordForThirdParty(told) : [],
+  );
   return [
-    ...new Set(claims.filter((claim) => claim.request || !fates.includes(quote(claim))).map(quote)),
+    ...new Set(
+      claims
+        .filter((claim) => claim.request || !fates.includes(rewordForThirdParty(claim)))
+        .map(rewordForThirdParty),
+    ),
   ].join(' ');
 };
 
@@ -20,7 +26,7 @@ export const quoteAll = (claims: readonly CaptionClaim[]): string => {
  * a harmed cluster. Damage comes first, even from earlier, and then the results that differ from those in the `others`
  * endings.
  */
-export const quoteEnding = (
+export const summariseRunByEnding = (
   { ending }: NarrationStop,
   others: readonly NarrationStop[] = [],
   count = 2,
@@ -34,14 +40,14 @@ export const quoteEnding = (
         each.request?.id === request?.id && each.result && !isSameResult(each.result, result),
     );
   const ranked = new Set([
-    ...allClaims.filter((each) => harmOf(each) === 'damage'),
+    ...allClaims.filter((each) => harmOfClaim(each) === 'damage'),
     ...allClaims.filter(differs),
     ...claims,
   ]);
-  return quoteAll(
+  return joinClaimsIntoCaption(
     [...ranked].filter(
       (each, index) =>
-        index < count || harmOf(each) === 'blocked' || (!each.request && harmOf(each)),
+        index < count || harmOfClaim(each) === 'blocked' || (!each.request && harmOfClaim(each)),
     ),
   );
 };

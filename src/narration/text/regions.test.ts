@@ -5,7 +5,7 @@ import { Run } from '../../sim/run/run.ts';
 import { regionsFor } from '../../sim/scenario/world-regions.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
 import { listRunStops } from '../stops/stops.ts';
-import { describeInterventionIn } from './interventions.ts';
+import { describeInterventionInScenario } from './interventions.ts';
 
 const TWO = {
   n1: 'virginia',
@@ -33,7 +33,7 @@ it.each([
   ['n1 n2 | n3 n4 n5 c1', 'a partition separates n1 and n2 from n3, n4, n5 and c1', THREE],
   ['n1 n2 | n3 n4 n5', 'a partition separates n1 and n2 from n3, n4 and n5', THREE],
 ])('words the partition %s as “%s”', (groups, text, placement) => {
-  expect(describeInterventionIn(setupOf(placement), partition(groups))).toBe(text);
+  expect(describeInterventionInScenario(setupOf(placement), partition(groups))).toBe(text);
 });
 
 const crash = (...nodes) => nodes.map((node) => ({ kind: 'kill', node }));

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { describeIntervention } from './interventions.ts';
-import { mergeRepeats } from './repeats.ts';
+import { mergeRepeatedSentences } from './repeats.ts';
 
 const merge = (...actions) =>
-  mergeRepeats(
+  mergeRepeatedSentences(
     actions.map((intervention) => ({ intervention, sentence: describeIntervention(intervention) })),
   ).map((clause) => clause.replace(/\s/g, ' '));
 

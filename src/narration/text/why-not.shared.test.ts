@@ -4,8 +4,8 @@ import type { SharedTests } from '../../protocols/testing/every-folder/shared-ru
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import { isSoak } from '../../sim/testing/soak.ts';
-import { waitsOf } from './why-not.ts';
-import { explainUncommitted } from './why-uncommitted.ts';
+import { explainNodeWaits } from './why-not.ts';
+import { explainUncommittedEntry } from './why-uncommitted.ts';
 
 /** The number of events between checks. Checking every event would be slow. */
 const EVENTS_BETWEEN = 23;
@@ -32,8 +32,8 @@ export const tests: SharedTests = (protocol, runs) => {
           const log = kind === 'server' ? protocol.describeNode(state).log : [];
           const entries = log
             .filter(({ committed }) => !committed)
-            .flatMap(({ index }) => explainUncommitted(run, node, index) ?? []);
-          for (const { question, answer, client } of [...waitsOf(run, node), ...entries]) {
+            .flatMap(({ index }) => explainUncommittedEntry(run, node, index) ?? []);
+          for (const { question, answer, client } of [...explainNodeWaits(run, node), ...entries]) {
             told++;
             const all = `${scenario.title}, ${run.eventCount}: ${question} ${answer}`;
             expect(question, all).toMatch(/^Why .*\?$/);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
 import { Run } from '../../sim/run/run.ts';
-import { explainUnreached, waitsOf } from './why-not.ts';
-import { explainUncommitted } from './why-uncommitted.ts';
+import { explainNodeWaits, explainUnreachedCoverageCheck } from './why-not.ts';
+import { explainUncommittedEntry } from './why-uncommitted.ts';
 
 describe('a client’s reason for waiting', () => {
   const cluster = (): Run => {
@@ -28,14 +28,14 @@ describe('a client’s reason for waiting', () => {
       to: 'n3',
     });
     run.advanceTo(run.nowMicros + 60_000);
-    expect(waitsOf(run, 'c1')).toEqual([
+    expect(explainNodeWaits(run, 'c1')).toEqual([
       {
         question: 'Why has c1 had no reply to put x=9?',
         answer:
           'It is waiting for n3. The entry is on n3 and n4. Index 2 needs one more of n1, n2 or n5, and all three links are cut.',
       },
     ]);
-    expect(waitsOf(run, 'n3')[0]?.question).toBe('Why has n3 not committed x=9?');
+    expect(explainNodeWaits(run, 'n3')[0]?.question).toBe('Why has n3 not committed x=9?');
   });
 
   it('concerns its own read, not another client’s write', () => {
@@ -55,8 +55,10 @@ describe('a client’s reason for waiting', () => {
       script: asked.map((intervention) => ({ atMicros: 1_500_000, intervention })),
     });
     run.advanceTo(1_560_000);
-    expect(waitsOf(run, 'c2')[0]?.answer).toContain('The entry is on n3.');
-    expect(waitsOf(run, 'c1')[0]?.answer).toContain('It must confirm that it is still the leader.');
+    expect(explainNodeWaits(run, 'c2')[0]?.answer).toContain('The entry is on n3.');
+    expect(explainNodeWaits(run, 'c1')[0]?.answer).toContain(
+      'It must confirm that it is still the leader.',
+    );
   });
 
   it('is the cut link, or the server that is down', () => {
@@ -69,19 +71,19 @@ describe('a client’s reason for waiting', () => {
       to: 'n3',
     });
     run.advanceTo(run.nowMicros);
-    expect(waitsOf(run, 'c1')[0]?.answer).toBe(
+    expect(explainNodeWaits(run, 'c1')[0]?.answer).toBe(
       'It is waiting for n3. The link between c1 and n3 is cut in one direction.',
     );
     run.intervene({ kind: 'kill', node: 'n3' });
     run.intervene({ kind: 'heal' });
-    expect(waitsOf(run, 'c1')[0]?.answer).toBe('It is waiting for n3. n3 is down.');
-    expect(waitsOf(run, 'n3')[0]?.answer).toBe(
+    expect(explainNodeWaits(run, 'c1')[0]?.answer).toBe('It is waiting for n3. n3 is down.');
+    expect(explainNodeWaits(run, 'n3')[0]?.answer).toBe(
       'It has crashed, and only the state on its disk remains.',
     );
   });
 
   it('is empty while it has no pending request', () => {
-    expect(waitsOf(cluster(), 'c1')).toEqual([]);
+    expect(explainNodeWaits(cluster(), 'c1')).toEqual([]);
   });
 });
 
@@ -115,22 +117,22 @@ describe('why an entry is not committed', () => {
     const run = parted();
     const answer =
       'The entry is on n3 and n4. Index 2 needs one more of n1, n2 or n5, and all three links are cut.';
-    expect(explainUncommitted(run, 'n3', 2)).toMatchObject({
+    expect(explainUncommittedEntry(run, 'n3', 2)).toMatchObject({
       question: 'Why has n3 not committed x=7?',
       answer,
     });
-    expect(explainUncommitted(run, 'n4', 2)).toMatchObject({
+    expect(explainUncommittedEntry(run, 'n4', 2)).toMatchObject({
       question: 'Why is x=7 not committed at n4?',
       answer,
     });
-    expect(explainUncommitted(run, 'n3', 1), 'committed').toBeNull();
-    expect(explainUncommitted(run, 'n1', 2), 'not there').toBeNull();
+    expect(explainUncommittedEntry(run, 'n3', 1), 'committed').toBeNull();
+    expect(explainUncommittedEntry(run, 'n1', 2), 'not there').toBeNull();
   });
 
   it('names the entry that a later leader has at its index', () => {
     const run = parted();
     run.advanceTo(run.nowMicros + 1_000_000);
-    expect(explainUncommitted(run, 'n3', 2)?.answer).toMatch(
+    expect(explainUncommittedEntry(run, 'n3', 2)?.answer).toMatch(
       /^The entry is on n3 and n4\. n\d is the leader and has .+ at index 2\. .*cut\.$/,
     );
   });
@@ -150,10 +152,10 @@ describe('the reason that a coverage check has not fired', () => {
       ],
     });
     run.advanceTo(2_000_000);
-    expect(explainUnreached(run, 'raft/leader-elected')).toMatchObject({
+    expect(explainUnreachedCoverageCheck(run, 'raft/leader-elected')).toMatchObject({
       question: expect.stringMatching(/^Why has n1 not won term \d+\?$/),
       answer: expect.stringContaining('both are down'),
     });
-    expect(explainUnreached(run, 'raft/entry-committed')).toBeNull();
+    expect(explainUnreachedCoverageCheck(run, 'raft/entry-committed')).toBeNull();
   });
 });

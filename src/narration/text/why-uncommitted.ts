@@ -7,7 +7,7 @@ import { withoutSlowWrites } from '../../sim/protocol/slow-disks.ts';
 import type { NodeView } from '../../sim/protocol/world-view.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { currentLeader } from '../cluster/leader.ts';
-import { surroundingsOf, waitsOf, withoutStop } from './why-not.ts';
+import { explainNodeWaits, peerReachabilityOf, toWaitPhrase } from './why-not.ts';
 
 /**
  * Returns the reasons why a server has not committed an index. It uses the server's wait for that entry or an earlier
@@ -20,12 +20,12 @@ const commitReasons = (waits: readonly Wait[], index: number, held: string): rea
   return [
     first.listsHolders ? '' : held,
     isEarlier ? `index ${first.index} comes first` : '',
-    withoutStop(first),
+    toWaitPhrase(first),
   ];
 };
 
 /** Explains why a log entry is not committed at a server. Null if it is committed or missing. */
-export const explainUncommitted = (
+export const explainUncommittedEntry = (
   run: Pick<Run, 'world' | 'protocol' | 'scenario'>,
   id: NodeId,
   index: number,
@@ -43,7 +43,7 @@ export const explainUncommitted = (
     return kind === 'server' && (status === 'up' || status === 'paused') && isSame(entryOf(server));
   });
   const holders = inMemory.filter((each) => isSame(entryIn(withoutSlowWrites(world.node(each)))));
-  const waits = waitsOf(run, id);
+  const waits = explainNodeWaits(run, id);
   const own = waits.find((each) => each.index === index);
   const question = own?.question ?? `Why is ${entry.label} not committed at ${id}?`;
   const nowhere =
@@ -56,7 +56,7 @@ export const explainUncommitted = (
   const leader = currentLeader(run)?.id ?? id;
   if (leader === id) return explainWait(question, ...commitReasons(waits, index, held));
   const theirs = entryOf(leader);
-  const around = surroundingsOf(run, id);
+  const around = peerReachabilityOf(run, id);
   const way = around.reach(leader) === 'open' ? '' : describeObstacles([leader], around);
   if (!isSame(theirs)) {
     return explain(
@@ -65,6 +65,6 @@ export const explainUncommitted = (
     );
   }
   if (theirs?.committed !== true)
-    return explainWait(question, ...commitReasons(waitsOf(run, leader), index, held));
+    return explainWait(question, ...commitReasons(explainNodeWaits(run, leader), index, held));
   return explain(`${leader} has committed it, and ${way || `${id} has not learned that yet`}`);
 };

@@ -1,6 +1,6 @@
 import type { NodeState } from '../../sim/run/record.ts';
 import { changedVariables, type VariableReader } from './reader.ts';
-import { drawValue } from './rows.ts';
+import { valueToDisplayRow } from './rows.ts';
 import { phraseText } from './values.ts';
 
 /** Returns a clause for each variable that a step changed: `sets matchIndex[n4] to 2`. */
@@ -14,7 +14,7 @@ export const describeAssignments = (
       (state) => state && reader.read(state).get(name)?.value,
     );
     if (!value) return [];
-    const { items, kind, removed } = drawValue(
+    const { items, kind, removed } = valueToDisplayRow(
       (phrase) => [phraseText(phrase)],
       value,
       earlier ?? null,

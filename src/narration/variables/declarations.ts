@@ -3,7 +3,7 @@ import type { Listing, PseudocodeLine } from '../../kit/algorithm/listing.ts';
 /**
  * A variable that is declared in the pseudocode's `durable` or `volatile` block, or a field whose storage is unknown.
  */
-export interface Declaration {
+export interface VariableDeclaration {
   readonly name: string;
   readonly storage: 'disk' | 'memory' | 'unknown';
   /** The pseudocode's comment on the variable. */
@@ -24,8 +24,8 @@ const namesIn = (statement: string): readonly string[] => {
 
 const declarationsIn = (
   { comment, parts, text }: PseudocodeLine,
-  storage: Declaration['storage'],
-): readonly Declaration[] => {
+  storage: VariableDeclaration['storage'],
+): readonly VariableDeclaration[] => {
   const statements = text.split(';');
   const clauses = comment?.split('; ') ?? [];
   return statements.flatMap((statement, index) =>
@@ -40,7 +40,7 @@ const declarationsIn = (
 };
 
 /** Lists the variables that one variant of the pseudocode declares, in order. */
-export const declarationsOf = (variant: Listing): readonly Declaration[] =>
+export const variableDeclarationsOf = (variant: Listing): readonly VariableDeclaration[] =>
   variant
     .filter(({ kind }) => kind === 'durable' || kind === 'volatile')
     .flatMap(({ kind, lines }) =>

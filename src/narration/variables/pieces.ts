@@ -3,11 +3,11 @@ import type { Chip, Phrase } from '../../kit/variables/value.ts';
 import type { Copy, CopyState, Holdings } from '../../sim/protocol/copies.ts';
 import type { FigureColour } from '../../sim/protocol/figure.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import { copiesAt } from '../cluster/places.ts';
-import { flatten } from './values.ts';
+import { copiesAtLocation } from '../cluster/places.ts';
+import { flattenPhrase } from './values.ts';
 
 /** A chip (the small box that shows a stored value), with the style and colour that it has on the stage. */
-export interface DrawnChip {
+export interface StyledValueChip {
   readonly label: string;
   readonly index: number | undefined;
   /** A log entry's epoch in the protocol's words: `term 2`. */
@@ -19,7 +19,7 @@ export interface DrawnChip {
 }
 
 /** A part of a drawn value. */
-export type Piece = string | DrawnChip;
+export type ValueDisplayPiece = string | StyledValueChip;
 
 type Style = Pick<Protocol, 'colours' | 'epochWord'>;
 
@@ -27,14 +27,15 @@ const epochText = ({ epochWord }: Style, epoch: number | undefined): string | un
   epoch === undefined ? undefined : `${epochWord} ${epoch}`;
 
 /** Returns the chip for a copy of a value, such as one that a message carries. */
-export const drawCopy = (style: Style, copy: Copy): DrawnChip => {
+export const copyToDisplayPieces = (style: Style, copy: Copy): StyledValueChip => {
   const { colour, epoch, label, place, state } = copy;
   const index = place.kind === 'index' ? place.index : undefined;
   return { label, index, epoch: epochText(style, index && epoch), state, colour, copy };
 };
 
 const findCopy = (holdings: Holdings, { epoch, id, index }: Chip): Copy | undefined => {
-  const inLog = index === undefined ? undefined : copiesAt(holdings, { kind: 'index', index });
+  const inLog =
+    index === undefined ? undefined : copiesAtLocation(holdings, { kind: 'index', index });
   const candidates =
     inLog ?? holdings.copies.filter((copy) => copy.id === id || copy.contains?.includes(id));
   return candidates.findLast((copy) => epoch === undefined || (copy.epoch ?? epoch) === epoch);
@@ -49,8 +50,12 @@ const defaultColour = ({ colours }: Style, { epoch, id }: Chip): FigureColour =>
  * Converts a phrase to text and chips. The chips are styled from this server's own `holdings` (its stored copies), so
  * they show only what the server knows.
  */
-export const drawPhrase = (style: Style, holdings: Holdings, phrase: Phrase): readonly Piece[] =>
-  flatten(phrase).map((piece) => {
+export const phraseToDisplayPieces = (
+  style: Style,
+  holdings: Holdings,
+  phrase: Phrase,
+): readonly ValueDisplayPiece[] =>
+  flattenPhrase(phrase).map((piece) => {
     if (typeof piece === 'string') return piece;
     const copy = findCopy(holdings, piece);
     return {

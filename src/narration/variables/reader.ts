@@ -8,13 +8,18 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { NodeView } from '../../sim/protocol/world-view.ts';
 import type { NodeState } from '../../sim/run/record.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
 import { memoizeWeakly } from '../cluster/memoize.ts';
-import { type Declaration, declarationsOf } from './declarations.ts';
-import { isInUse, isSameValue, type ShownVariableValue, toValue } from './values.ts';
+import { type VariableDeclaration, variableDeclarationsOf } from './declarations.ts';
+import {
+  hasNonDefaultValue,
+  isSameValue,
+  type ShownVariableValue,
+  toShownVariableValue,
+} from './values.ts';
 
 /** A variable as declared in the pseudocode, with its value at one server. */
-export interface Variable extends Declaration {
+export interface ServerVariable extends VariableDeclaration {
   readonly value: ShownVariableValue;
 }
 
@@ -27,9 +32,9 @@ export interface VariableReader {
   readonly times: readonly string[];
   readonly timerNames: ReadonlyMap<string, string>;
   /** Returns the values that are computed from a state and its server's clock, and are not stored. */
-  readonly derive: (state: NodeState, localMicros: Micros) => readonly Variable[];
+  readonly derive: (state: NodeState, localMicros: Micros) => readonly ServerVariable[];
   /** Returns a state's variables by name, in the order in which the pseudocode declares them. */
-  readonly read: (state: NodeState) => ReadonlyMap<string, Variable>;
+  readonly read: (state: NodeState) => ReadonlyMap<string, ServerVariable>;
   /** Lists the states of the machine that the run's mode does not use. */
   readonly unusedStates: (state: NodeState) => readonly string[];
   /**
@@ -43,8 +48,8 @@ type Settings = Parameters<typeof variantOf>[1];
 
 const MAX_FIELD_ITEMS = 20;
 
-const readFields = (protocol: Protocol, state: NodeState): readonly Variable[] => {
-  const { fields } = descriptionOf(protocol, state);
+const readFields = (protocol: Protocol, state: NodeState): readonly ServerVariable[] => {
+  const { fields } = nodeDescriptionOf(protocol, state);
   const { self: _self, role: _role, ...context } = Object(state.context);
   const shown =
     fields.length > 0
@@ -73,15 +78,15 @@ interface Declared {
 
 const declaredReader = ({ listing, variables }: Declared) => {
   const declaredWith = memoizeWeakly((parameters: Settings) =>
-    declarationsOf(variantOf(listing, parameters)),
+    variableDeclarationsOf(variantOf(listing, parameters)),
   );
-  return ({ context }: NodeState): readonly Variable[] => {
+  return ({ context }: NodeState): readonly ServerVariable[] => {
     const readings = variables.read(context as never);
     const { self } = context as { readonly self: { readonly parameters: Settings } };
     return declaredWith(self.parameters).flatMap((declaration) => {
       const reading = readings[declaration.name];
       if (reading === undefined) return [];
-      const value = toValue(reading);
+      const value = toShownVariableValue(reading);
       return value.kind === 'hidden' ? [] : { ...declaration, value };
     });
   };
@@ -131,8 +136,8 @@ export const createVariableReader = (protocol: Protocol, declared?: Declared): V
     derive: ({ context }, localMicros) =>
       Object.entries(
         (context !== null && declared?.variables.derive?.(context as never, localMicros)) || {},
-      ).flatMap(([name, reading]): Variable[] => {
-        const value = toValue(reading);
+      ).flatMap(([name, reading]): ServerVariable[] => {
+        const value = toShownVariableValue(reading);
         return value.kind === 'hidden'
           ? []
           : [{ name, value, storage: 'unknown', meaning: null, isFolded: false }];
@@ -162,7 +167,7 @@ export const changedVariables = (
   return [...read(after).values()]
     .filter(({ name, value }) => {
       const old = earlier.get(name);
-      return old ? !isSameValue(old.value, value) : isInUse(value);
+      return old ? !isSameValue(old.value, value) : hasNonDefaultValue(value);
     })
     .map(({ name }) => ({ name, isTicking: ticking.includes(name) }));
 };

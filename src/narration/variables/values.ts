@@ -14,16 +14,16 @@ export type ShownVariableValue =
   | { readonly kind: 'single'; readonly phrase: Phrase };
 
 /** Converts a variable's reading to a `ShownVariableValue`, by wrapping a bare phrase as the kind `single`. */
-export const toValue = (reading: Readings[string]): ShownVariableValue | Hidden =>
+export const toShownVariableValue = (reading: Readings[string]): ShownVariableValue | Hidden =>
   typeof reading === 'object' && reading !== null && 'kind' in reading
     ? reading
     : { kind: 'single', phrase: reading };
 
 /** Flattens a phrase into a list of strings and chips (the small boxes that show stored values). */
-export const flatten = (phrase: Phrase): readonly (string | Chip)[] => {
+export const flattenPhrase = (phrase: Phrase): readonly (string | Chip)[] => {
   if (phrase === null) return ['none'];
   if (typeof phrase !== 'object') return [String(phrase)];
-  return 'label' in phrase ? [phrase] : phrase.flatMap(flatten);
+  return 'label' in phrase ? [phrase] : phrase.flatMap(flattenPhrase);
 };
 
 const chipText = ({ epoch, index, label }: Chip): string => {
@@ -33,12 +33,12 @@ const chipText = ({ epoch, index, label }: Chip): string => {
 
 /** Returns a phrase as text. It omits a chip's state, since committing an entry does not change the log. */
 export const phraseText = (phrase: Phrase): string =>
-  flatten(phrase)
+  flattenPhrase(phrase)
     .map((piece) => (typeof piece === 'string' ? piece : chipText(piece)))
     .join('');
 
 /** Returns the items of a list from a position on. */
-export const itemsFrom = ({ itemAt, length }: List, start: number): readonly Phrase[] => {
+export const listItemsFromIndex = ({ itemAt, length }: List, start: number): readonly Phrase[] => {
   const first = Math.max(0, start);
   return Array.from({ length: length - first }, (_, offset) => itemAt(first + offset));
 };
@@ -52,7 +52,10 @@ export const valueText = (
   const items =
     value.kind === 'table'
       ? [...value.cells].map(([id, cell]) => `${id}: ${phraseText(cell)}`).sort()
-      : [...(value.length > maxItems ? ['…'] : []), ...itemsFrom(value, value.length - maxItems)];
+      : [
+          ...(value.length > maxItems ? ['…'] : []),
+          ...listItemsFromIndex(value, value.length - maxItems),
+        ];
   return items.map(phraseText).join(', ') || 'empty';
 };
 
@@ -72,7 +75,7 @@ export const isSameValue = (a: ShownVariableValue, b: ShownVariableValue): boole
 };
 
 /** Returns whether a value holds anything but none, 0 and false. */
-export const isInUse = (value: ShownVariableValue): boolean => {
+export const hasNonDefaultValue = (value: ShownVariableValue): boolean => {
   if (value.kind === 'single') return Boolean(value.phrase);
   return value.kind === 'list' ? value.length > 0 : [...value.cells.values()].some(Boolean);
 };

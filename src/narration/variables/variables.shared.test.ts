@@ -12,12 +12,12 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import { streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
 import { parametersOf, rulesOf } from '../../sim/world/nodes.ts';
-import { nextRead, nextWrite } from '../cluster/next-operation.ts';
-import { variantsOf } from '../setup/modes.ts';
+import { nextDefaultRead, nextDefaultWrite } from '../cluster/next-operation.ts';
+import { setupVariantsOf } from '../setup/modes.ts';
 import { changeSetup } from '../setup/setup.ts';
-import { declarationsOf } from './declarations.ts';
-import { flatten, isInUse, itemsFrom, valueText } from './values.ts';
-import { variablesView } from './view.ts';
+import { variableDeclarationsOf } from './declarations.ts';
+import { flattenPhrase, hasNonDefaultValue, listItemsFromIndex, valueText } from './values.ts';
+import { serverVariablesViewModel } from './view.ts';
 
 const files = import.meta.glob('../../protocols/*/teaching/variables.ts', { import: 'variables' });
 
@@ -31,7 +31,7 @@ const RAW = /undefined|NaN|Infinity|\[object|[{,] ?"\w+":/;
 const load = async (protocol) => ({
   reader: await loadVariableReader(protocol),
   variables: await fileOf(protocol)(),
-  names: declarationsOf(await loadListing(protocol))
+  names: variableDeclarationsOf(await loadListing(protocol))
     .map(({ name }) => name)
     .sort(),
 });
@@ -40,12 +40,14 @@ const textOf = (pieces) => pieces.map((piece) => piece.label ?? piece).join('');
 
 /** Returns a value's items in a form that can be compared with a drawn row's. */
 const itemsOf = (value, row) => {
-  if (value.kind === 'single') return [textOf(flatten(value.phrase))];
+  if (value.kind === 'single') return [textOf(flattenPhrase(value.phrase))];
   const phrases =
     value.kind === 'list'
-      ? itemsFrom(value, row.omitted ?? 0)
+      ? listItemsFromIndex(value, row.omitted ?? 0)
       : [...value.cells].map(([id, cell]) => [`${id}: `, cell]);
-  return phrases.length === 0 ? ['empty'] : phrases.map((each) => textOf(flatten(each))).sort();
+  return phrases.length === 0
+    ? ['empty']
+    : phrases.map((each) => textOf(flattenPhrase(each))).sort();
 };
 
 const checkDeclarations = ({ names, variables }, { context }) => {
@@ -66,9 +68,9 @@ const checkMarks = ({ reader }, node, { after, before }) => {
     const old = reader.read(before).get(name);
     const text = valueText(value);
     if (RAW.test(text)) expect.unreachable(`${name} shows ${text}`);
-    return old ? valueText(old.value) !== text : isInUse(value);
+    return old ? valueText(old.value) !== text : hasNonDefaultValue(value);
   });
-  const { boxes } = variablesView(reader, node, { after, before });
+  const { boxes } = serverVariablesViewModel(reader, node, { after, before });
   const marked = boxes
     .flatMap(({ rows }) => rows)
     .filter((row) => row.isChanged || row.items.some(({ isChanged }) => isChanged));
@@ -90,11 +92,11 @@ const checkDisk = ({ reader }, { protocol, scenario, world }, id) => {
   const expected = [...reader.read({ value: initial, context }).values()].filter(
     ({ storage }) => storage === 'disk',
   );
-  const { boxes } = variablesView(reader, node, null);
+  const { boxes } = serverVariablesViewModel(reader, node, null);
   const rows = boxes.find(({ storage }) => storage === 'disk')?.rows ?? [];
   for (const { isFolded, name, value } of expected) {
     const row = rows.find((each) => each.name === name);
-    if (!row && isFolded && !isInUse(value)) continue;
+    if (!row && isFolded && !hasNonDefaultValue(value)) continue;
     const drawn = row.items.map(({ peer, pieces }) => (peer ? `${peer}: ` : '') + textOf(pieces));
     expect(drawn.sort(), name).toEqual(itemsOf(value, row));
   }
@@ -140,7 +142,8 @@ const checkHastyRun = (loaded, protocol, scenario, pick, rounds) => {
   };
   step(80);
   for (let round = 0; round < rounds; round++) {
-    const operation = pick([nextWrite, nextWrite, nextRead])(run) ?? nextWrite(run);
+    const operation =
+      pick([nextDefaultWrite, nextDefaultWrite, nextDefaultRead])(run) ?? nextDefaultWrite(run);
     const clients = nodes().filter(({ kind }) => kind === 'client');
     if (operation && clients.length > 0)
       run.intervene({ kind: 'operation', client: pick(clients).id, operation });
@@ -176,7 +179,7 @@ export const tests: SharedTests = (protocol) => {
     const [listing, { reader }] = await Promise.all([loadListing(protocol), load(protocol)]);
     const withVariants = (scenario) => [
       scenario,
-      ...variantsOf(protocol, scenario).map(({ changes }) =>
+      ...setupVariantsOf(protocol, scenario).map(({ changes }) =>
         changeSetup(protocol, scenario, changes),
       ),
     ];
@@ -184,7 +187,7 @@ export const tests: SharedTests = (protocol) => {
       .flatMap(withVariants)
       .flatMap((scenario) => {
         const variant = variantOf(listing, parametersOf(protocol, scenario));
-        const names = declarationsOf(variant)
+        const names = variableDeclarationsOf(variant)
           .map(({ name }) => name)
           .filter((name) => isUsedIn(listing, name) && !isUsedIn(variant, name));
         if (names.length === 0) return [];
@@ -202,7 +205,7 @@ export const tests: SharedTests = (protocol) => {
     const loaded = await load(protocol);
     expect(loaded.names).toEqual(expect.arrayContaining(loaded.reader.ticking));
     const { scenario } = freePlayOf(protocol);
-    for (const { changes } of [{ changes: {} }, ...variantsOf(protocol, scenario)])
+    for (const { changes } of [{ changes: {} }, ...setupVariantsOf(protocol, scenario)])
       checkHastyRun(loaded, protocol, changeSetup(protocol, scenario, changes), createPick(1), 2);
   });
 

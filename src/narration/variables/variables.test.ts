@@ -5,11 +5,11 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
 import { fieldRows } from '../../session/variables/field-rows.ts';
 import { loadVariableReader } from '../../session/variables/load-reader.ts';
-import { declarationsOf } from './declarations.ts';
+import { variableDeclarationsOf } from './declarations.ts';
 import { changedVariables } from './reader.ts';
-import { drawValue } from './rows.ts';
-import { flatten } from './values.ts';
-import { variablesView } from './view.ts';
+import { valueToDisplayRow } from './rows.ts';
+import { flattenPhrase } from './values.ts';
+import { serverVariablesViewModel } from './view.ts';
 
 const chipText = ({ epoch, index, label, state }) =>
   `[${[index, epoch, label, state].filter(Boolean).join(' ')}]`;
@@ -42,7 +42,11 @@ const atLastChange = async (id, story, node, name) => {
       changedVariables(reader, record.before, record.after).some((each) => each.name === name),
   );
   run.seekToEvent(step.index + 1);
-  return { run, step, view: (shown = step) => variablesView(reader, run.world.node(node), shown) };
+  return {
+    run,
+    step,
+    view: (shown = step) => serverVariablesViewModel(reader, run.world.node(node), shown),
+  };
 };
 
 const election = (nodes = 3) =>
@@ -207,7 +211,7 @@ it('finds each name of a declaration, with its own clause of the comment', () =>
 volatile
   if this is a restart then (c, e) := none
   f[]  @part retries`);
-  expect(declarationsOf(listing).map(Object.values)).toEqual([
+  expect(variableDeclarationsOf(listing).map(Object.values)).toEqual([
     ['a', 'disk', 'first', false],
     ['b', 'disk', 'first', false],
     ['c', 'disk', 'second', false],
@@ -222,14 +226,15 @@ it.each([
   ['the new end of a long list', [...Array(500).keys()], [...Array(501).keys()], ['500']],
   ['no item that an insertion has shifted', [...Array(500).keys()], [-1, ...Array(500).keys()], []],
 ])('marks %s', (_, before, after, marked) => {
-  const { items } = drawValue(flatten, show.items(after), show.items(before));
+  const { items } = valueToDisplayRow(flattenPhrase, show.items(after), show.items(before));
   expect(items.filter(({ isChanged }) => isChanged).flatMap(({ pieces }) => pieces)).toEqual(
     marked,
   );
 });
 
 it('names the one item that has left a list, and counts several', () => {
-  const removed = (before) => drawValue(flatten, show.items(['c']), show.items(before)).removed;
+  const removed = (before) =>
+    valueToDisplayRow(flattenPhrase, show.items(['c']), show.items(before)).removed;
   expect(
     [
       ['b', 'c'],

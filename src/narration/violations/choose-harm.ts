@@ -4,9 +4,13 @@ import type { CheckResults } from '../../check/run/property-verdict.ts';
 import { withoutAssumption } from '../../sim/protocol/assumptions.ts';
 import type { Monitor } from '../../sim/protocol/monitor.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { violationsOf } from '../outcomes/run-outcomes.ts';
-import { listClientHarms } from './client-harms.ts';
-import { isInstantOf, isStoryAbout, type MarkedHarm } from './marked-harm.ts';
+import { violationOutcomesOf } from '../outcomes/run-outcomes.ts';
+import { listClientVisibleViolations } from './client-harms.ts';
+import {
+  isAtInstantOfViolation,
+  type MarkedViolation,
+  storyExpectsViolation,
+} from './marked-harm.ts';
 import { evidenceIfUnchanged, hasEvidenceChanged } from './unchanged-evidence.ts';
 
 const BUDGET_STEPS = 100_000;
@@ -14,8 +18,8 @@ const BUDGET_STEPS = 100_000;
 const isDeadline = ({ boundMicros, isAboutTime, isTimedSafety }: Monitor): boolean =>
   Boolean(isAboutTime || boundMicros) && !isTimedSafety;
 
-const listMonitorHarms = (run: Run): readonly MarkedHarm[] => {
-  const outcomes = violationsOf(run);
+const listMonitorHarms = (run: Run): readonly MarkedViolation[] => {
+  const outcomes = violationOutcomesOf(run);
   return run.broken.flatMap((finding, index) => {
     const { atEvent, atMicros, monitor, violation } = finding;
     if (atEvent >= run.eventCount || isDeadline(monitor)) return [];
@@ -40,8 +44,8 @@ const listMonitorHarms = (run: Run): readonly MarkedHarm[] => {
  * Whether to show the violation of a lemma (a step in the proof of another property). It is hidden in a story about
  * another property, where it would give away the violation a step early.
  */
-const isLemmaShown = (run: Run, { id, isWorded }: MarkedHarm): boolean =>
-  isStoryAbout(run, id) ||
+const isLemmaShown = (run: Run, { id, isWorded }: MarkedViolation): boolean =>
+  storyExpectsViolation(run, id) ||
   (isWorded && (run.scenario.expectations ?? []).every(({ holds }) => holds));
 
 interface HarmOptions {
@@ -55,15 +59,15 @@ interface HarmOptions {
  * Returns the one violation that the stage should mark at a run's current moment, or null. Missed deadlines are not
  * marked.
  */
-export const harmAt = (
+export const violationToMarkAt = (
   run: Run,
   { property, results = checkProperties(run, { budgetSteps: BUDGET_STEPS }) }: HarmOptions = {},
-): MarkedHarm | null => {
-  const all = [...listMonitorHarms(run), ...listClientHarms(run, results, property)];
+): MarkedViolation | null => {
+  const all = [...listMonitorHarms(run), ...listClientVisibleViolations(run, results, property)];
   const shown = all.filter((harm) => !harm.isLemma || isLemmaShown(run, harm));
   // Whether a lost write has an earlier violation, its cause, still visible on the stage. Nothing on the stage changes
   // when a write becomes doomed, so its label would only flash briefly over the label of the cause.
-  const hasStandingCause = (harm: MarkedHarm): boolean =>
+  const hasStandingCause = (harm: MarkedViolation): boolean =>
     harm.id === 'no-lost-writes' &&
     shown.some(
       ({ atMicros, evidence, isExpected }) =>
@@ -71,15 +75,15 @@ export const harmAt = (
     );
   // Break ties by taking the earliest violation, except among expected violations that are over. There the latest says
   // more, as "declared failed" does after "suspected".
-  const order = ({ atMicros, evidence, isExpected }: MarkedHarm): number =>
+  const order = ({ atMicros, evidence, isExpected }: MarkedViolation): number =>
     isExpected && evidence === null ? -atMicros : atMicros;
-  const rank = (harm: MarkedHarm): number =>
+  const rank = (harm: MarkedViolation): number =>
     [
       !harm.isExpected,
       !harm.isMild,
-      isInstantOf(run, harm) && !hasStandingCause(harm),
+      isAtInstantOfViolation(run, harm) && !hasStandingCause(harm),
       harm.evidence !== null,
-      isStoryAbout(run, harm.id),
+      storyExpectsViolation(run, harm.id),
       !harm.isLemma,
       harm.isWorded,
     ].reduce((sum, isTrue) => 2 * sum + Number(isTrue), 0);
@@ -88,7 +92,7 @@ export const harmAt = (
   const repeated = (results.lostRequests?.length ? run.broken : [])
     .filter(({ monitor }) => detectsLostWrites(monitor) || monitor.about === 'acknowledged-writes')
     .map(({ monitor }) => monitor.id);
-  const isRepeated = ({ id }: MarkedHarm): number => Number(repeated.includes(id));
+  const isRepeated = ({ id }: MarkedViolation): number => Number(repeated.includes(id));
   const [best = null] = shown.toSorted(
     (a, b) => rank(b) - rank(a) || order(a) - order(b) || isRepeated(a) - isRepeated(b),
   );

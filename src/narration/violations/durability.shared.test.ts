@@ -1,6 +1,6 @@
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
-import { describeDurability } from './testing/describe-durability.ts';
+import { declareDurabilityTests } from './testing/describe-durability.ts';
 
 /** Their `put` gives an order, and their `get` returns a decision. */
 const GENERALS = ['byzantine-generals', 'two-generals'];
@@ -17,4 +17,4 @@ export const appliesTo = (protocol) =>
   isRegistered(protocol) && protocol.operations.includes('put') && !GENERALS.includes(protocol.id);
 
 export const tests: SharedTests = (protocol) =>
-  describeDurability(protocol, 8, REGRESSION_SEEDS[protocol.id]);
+  declareDurabilityTests(protocol, 8, REGRESSION_SEEDS[protocol.id]);

@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { lostWritesOf } from '../../check/durability/run-lost-writes.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { libraryRun, storyRun } from '../../protocols/testing/scenario-runs.ts';
-import { holdingsAt } from '../cluster/copies.ts';
+import { storedCopiesAt } from '../cluster/copies.ts';
 import { loadNarrator } from '../index.ts';
-import { harmAt } from './choose-harm.ts';
-import { describeDurability } from './testing/describe-durability.ts';
+import { violationToMarkAt } from './choose-harm.ts';
+import { declareDurabilityTests } from './testing/describe-durability.ts';
 import { defineOutboxStore } from './testing/outbox-store.ts';
-import { readBack } from './testing/read-back.ts';
-import { failover, journal } from './testing/user-protocols.ts';
+import { verifyWritesByReadingBack } from './testing/read-back.ts';
+import { failoverProtocol, journalProtocol } from './testing/user-protocols.ts';
 
 const play = (protocol, script: string) => storyRun(protocol, `# Writes (ends 9 s)\n${script}`);
 const judge = async (id: string, script: string) =>
@@ -56,7 +56,7 @@ it('keeps a queued write whose value was applied before', async () => {
 
 it('calls a lost delete a delete', async () => {
   const run = libraryRun(await loadProtocol('dynamo'), 'zombie');
-  expect(harmAt(run)?.label).toMatch(/^An acknowledged delete is /);
+  expect(violationToMarkAt(run)?.label).toMatch(/^An acknowledged delete is /);
 });
 
 it('names a discarded write where the last writer wins', async () => {
@@ -124,12 +124,14 @@ describe.each([
 it('counts a copy that no read reaches as kept, as the manual says', async () => {
   const protocol = await loadProtocol('chain-replication');
   const { phases } = await loadNarrator(protocol);
-  expect(readBack(protocol, phases, 1008)).toMatchObject([{ kind: 'unreachable copy' }]);
+  expect(verifyWritesByReadingBack(protocol, phases, 1008)).toMatchObject([
+    { kind: 'unreachable copy' },
+  ]);
 });
 
 it('takes a stale read for no loss in a protocol without `replicas`', () => {
   const run = play(
-    journal,
+    journalProtocol,
     `with nodes 3
     0 ms link n1>n2 latency 100 ms
     100 ms c1 put x=tea to n1
@@ -142,15 +144,17 @@ it('takes a stale read for no loss in a protocol without `replicas`', () => {
 
 it('finds a user’s plain object for both the stage and the verdict', () => {
   const run = play(
-    failover,
+    failoverProtocol,
     `with nodes 2
     500 ms c1 put epoch=1 to n1
     1 s partition n1 c1 | n2
     2 s c1 put epoch=2 to n1
     3 s heal`,
   );
-  expect(holdingsAt(run, 'n1').copies).toMatchObject([{ key: 'epoch', value: '1' }]);
+  expect(storedCopiesAt(run, 'n1').copies).toMatchObject([{ key: 'epoch', value: '1' }]);
   expect(lostWritesOf(run).ids).toEqual(['c1#2']);
 });
 
-describe.each([failover, journal])('a user’s $id', (protocol) => describeDurability(protocol, 24));
+describe.each([failoverProtocol, journalProtocol])('a user’s $id', (protocol) =>
+  declareDurabilityTests(protocol, 24),
+);

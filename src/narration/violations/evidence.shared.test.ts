@@ -6,10 +6,10 @@ import type { SharedTests } from '../../protocols/testing/every-folder/shared-ru
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { milliseconds, seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
-import { holdingsAt } from '../cluster/copies.ts';
-import { copiesAt } from '../cluster/places.ts';
-import { harmAt } from './choose-harm.ts';
-import { evidenceIfUnchanged, lastRequestOf } from './unchanged-evidence.ts';
+import { storedCopiesAt } from '../cluster/copies.ts';
+import { copiesAtLocation } from '../cluster/places.ts';
+import { violationToMarkAt } from './choose-harm.ts';
+import { evidenceIfUnchanged, lastRequestOfClient } from './unchanged-evidence.ts';
 
 const LATER_MILLIS = [0, 5, 15, 40, 300];
 
@@ -19,9 +19,10 @@ const isSafety = ({ boundMicros, isAboutTime, isTimedSafety }) =>
 const listFaults = (run, finding) => {
   const evidence = evidenceIfUnchanged(run, finding) ?? [];
   const isWaiting = ({ node }) =>
-    !isServerId(node) && (lastRequestOf(run, node)?.completedByEvent ?? Infinity) >= run.eventCount;
+    !isServerId(node) &&
+    (lastRequestOfClient(run, node)?.completedByEvent ?? Infinity) >= run.eventCount;
   const chips = evidence.map(({ node, place }) => {
-    const [only, second] = (place && copiesAt(holdingsAt(run, node), place)) ?? [];
+    const [only, second] = (place && copiesAtLocation(storedCopiesAt(run, node), place)) ?? [];
     return (
       only &&
       !second &&
@@ -33,7 +34,10 @@ const listFaults = (run, finding) => {
   return [
     evidence.some(isWaiting) && 'a framed card has no reply',
     chips[1] && new Set(chips).size === 1 && 'all framed chips are equal',
-    !isInternal && !isInvariant && harmAt(run, { results: {} }) === null && 'there is no label',
+    !isInternal &&
+      !isInvariant &&
+      violationToMarkAt(run, { results: {} }) === null &&
+      'there is no label',
   ].flatMap((fault) => (fault ? `${id} at ${run.nowMicros}: ${fault}` : []));
 };
 

@@ -1,10 +1,10 @@
 import type { Micros } from '../../sim/data/time.ts';
 import type { EvidencePlace } from '../../sim/protocol/monitor.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { delayOf } from '../cluster/delay.ts';
+import { usualMessageDelayOf } from '../cluster/delay.ts';
 
 /** A violation as the stage marks it. */
-export interface MarkedHarm {
+export interface MarkedViolation {
   /** The property's ID and title, as in its verdict. */
   readonly id: string;
   readonly title: string;
@@ -27,22 +27,22 @@ export interface MarkedHarm {
 }
 
 /** Returns whether a violation is at most one message delay old, so that its reply may still be on its way. */
-export const isFresh = (run: Run, atMicros: Micros): boolean =>
-  run.nowMicros <= atMicros + delayOf(run.scenario);
+export const isRecentViolation = (run: Run, atMicros: Micros): boolean =>
+  run.nowMicros <= atMicros + usualMessageDelayOf(run.scenario);
 
 /**
  * Returns whether a run is at the very instant of a violation. A failure to converge is a lasting state, and has no
  * instant.
  */
-export const isInstantOf = (run: Run, { atMicros, id }: MarkedHarm): boolean =>
+export const isAtInstantOfViolation = (run: Run, { atMicros, id }: MarkedViolation): boolean =>
   id !== 'convergence' && run.nowMicros <= atMicros + 1;
 
 /** Returns whether a run's story expects this property to be violated. */
-export const isStoryAbout = ({ scenario }: Run, id: string): boolean =>
+export const storyExpectsViolation = ({ scenario }: Run, id: string): boolean =>
   scenario.expectations?.some(({ holds, verdict }) => verdict === id && !holds) === true;
 
 /**
  * Returns a violation's label, adding “(expected)” if a broken assumption is the cause. Red alone would suggest a bug.
  */
-export const formatHarm = ({ isExpected, isMild, label }: MarkedHarm): string =>
+export const formatViolationLabel = ({ isExpected, isMild, label }: MarkedViolation): string =>
   isExpected && !isMild ? `${label} (expected)` : label;

@@ -3,12 +3,12 @@ import { lostWritesOf } from '../../check/durability/run-lost-writes.ts';
 import { defineProtocol, done, found } from '../../kit/index.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
-import { holdingsAt } from '../cluster/copies.ts';
-import { endingOf } from '../episodes/load-narrator.ts';
+import { storedCopiesAt } from '../cluster/copies.ts';
+import { endingOfLastAction } from '../episodes/load-narrator.ts';
 import { auditNaiveStore } from './testing/audit-naive-store.ts';
-import { defineNaiveStore, type StoreDesign } from './testing/naive-stores.ts';
+import { defineNaiveStore, type NaiveStoreDesign } from './testing/naive-stores.ts';
 
-const PLAIN: StoreDesign = {
+const PLAIN: NaiveStoreDesign = {
   store: 'values',
   winner: 'last arrival',
   broadcasts: true,
@@ -19,7 +19,8 @@ const PLAIN: StoreDesign = {
   isSpareOnDisk: false,
 };
 
-const storeWith = (changes: Partial<StoreDesign>) => defineNaiveStore({ ...PLAIN, ...changes });
+const storeWith = (changes: Partial<NaiveStoreDesign>) =>
+  defineNaiveStore({ ...PLAIN, ...changes });
 const play = (protocol, script: string, end = '6 s') =>
   storyRun(protocol, `# Trial (ends ${end})\nwith nodes 3, clients 2\n${script}`);
 const verdictOf = (...args: Parameters<typeof play>) => lostWritesOf(play(...args)).verdict;
@@ -33,12 +34,12 @@ randomSearch(
 );
 
 describe('writes on both sides of a partition', () => {
-  const recapOf = async (changes: Partial<StoreDesign>) => {
+  const recapOf = async (changes: Partial<NaiveStoreDesign>) => {
     const script = `1 s partition n1 c1 | n2 n3 c2
       2 s c1 put x=1 to n1
       3 s c2 put x=2 to n2
       4 s heal`;
-    return (await endingOf(play(storeWith(changes), script, '4 s'))).ending.recap;
+    return (await endingOfLastAction(play(storeWith(changes), script, '4 s'))).ending.recap;
   };
 
   it.each([
@@ -92,7 +93,9 @@ describe('a write that only a spare variable has', () => {
   );
 
   it('is lost in the ending, although no event marks the deadline', async () => {
-    const { atMicros, text } = await endingOf(play(storeWith(forgetful), RESTART, '300 ms'));
+    const { atMicros, text } = await endingOfLastAction(
+      play(storeWith(forgetful), RESTART, '300 ms'),
+    );
     expect(text).toContain('is lost: only the variable “lastRequest” at n1 has it.');
     expect(atMicros).toBeGreaterThanOrEqual(1_300_000);
   });
@@ -200,5 +203,5 @@ it('shows the stored fields of a crashed server, and not what its recovery would
     ({ state }) => void Object.assign(state, { log: ['begin'], votes: 1 }),
   );
   const run = play(coordinator, '10 ms c1 put x=1 to n1\n100 ms crash n1', '101 ms');
-  expect(holdingsAt(run, 'n1').copies.map(({ label }) => label)).toEqual(['log=[begin]']);
+  expect(storedCopiesAt(run, 'n1').copies.map(({ label }) => label)).toEqual(['log=[begin]']);
 });

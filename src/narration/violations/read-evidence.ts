@@ -5,13 +5,13 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { EvidencePlace } from '../../sim/protocol/monitor.ts';
 import type { NodeState } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { isStale } from '../clients/reply-tags.ts';
-import { descriptionOf, storedValue } from '../cluster/descriptions.ts';
-import { membersOf } from '../cluster/partitions.ts';
-import { lastRequestOf } from './unchanged-evidence.ts';
+import { isStaleRead } from '../clients/reply-tags.ts';
+import { nodeDescriptionOf, storedValue } from '../cluster/descriptions.ts';
+import { clusterMembersOf } from '../cluster/partitions.ts';
+import { lastRequestOfClient } from './unchanged-evidence.ts';
 
 /** A read on a client's card that shows a violation, and the server that answered it. */
-export interface ReadEvidence {
+export interface ViolatingRead {
   readonly client: NodeId;
   readonly server: NodeId;
   /** For the read that was wrong, what its server answered: `Answered x=1 before it got x=2`. */
@@ -19,7 +19,9 @@ export interface ReadEvidence {
 }
 
 const valueIn = (run: Run, state: NodeState, { operation }: OperationRecord): string | null =>
-  operation.kind === 'get' ? storedValue(descriptionOf(run.protocol, state), operation.key) : null;
+  operation.kind === 'get'
+    ? storedValue(nodeDescriptionOf(run.protocol, state), operation.key)
+    : null;
 
 /** What was true when a read was answered. */
 interface ReplyFacts {
@@ -42,7 +44,7 @@ const factsOf = (run: Run, read: OperationRecord): ReplyFacts => {
   const reply = run.records.at(read.completedByEvent ?? 0);
   const state = reply?.kind === 'deliver' ? run.records.at(reply.message.cause)?.after : null;
   const facts = {
-    wasStale: isStale(run, read),
+    wasStale: isStaleRead(run, read),
     stored: state ? valueIn(run, state, read) : undefined,
   };
   replyFacts.set(read, facts);
@@ -65,12 +67,12 @@ const describeAnswer = (run: Run, read: OperationRecord, server: NodeId): string
  * Lists the answered reads on the client cards that a violation highlights (`framed`), and the latest stale read on any
  * card. They are listed until their clients send another request, even if the servers have been repaired.
  */
-export const listReadEvidence = (
+export const listViolatingReads = (
   run: Run,
   framed: readonly EvidencePlace[],
-): readonly ReadEvidence[] => {
-  const reads = membersOf(run.world)
-    .clients.flatMap((client) => lastRequestOf(run, client) ?? [])
+): readonly ViolatingRead[] => {
+  const reads = clusterMembersOf(run.world)
+    .clients.flatMap((client) => lastRequestOfClient(run, client) ?? [])
     .filter(
       ({ completedByEvent, operation, outcome }) =>
         isRead(operation.kind) && outcome === 'ok' && (completedByEvent ?? 0) < run.eventCount,

@@ -3,10 +3,10 @@ import type { Holdings, Place } from '../../sim/protocol/copies.ts';
 import type { EvidencePlace, Violation } from '../../sim/protocol/monitor.ts';
 import type { NodeState } from '../../sim/run/record.ts';
 import type { MonitorFinding, Run } from '../../sim/run/run.ts';
-import { holdingsAt, holdingsOf } from '../cluster/copies.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
-import { copiesAt, placeName } from '../cluster/places.ts';
-import { isFresh } from './marked-harm.ts';
+import { storedCopiesAt, storedCopiesOf } from '../cluster/copies.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
+import { copiesAtLocation, storageLocationName } from '../cluster/places.ts';
+import { isRecentViolation } from './marked-harm.ts';
 
 /** The number of events before a violation that are searched for a server's last step. */
 const MAX_EVENTS_BACK = 2_000;
@@ -20,13 +20,13 @@ const stateAfter = ({ records }: Run, node: NodeId, event: number): NodeState | 
 };
 
 const contentAt = (holdings: Holdings, place: Place): string =>
-  (copiesAt(holdings, place) ?? [])
+  (copiesAtLocation(holdings, place) ?? [])
     .map(({ epoch, isNoOp, label }) => (isNoOp ? `${label} ${epoch}` : label))
     .join();
 
 const roleOf = ({ protocol }: Run, state: NodeState): string => {
-  const { epoch, role } = descriptionOf(protocol, state);
-  const holdings = holdingsOf(protocol, state);
+  const { epoch, role } = nodeDescriptionOf(protocol, state);
+  const holdings = storedCopiesOf(protocol, state);
   const { instrument } = holdings;
   const reading = instrument?.kind === 'clock' ? instrument.read(0) : instrument?.isHeld;
   return `${holdings.role ?? role} ${epoch} ${reading}`;
@@ -56,19 +56,21 @@ const isUnchanged = (
   finding: MonitorFinding,
   { node, place }: EvidencePlace,
 ): boolean => {
-  if (!isServerId(node)) return (lastRequestOf(run, node)?.invokedByEvent ?? 0) <= finding.atEvent;
+  if (!isServerId(node))
+    return (lastRequestOfClient(run, node)?.invokedByEvent ?? 0) <= finding.atEvent;
   const before = stateAtFinding(run, finding, node);
   if (before === undefined) return false;
   if (place)
     return (
-      contentAt(holdingsAt(run, node), place) === contentAt(holdingsOf(run.protocol, before), place)
+      contentAt(storedCopiesAt(run, node), place) ===
+      contentAt(storedCopiesOf(run.protocol, before), place)
     );
   const { state, status } = run.world.node(node);
   return (status === 'up' || status === 'paused') && roleOf(run, state) === roleOf(run, before);
 };
 
 /** Returns the request that a client's card shows. */
-export const lastRequestOf = ({ eventCount, operations }: Run, client: NodeId) =>
+export const lastRequestOfClient = ({ eventCount, operations }: Run, client: NodeId) =>
   operations.findLast((each) => each.client === client && each.invokedByEvent < eventCount);
 
 /**
@@ -77,8 +79,8 @@ export const lastRequestOf = ({ eventCount, operations }: Run, client: NodeId) =
  */
 const lookAt = (holdings: Holdings, place: Place): string =>
   [
-    placeName(place),
-    ...(copiesAt(holdings, place) ?? []).map(
+    storageLocationName(place),
+    ...(copiesAtLocation(holdings, place) ?? []).map(
       ({ epoch, label, state }) => `${label} ${epoch} ${state}`,
     ),
   ].join();
@@ -95,16 +97,16 @@ const hasCaughtUp = (
 ): boolean => {
   const before = place && stateAtFinding(run, finding, node);
   if (!place || !before || !isServerId(node)) return false;
-  const look = lookAt(holdingsAt(run, node), place);
+  const look = lookAt(storedCopiesAt(run, node), place);
   return (
-    look !== lookAt(holdingsOf(run.protocol, before), place) &&
+    look !== lookAt(storedCopiesOf(run.protocol, before), place) &&
     isUnchanged(run, finding, { node, place }) &&
     places.some(
       (other) =>
         other.node !== node &&
         isServerId(other.node) &&
         other.place &&
-        lookAt(holdingsAt(run, other.node), other.place) === look,
+        lookAt(storedCopiesAt(run, other.node), other.place) === look,
     )
   );
 };
@@ -117,8 +119,8 @@ const hasCaughtUp = (
 const areAlike = (run: Run, places: readonly EvidencePlace[]): boolean => {
   const looks = places.map(({ node, place }) => {
     if (!place || !isServerId(node)) return null;
-    const holdings = holdingsAt(run, node);
-    const [only, second] = copiesAt(holdings, place) ?? [];
+    const holdings = storedCopiesAt(run, node);
+    const [only, second] = copiesAtLocation(holdings, place) ?? [];
     return only && !second && !only.isVariable ? lookAt(holdings, place) : null;
   });
   return looks.length > 1 && looks.every((look) => look !== null && look === looks[0]);
@@ -126,7 +128,7 @@ const areAlike = (run: Run, places: readonly EvidencePlace[]): boolean => {
 
 /** Returns whether a client's card still says "reading…" or "saving…", and so shows no result. */
 const isWaitingCard = (run: Run, { node }: EvidencePlace): boolean => {
-  const request = isServerId(node) ? undefined : lastRequestOf(run, node);
+  const request = isServerId(node) ? undefined : lastRequestOfClient(run, node);
   return request !== undefined && (request.completedByEvent ?? run.eventCount) >= run.eventCount;
 };
 
@@ -161,7 +163,8 @@ export const evidenceIfUnchanged = (
   // Evidence at a single server is one step, which is soon over. A contradiction between servers, such as two
   // leaders, can last, and so can a wrong reply on a client's card.
   const canLast = places.length > 1 || places.some(({ node }) => !isServerId(node));
-  if (!isFresh(run, finding.atMicros + 1) && !(canLast && places.every(stands))) return null;
+  if (!isRecentViolation(run, finding.atMicros + 1) && !(canLast && places.every(stands)))
+    return null;
   const showsChips = !areAlike(run, places);
   const marks = places.map((each) => {
     const { place: _, ...server } = each;

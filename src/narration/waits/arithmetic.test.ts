@@ -1,9 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { draw, randomInRange, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
-import { DESIGNS } from './testing/arithmetic.ts';
-import { compareWithArithmetic, sendWrite, startOnMatrix } from './testing/measure-write.ts';
-import { traceWait } from './trace-wait.ts';
+import { DESIGNS_WITH_WAIT_FORMULA } from './testing/arithmetic.ts';
+import {
+  compareWaitWithFormula,
+  measureWriteWait,
+  startWithLatencyMatrix,
+} from './testing/measure-write.ts';
+import { traceRequestWait } from './trace-wait.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6];
 
@@ -27,19 +31,19 @@ const withDelay = (
     { monitors: false },
   );
   run.advanceTo(nowMicros);
-  return traceWait(run, request.id);
+  return traceRequestWait(run, request.id);
 };
 
 const withRole = ({ messages }, wanted) => messages.filter(({ role }) => role === wanted);
 
-describe.each(DESIGNS)('$protocol $parameters', (design) => {
+describe.each(DESIGNS_WITH_WAIT_FORMULA)('$protocol $parameters', (design) => {
   it.each(SEEDS)('waits as long as arithmetic says on matrix %i', async (seed) => {
     const [latency, nodes] = [randomMatrix(seed), 3 + (seed % 5)];
-    const run = await startOnMatrix(design, latency, { seed, nodes });
+    const run = await startWithLatencyMatrix(design, latency, { seed, nodes });
     for (const [client, to] of [['c1', 'n1'], ['c2', `n${nodes - 1}`], ['c2']]) {
-      const { expected, traced } = compareWithArithmetic(
+      const { expected, traced } = compareWaitWithFormula(
         run,
-        sendWrite(run, client, to),
+        measureWriteWait(run, client, to),
         design,
         latency,
       );
@@ -58,8 +62,8 @@ describe.each([
   { protocol: 'three-phase-commit', late: 0 },
 ])('the answers in $protocol $parameters', (design) => {
   it.each([1, 2])('matter only if a quorum counted them, on matrix %i', async (seed) => {
-    const run = await startOnMatrix(design, randomMatrix(seed), { seed, nodes: 5 });
-    const wait = sendWrite(run, 'c1');
+    const run = await startWithLatencyMatrix(design, randomMatrix(seed), { seed, nodes: 5 });
+    const wait = measureWriteWait(run, 'c1');
     const last = wait.quorums.at(-1);
     expect(withRole(wait, 'late')).toHaveLength(design.late);
     for (const late of withRole(wait, 'late').filter(({ toMicros }) => toMicros > last.atMicros))

@@ -6,19 +6,19 @@ import { effectsByKind } from '../../sim/machine/effects-by-kind.ts';
 import { type EventRecord, type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { QueuedMessage } from '../../sim/world/state.ts';
-import type { WaitActivity, WaitOrigin, WaitStep } from './request-wait.ts';
+import type { CriticalPathActivity, CriticalPathOrigin, CriticalPathStep } from './request-wait.ts';
 
 /**
  * A critical path: the chain of events that led to the end of a request, oldest first, and the intervals between them.
  */
 export interface CriticalPath {
   readonly events: readonly EventRecord[];
-  readonly steps: readonly WaitStep[];
-  readonly origin: WaitOrigin | null;
+  readonly steps: readonly CriticalPathStep[];
+  readonly origin: CriticalPathOrigin | null;
 }
 
 /** A step without its start time, which is the end of the previous step. */
-type StepEnd = WaitActivity & Pick<WaitStep, 'node' | 'toMicros'>;
+type StepEnd = CriticalPathActivity & Pick<CriticalPathStep, 'node' | 'toMicros'>;
 
 /** Returns when a message left its sender. That is later than it was sent if the cost model keeps the sender busy. */
 export const departureMicrosOf = (
@@ -132,7 +132,7 @@ const stalledSince = (run: Run, event: EventRecord): Micros => {
   return Math.max(pausedAtMicros, work?.toMicros ?? 0);
 };
 
-const originOf = (run: Run, own: OperationRecord, first: EventRecord): WaitOrigin => {
+const originOf = (run: Run, own: OperationRecord, first: EventRecord): CriticalPathOrigin => {
   const stalledMicros = stalledSince(run, first);
   if (first.node && stalledMicros < first.atMicros && stalledMicros <= own.invokedAtMicros)
     return { kind: 'action', isResume: true, node: first.node, request: null };
@@ -168,7 +168,7 @@ const originOf = (run: Run, own: OperationRecord, first: EventRecord): WaitOrigi
  * Whether the next step is only another tick of the same periodic timer at a server, so that the two steps can be
  * merged.
  */
-const isNextTick = (last: WaitStep, next: StepEnd): boolean =>
+const isNextTick = (last: CriticalPathStep, next: StepEnd): boolean =>
   last.kind === 'timer' &&
   next.kind === 'timer' &&
   last.timer === next.timer &&
@@ -181,7 +181,7 @@ export const findCriticalPath = (run: Run, request: OperationRecord): CriticalPa
   const origin =
     first && first.index !== request.invokedByEvent ? originOf(run, request, first) : null;
   const awaitsTimer = origin?.kind === 'timer' && !origin.isForced;
-  const steps: WaitStep[] = [];
+  const steps: CriticalPathStep[] = [];
   for (const event of events) {
     const node = event.node ?? request.client;
     const ends: readonly StepEnd[] =

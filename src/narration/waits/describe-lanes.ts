@@ -1,24 +1,27 @@
 import { formatList, formatServers, formatWithVerb } from '../../kit/presentation/words.ts';
 import { inNodeOrder } from '../../kit/replica/quorum.ts';
 import type { Micros } from '../../sim/data/time.ts';
-import type { RequestWait, WaitElection, WaitOutage } from './request-wait.ts';
-import { formatWait } from './wait-time.ts';
+import type { ElectionDuringWait, OutageDuringWait, RequestWaitBreakdown } from './request-wait.ts';
+import { formatWaitDuration } from './wait-time.ts';
 
-const formatMoment = ({ request }: RequestWait, atMicros: Micros): string =>
-  formatWait(atMicros - request.invokedAtMicros);
+const formatMoment = ({ request }: RequestWaitBreakdown, atMicros: Micros): string =>
+  formatWaitDuration(atMicros - request.invokedAtMicros);
 
 /** Names an election in two words: `elected leader`, `new primary`. */
-export const electionName = ({ hasVotes, role }: WaitElection): string =>
+export const electionShortName = ({ hasVotes, role }: ElectionDuringWait): string =>
   `${hasVotes ? 'elected' : 'new'} ${role.toLowerCase()}`;
 
 /** Says when a server became the leader, counting from the request. */
-export const describeElection = (wait: RequestWait, election: WaitElection): string =>
+export const describeElection = (
+  wait: RequestWaitBreakdown,
+  election: ElectionDuringWait,
+): string =>
   `${election.node} ${election.hasVotes ? 'was elected' : 'became the'} ${election.role.toLowerCase()} at ${formatMoment(wait, election.atMicros)}`;
 
 /** Says when a node crashed or was paused, and when it ran again, counting from the request. */
 export const describeOutage = (
-  wait: RequestWait,
-  { fromMicros, node, status, toMicros }: WaitOutage,
+  wait: RequestWaitBreakdown,
+  { fromMicros, node, status, toMicros }: OutageDuringWait,
 ): string => {
   const [began, ended] = status === 'down' ? ['crashed', 'restarted'] : ['was paused', 'resumed'];
   const when =
@@ -29,7 +32,7 @@ export const describeOutage = (
 };
 
 /** Describes the outages and elections of the nodes in a wait's diagram. */
-export const listLaneEvents = (wait: RequestWait): readonly string[] => [
+export const listOutagesAndElections = (wait: RequestWaitBreakdown): readonly string[] => [
   ...wait.outages
     .filter(({ node }) => wait.nodes.some(({ id }) => id === node))
     .map((outage) => describeOutage(wait, outage)),
@@ -40,7 +43,7 @@ export const listLaneEvents = (wait: RequestWait): readonly string[] => [
 const MAX_OBSTACLES = 3;
 
 /** Says what stood in the way of a request that got no answer: the servers that it could not reach, and why. */
-export const describeObstacles = (wait: RequestWait): string | null => {
+export const describeUnreachableServers = (wait: RequestWaitBreakdown): string | null => {
   const { micros, nodes, request, status } = wait;
   if (status !== 'gave-up') return null;
   const endMicros = request.invokedAtMicros + micros;
@@ -71,7 +74,10 @@ const SKIP_REASONS = { down: 'down', 'cut-off': 'cut off', paused: 'paused' } as
  * Says which servers a client skipped because it is assumed to know that they are unavailable. A real client would have
  * had to find that out.
  */
-export const describeSkips = ({ request: { client }, skips }: RequestWait): string | null => {
+export const describeSkippedServers = ({
+  request: { client },
+  skips,
+}: RequestWaitBreakdown): string | null => {
   const facts = [...new Set(skips.map(({ reason }) => reason))].map((reason) => {
     const servers = skips.filter((each) => each.reason === reason).map(({ server }) => server);
     return `${formatWithVerb(servers, 'is', 'are')} ${SKIP_REASONS[reason]}`;
@@ -82,6 +88,6 @@ export const describeSkips = ({ request: { client }, skips }: RequestWait): stri
 };
 
 /** Says for how long an acknowledged write was in only one region. */
-export const describeSpread = (wait: RequestWait): string | null =>
+export const describeSingleRegionWindow = (wait: RequestWaitBreakdown): string | null =>
   wait.spread &&
   `The write was only in ${wait.spread.firstRegion} until it reached ${wait.spread.region} at ${formatMoment(wait, wait.spread.atMicros)}.`;

@@ -1,24 +1,28 @@
 import { formatCount, formatList, formatServers } from '../../kit/presentation/words.ts';
 import { sum } from '../../sim/data/arithmetic.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
-import { taskText } from '../text/operations.ts';
+import { formatOperationAsTask } from '../text/operations.ts';
 import {
-  describeObstacles,
-  describeSkips,
-  describeSpread,
-  listLaneEvents,
+  describeSingleRegionWindow,
+  describeSkippedServers,
+  describeUnreachableServers,
+  listOutagesAndElections,
 } from './describe-lanes.ts';
 import type {
-  RequestWait,
-  WaitKind,
-  WaitMessage,
-  WaitOrigin,
-  WaitQuorum,
-  WaitStep,
+  CriticalPathOrigin,
+  CriticalPathStep,
+  MessageDuringWait,
+  QuorumDuringWait,
+  RequestWaitBreakdown,
+  WaitCategory,
 } from './request-wait.ts';
-import { type RoundedStep, roundParts, roundSteps } from './round-steps.ts';
+import {
+  roundStepDurations,
+  roundWaitPartDurations,
+  type StepWithRoundedDuration,
+} from './round-steps.ts';
 import { timerName } from './timer-names.ts';
-import { formatWait } from './wait-time.ts';
+import { formatWaitDuration } from './wait-time.ts';
 
 /** The text that describes a client's wait for its reply. */
 export interface WaitDescription {
@@ -30,21 +34,21 @@ export interface WaitDescription {
   readonly remarks: readonly string[];
 }
 
-type TimerStep = Extract<RoundedStep, { readonly kind: 'timer' }>;
+type TimerStep = Extract<StepWithRoundedDuration, { readonly kind: 'timer' }>;
 
-const isTimer = (step: RoundedStep): step is TimerStep => step.kind === 'timer';
+const isTimer = (step: StepWithRoundedDuration): step is TimerStep => step.kind === 'timer';
 
 const QUEUES = { busy: 'queued', paused: 'paused', held: 'held' } as const;
 
 /** Names a step of the wait in a word or two: `disk`, `election timeout`. */
-export const stepName = (step: WaitStep): string => {
+export const waitStepName = (step: CriticalPathStep): string => {
   if (step.kind === 'timer') return timerName(step);
   if (step.kind === 'queued') return QUEUES[step.reason];
   if ('message' in step) return 'message';
   return step.kind === 'disk' ? 'disk' : 'another event';
 };
 
-const partWords = ({ origin, steps }: RequestWait, kind: WaitKind): string => {
+const partWords = ({ origin, steps }: RequestWaitBreakdown, kind: WaitCategory): string => {
   const own = steps.filter((step) => step.kind === kind);
   switch (kind) {
     case 'client':
@@ -54,7 +58,7 @@ const partWords = ({ origin, steps }: RequestWait, kind: WaitKind): string => {
     case 'disk':
       return 'on disk';
     case 'queued':
-      return [...new Set(own.map(stepName))].join(' or ');
+      return [...new Set(own.map(waitStepName))].join(' or ');
     case 'timer': {
       const noun = own.some(({ node }) => isServerId(node)) ? 'timer' : 'timeout';
       return own.length > 1 ? `for ${noun}s` : `for a ${noun}`;
@@ -65,16 +69,21 @@ const partWords = ({ origin, steps }: RequestWait, kind: WaitKind): string => {
 };
 
 /** Returns a time and a phrase for each part of a wait that does not round to zero: `128 ms`, `among the servers`. */
-export const describeParts = (
-  wait: RequestWait,
-): readonly { readonly kind: WaitKind; readonly time: string; readonly words: string }[] =>
-  roundParts(wait)
+export const describeWaitBreakdown = (
+  wait: RequestWaitBreakdown,
+): readonly { readonly kind: WaitCategory; readonly time: string; readonly words: string }[] =>
+  roundWaitPartDurations(wait)
     .filter(({ micros }) => micros > 0)
-    .map(({ kind, micros }) => ({ kind, time: formatWait(micros), words: partWords(wait, kind) }));
+    .map(({ kind, micros }) => ({
+      kind,
+      time: formatWaitDuration(micros),
+      words: partWords(wait, kind),
+    }));
 
-const originText = (origin: WaitOrigin): string => {
+const originText = (origin: CriticalPathOrigin): string => {
   const { node, request } = origin;
-  const other = request && `${request.client}’s request to ${taskText(request.operation)}`;
+  const other =
+    request && `${request.client}’s request to ${formatOperationAsTask(request.operation)}`;
   const when = other ? `earlier, after ${other}` : 'before this request';
   switch (origin.kind) {
     case 'request':
@@ -92,11 +101,11 @@ const originText = (origin: WaitOrigin): string => {
   }
 };
 
-const totalOf = (steps: readonly RoundedStep[]): string =>
-  formatWait(sum(steps.map(({ micros }) => micros)));
+const totalOf = (steps: readonly StepWithRoundedDuration[]): string =>
+  formatWaitDuration(sum(steps.map(({ micros }) => micros)));
 
 const describeRetries = (
-  { request: { client } }: RequestWait,
+  { request: { client } }: RequestWaitBreakdown,
   timers: readonly TimerStep[],
 ): string | null => {
   const own = timers.filter(({ node }) => node === client);
@@ -114,7 +123,7 @@ const describeRetries = (
 const MAX_NAMED_TIMERS = 2;
 
 const describeCauses = (
-  { origin, request, status }: RequestWait,
+  { origin, request, status }: RequestWaitBreakdown,
   timers: readonly TimerStep[],
 ): string | null => {
   const later = timers.filter(
@@ -133,7 +142,7 @@ const describeRedirects = ({
   messages,
   request: { client },
   steps,
-}: RequestWait): string | null => {
+}: RequestWaitBreakdown): string | null => {
   const redirects = steps.flatMap((step, index) => {
     const next = steps[index + 1];
     if (step.kind !== 'client' || step.node !== client || next?.kind !== 'client') return [];
@@ -148,7 +157,7 @@ const describeRedirects = ({
  * Returns a remark if the reply needed no message between servers. Such a quick reply does not show the protocol's
  * cost, since its work may come before or after.
  */
-const describeLocalReply = ({ request, status, steps }: RequestWait): string | null =>
+const describeLocalReply = ({ request, status, steps }: RequestWaitBreakdown): string | null =>
   status === 'answered' && steps.every(({ kind }) => kind === 'client' || kind === 'disk')
     ? `${request.answeredBy}’s reply followed no message between servers.`
     : null;
@@ -159,8 +168,8 @@ const titleOf = ({
   parts,
   request: { client },
   status,
-}: RequestWait): string => {
-  const time = formatWait(micros);
+}: RequestWaitBreakdown): string => {
+  const time = formatWaitDuration(micros);
   if (status === 'waiting') return `${client} has waited ${time} so far`;
   if (status !== 'answered')
     return `${client} ${status === 'crashed' ? 'crashed' : 'gave up'} after ${time}`;
@@ -171,9 +180,9 @@ const titleOf = ({
 };
 
 /** Says how long a client waited, how that time breaks down, and what the reply had to wait for. */
-export const describeWait = (wait: RequestWait): WaitDescription => {
-  const parts = describeParts(wait).map(({ time, words }) => `${time} ${words}`);
-  const timers = roundSteps(wait).filter(isTimer);
+export const describeClientWait = (wait: RequestWaitBreakdown): WaitDescription => {
+  const parts = describeWaitBreakdown(wait).map(({ time, words }) => `${time} ${words}`);
+  const timers = roundStepDurations(wait).filter(isTimer);
   const causes = describeCauses(wait, timers);
   return {
     title: titleOf(wait),
@@ -183,25 +192,25 @@ export const describeWait = (wait: RequestWait): WaitDescription => {
       describeRetries(wait, timers),
       describeRedirects(wait),
       wait.origin ? null : causes,
-      describeObstacles(wait),
-      describeSkips(wait),
+      describeUnreachableServers(wait),
+      describeSkippedServers(wait),
       describeLocalReply(wait),
-      describeSpread(wait),
+      describeSingleRegionWindow(wait),
       wait.status === 'waiting' ? 'The critical path is known once the request ends.' : null,
     ].filter((remark) => remark !== null),
   };
 };
 
 /** Formats the size of a quorum: `3 of 5`. */
-export const formatQuorum = ({ counts }: WaitQuorum): string =>
+export const formatQuorumSize = ({ counts }: QuorumDuringWait): string =>
   formatList(counts.map(({ have, total }) => `${have} of ${total}`));
 
 /** Says which server completed a quorum, and which servers are in it. */
-export const describeQuorum = (quorum: WaitQuorum): string =>
-  `${quorum.node} has ${quorum.counts.every(({ have, total }) => have === total) ? 'every answer' : 'a quorum'} (${formatQuorum(quorum)}): ${formatServers(quorum.members)}`;
+export const describeQuorum = (quorum: QuorumDuringWait): string =>
+  `${quorum.node} has ${quorum.counts.every(({ have, total }) => have === total) ? 'every answer' : 'a quorum'} (${formatQuorumSize(quorum)}): ${formatServers(quorum.members)}`;
 
 /** Says which servers a request's last quorum waited for, if any. */
-export const describeLastQuorum = ({ quorums }: RequestWait): string | undefined => {
+export const describeLastQuorum = ({ quorums }: RequestWaitBreakdown): string | undefined => {
   const last = quorums.at(-1);
   const others = last?.members.filter((id) => id !== last.node) ?? [];
   if (last === undefined || others.length === 0) return undefined;
@@ -209,18 +218,21 @@ export const describeLastQuorum = ({ quorums }: RequestWait): string | undefined
   const lead = quorums.length > 1 ? `In the last of ${quorums.length} rounds, ` : '';
   const reason = isAll
     ? 'because it needed every answer'
-    : `to make a quorum of ${formatQuorum(last)}`;
+    : `to make a quorum of ${formatQuorumSize(last)}`;
   return `${lead}${last.node} waited for ${formatServers(others)}, ${reason}.`;
 };
 
 /** Says how long a client waited for its reply: `c1 waited 77 ms to write x=tea.` */
-export const describeLatency = ({ micros, request: { client, operation } }: RequestWait): string =>
-  `${client} waited ${formatWait(micros)} to ${taskText(operation)}.`;
+export const describeLatency = ({
+  micros,
+  request: { client, operation },
+}: RequestWaitBreakdown): string =>
+  `${client} waited ${formatWaitDuration(micros)} to ${formatOperationAsTask(operation)}.`;
 
 /** Says in a caption how long a client waited for its reply, and for what. */
-export const summarizeWait = (wait: RequestWait): string => {
+export const summarizeWait = (wait: RequestWaitBreakdown): string => {
   const isDelayed = wait.parts.some(({ kind }) => kind === 'timer' || kind === 'other');
-  const { division, remarks } = describeWait(wait);
+  const { division, remarks } = describeClientWait(wait);
   const cause = isDelayed ? remarks[0] : (describeLastQuorum(wait) ?? describeLocalReply(wait));
   return `${describeLatency(wait)} ${cause ?? division}`.trim();
 };
@@ -234,37 +246,42 @@ const ROLES = {
 const STATUSES = { delivered: '', lost: ', lost', 'in-flight': ', not yet delivered' } as const;
 
 /** Describes a message by its sender, receiver and label, and says what became of it. */
-export const describeWaitMessage = ({ from, label, role, status, to }: WaitMessage): string =>
+export const describeWaitMessage = ({ from, label, role, status, to }: MessageDuringWait): string =>
   `${from} to ${to}, ${label}${STATUSES[status]}${ROLES[role]}`;
 
 /** Formats one step of the critical path, the chain of events that led to the reply: `86 ms: c1 to n3, put x=tea`. */
-export const describeStep = ({ messages, origin }: RequestWait, step: RoundedStep): string => {
+export const describeCriticalPathStep = (
+  { messages, origin }: RequestWaitBreakdown,
+  step: StepWithRoundedDuration,
+): string => {
   const time =
-    step.micros === 0 && step.toMicros > step.fromMicros ? 'under 1 ms' : formatWait(step.micros);
+    step.micros === 0 && step.toMicros > step.fromMicros
+      ? 'under 1 ms'
+      : formatWaitDuration(step.micros);
   const message = 'message' in step && messages.find(({ id }) => id === step.message);
   if (message) return `${time}: ${describeWaitMessage(message)}`;
   if (step.kind === 'other' && origin) return `${time}: waiting for ${originText(origin)}`;
-  if (step.kind === 'queued') return `${time}: ${stepName(step)} at ${step.node}`;
-  return `${time}: ${step.node}’s ${step.kind === 'disk' ? 'disk write' : stepName(step)}`;
+  if (step.kind === 'queued') return `${time}: ${waitStepName(step)} at ${step.node}`;
+  return `${time}: ${step.node}’s ${step.kind === 'disk' ? 'disk write' : waitStepName(step)}`;
 };
 
 /** Returns the text form of a wait's diagram: the critical path with its quorums, the late and lost messages, and the outages and elections. */
-export const listWaitSteps = (wait: RequestWait): readonly string[] => {
-  const steps = roundSteps(wait);
-  const stepBefore = ({ atMicros, node }: WaitQuorum) =>
+export const listWaitStepsAsText = (wait: RequestWaitBreakdown): readonly string[] => {
+  const steps = roundStepDurations(wait);
+  const stepBefore = ({ atMicros, node }: QuorumDuringWait) =>
     steps.find((step) => step.node === node && step.toMicros >= atMicros) ?? steps[0];
   const others = wait.messages
     .filter(({ role, status }) => steps.length === 0 || role === 'late' || status === 'lost')
     .map(describeWaitMessage);
   return [
     ...steps.flatMap((step) => [
-      describeStep(wait, step),
+      describeCriticalPathStep(wait, step),
       ...wait.quorums.filter((quorum) => stepBefore(quorum) === step).map(describeQuorum),
     ]),
     ...[...new Set(others)].map((text) => {
       const count = others.filter((each) => each === text).length;
       return count > 1 ? `${text} (${count} times)` : text;
     }),
-    ...listLaneEvents(wait),
+    ...listOutagesAndElections(wait),
   ];
 };

@@ -5,13 +5,13 @@ import { effectsByKind } from '../../sim/machine/effects-by-kind.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { isDestruction } from '../../sim/scenario/intervention.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
-import type { RequestWait, WaitElection, WaitOutage } from './request-wait.ts';
+import { nodeDescriptionOf } from '../cluster/descriptions.ts';
+import type { ElectionDuringWait, OutageDuringWait, RequestWaitBreakdown } from './request-wait.ts';
 
 /** Lists the crashes and pauses before an event, each until its server ran again. */
-const listOutages = ({ interventions }: Run, endEvent: number): readonly WaitOutage[] => {
-  const ended: WaitOutage[] = [];
-  const lasting = new Map<NodeId, WaitOutage>();
+const listOutages = ({ interventions }: Run, endEvent: number): readonly OutageDuringWait[] => {
+  const ended: OutageDuringWait[] = [];
+  const lasting = new Map<NodeId, OutageDuringWait>();
   const destroyed = new Set<NodeId>();
   for (const { atMicros, entry, index, node } of interventions) {
     if (index >= endEvent || node === null) continue;
@@ -38,22 +38,22 @@ const listOutages = ({ interventions }: Run, endEvent: number): readonly WaitOut
  * Returns the election that an event completes, if it makes its server a leader. Events without a note are skipped
  * first, since they cannot do that and describing a state is slow.
  */
-const electionIn = ({ protocol }: Run, event: EventRecord): readonly WaitElection[] => {
+const electionIn = ({ protocol }: Run, event: EventRecord): readonly ElectionDuringWait[] => {
   const { after, atMicros, before, effects, node } = event;
   if (!node || !isServerId(node) || !before || !after) return [];
   const { notes } = effectsByKind(effects);
   if (notes.length === 0) return [];
-  const { leads, role } = descriptionOf(protocol, after);
-  if (!leads || descriptionOf(protocol, before).leads) return [];
+  const { leads, role } = nodeDescriptionOf(protocol, after);
+  if (!leads || nodeDescriptionOf(protocol, before).leads) return [];
   return [{ node, atMicros, role, hasVotes: notes.some(({ quorum }) => quorum) }];
 };
 
 /** Returns the outages and elections from a request's start up to an event, and the servers that its client skipped. */
-export const findLaneEvents = (
+export const findOutagesAndElections = (
   run: Run,
   { client, completedByEvent, invokedAtMicros, invokedByEvent }: OperationRecord,
   endEvent: number,
-): Pick<RequestWait, 'outages' | 'elections' | 'skips'> => {
+): Pick<RequestWaitBreakdown, 'outages' | 'elections' | 'skips'> => {
   const events = [...run.records.between(invokedByEvent, endEvent)];
   return {
     outages: listOutages(run, endEvent).filter(

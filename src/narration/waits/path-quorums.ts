@@ -8,15 +8,20 @@ import type { ReplyMessage } from '../../sim/machine/wire.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord, NodeState } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { Deliveries, proofOf } from '../model/proof.ts';
-import { decisionOf, type PastQuorum, pendingTallies, QuorumLog } from '../model/quorum-log.ts';
-import type { WaitQuorum } from './request-wait.ts';
+import { LastDeliveryPerLink, quorumProofOf } from '../model/proof.ts';
+import {
+  decisionKeyOf,
+  type FinishedQuorum,
+  pendingQuorumTallies,
+  QuorumLog,
+} from '../model/quorum-log.ts';
+import type { QuorumDuringWait } from './request-wait.ts';
 
 /** The arrival of a message. */
 export type MessageArrival = Extract<EventRecord, { readonly kind: 'deliver' }>;
 
 /** A quorum with the answers that it counted. */
-export interface PathQuorum extends WaitQuorum {
+export interface CriticalPathQuorum extends QuorumDuringWait {
   readonly event: number;
   /** The types of message that count towards this quorum. */
   readonly types: readonly string[];
@@ -26,12 +31,12 @@ export interface PathQuorum extends WaitQuorum {
 /** Whether a delivery added its sender to a quorum's tally. A later reply to a heartbeat has the same type, but does not. */
 const addsSender = (
   protocol: Protocol,
-  quorum: PastQuorum,
+  quorum: FinishedQuorum,
   { after, before, message }: MessageArrival,
 ): boolean => {
   const counts = (state: NodeState | null): boolean | undefined =>
-    (state ? pendingTallies(protocol, state) : [])
-      .find((tally) => decisionOf(tally) === decisionOf(quorum))
+    (state ? pendingQuorumTallies(protocol, state) : [])
+      .find((tally) => decisionKeyOf(tally) === decisionKeyOf(quorum))
       ?.counts.some(({ have }) => have.includes(message.from));
   return counts(after) === true && !counts(before);
 };
@@ -40,12 +45,12 @@ const serverQuorums = (
   protocol: Protocol,
   event: EventRecord,
   received: readonly MessageArrival[],
-): readonly PathQuorum[] => {
+): readonly CriticalPathQuorum[] => {
   const { notes } = effectsByKind(event.effects);
-  const deliveries = new Deliveries();
+  const deliveries = new LastDeliveryPerLink();
   for (const { message } of received) deliveries.take(message);
   const log = new QuorumLog(protocol, 0);
-  const proof = proofOf(protocol, event, notes, deliveries);
+  const proof = quorumProofOf(protocol, event, notes, deliveries);
   // Treat a checklist, such as every participant's vote, as a quorum, because a client waits for it in the same way.
   const meters = proof?.meters.map((meter) => ({ ...meter, isChecklist: false })) ?? [];
   log.takeNotes(event, notes, proof && { ...proof, meters });
@@ -80,7 +85,7 @@ const serverQuorums = (
 const clientQuorums = (
   event: EventRecord,
   received: readonly MessageArrival[],
-): readonly PathQuorum[] => {
+): readonly CriticalPathQuorum[] => {
   if (event.kind !== 'deliver' || event.before === null) return [];
   const { id, servers, settings } = event.before.context as ClientContext;
   if ((settings.answersNeeded ?? 1) <= 1) return [];
@@ -105,15 +110,15 @@ const clientQuorums = (
 };
 
 /** Returns the quorums that the events of a critical path completed. */
-export const findPathQuorums = (
+export const findCriticalPathQuorums = (
   { protocol, records }: Run,
   { answeredBy, completedByEvent, invokedByEvent }: OperationRecord,
   path: readonly EventRecord[],
-): readonly PathQuorum[] => {
+): readonly CriticalPathQuorum[] => {
   if (completedByEvent === null || answeredBy === null) return [];
   const onPath = new Set(path.map(({ index }) => index));
   const inboxes = new Map(path.map(({ node }): [NodeId | null, MessageArrival[]] => [node, []]));
-  const quorums: PathQuorum[] = [];
+  const quorums: CriticalPathQuorum[] = [];
   for (const event of records.between(invokedByEvent + 1, completedByEvent + 1)) {
     const received = inboxes.get(event.node) ?? [];
     if (event.kind === 'deliver') received.push(event);

@@ -6,8 +6,8 @@ import { drawPlacement } from '../../session/testing/draw-placement.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { regionsFor } from '../../sim/scenario/world-regions.ts';
-import { changePlacedSetup } from '../setup.ts';
-import { traceWait } from './trace-wait.ts';
+import { changeSetupWithRegions } from '../setup.ts';
+import { traceRequestWait } from './trace-wait.ts';
 
 /** The timers that a request waits for in the real system too. */
 const REAL_TIMERS = { spanner: ['commitWait'] };
@@ -38,7 +38,7 @@ const waitsOf = (protocol, setup) => {
       run.intervene({ kind: 'operation', client, operation });
     run.advanceTo(run.nowMicros + 3_013_000);
   }
-  return run.operations.map(({ id }) => traceWait(run, id));
+  return run.operations.map(({ id }) => traceRequestWait(run, id));
 };
 
 const timersIn = (waits) => [
@@ -51,7 +51,7 @@ const aroundTheWorld = (protocol, id, changes = {}) => {
   const setup = systemSetupOf(protocol, id);
   const parameters = { ...setup.parameters, ...changes };
   const regions = regionsFor(AROUND_THE_WORLD);
-  return changePlacedSetup(protocol, setup, { nodes: 5, parameters, regions });
+  return changeSetupWithRegions(protocol, setup, { nodes: 5, parameters, regions });
 };
 
 describe.each(REAL_SYSTEMS)('a healthy $name', ({ id, protocol: protocolId }) => {

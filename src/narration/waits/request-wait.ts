@@ -4,15 +4,15 @@ import type { MessageId, NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 
 /** The parts of a wait, in the order in which a sentence lists them. */
-export const WAIT_KINDS = ['client', 'servers', 'disk', 'queued', 'timer', 'other'] as const;
+export const WAIT_CATEGORIES = ['client', 'servers', 'disk', 'queued', 'timer', 'other'] as const;
 
-export type WaitKind = (typeof WAIT_KINDS)[number];
+export type WaitCategory = (typeof WAIT_CATEGORIES)[number];
 
 /**
  * What happened during one step of a wait. `other` is the time spent waiting for an event that the request did not
  * cause.
  */
-export type WaitActivity =
+export type CriticalPathActivity =
   | { readonly kind: 'client' | 'servers'; readonly message: MessageId }
   | { readonly kind: 'disk' | 'other' }
   | { readonly kind: 'queued'; readonly reason: 'busy' | 'paused' | 'held' }
@@ -26,14 +26,14 @@ export type WaitActivity =
 /**
  * One interval of a critical path: the chain of events that led to the reply. For a message, `node` is its receiver.
  */
-export type WaitStep = WaitActivity & {
+export type CriticalPathStep = CriticalPathActivity & {
   readonly fromMicros: Micros;
   readonly toMicros: Micros;
   readonly node: NodeId;
 };
 
 /** Where a critical path begins, if not at its own request. */
-export type WaitOrigin = {
+export type CriticalPathOrigin = {
   readonly node: NodeId;
   /** The other request to which the path leads back, if any. */
   readonly request: Pick<OperationRecord, 'id' | 'client' | 'operation'> | null;
@@ -47,7 +47,7 @@ export type WaitOrigin = {
 );
 
 /** A message that belongs to a request or to its critical path. */
-export interface WaitMessage {
+export interface MessageDuringWait {
   readonly id: MessageId;
   readonly from: NodeId;
   readonly to: NodeId;
@@ -68,7 +68,7 @@ export interface WaitMessage {
 }
 
 /** A quorum that completed on the way to the reply. */
-export interface WaitQuorum {
+export interface QuorumDuringWait {
   readonly node: NodeId;
   readonly atMicros: Micros;
   readonly members: readonly NodeId[];
@@ -77,7 +77,7 @@ export interface WaitQuorum {
 }
 
 /** An interval in which a node was down or paused. It may have begun before the request. */
-export interface WaitOutage {
+export interface OutageDuringWait {
   readonly node: NodeId;
   readonly status: 'down' | 'paused';
   readonly fromMicros: Micros;
@@ -86,7 +86,7 @@ export interface WaitOutage {
 }
 
 /** The moment at which a server became the leader. */
-export interface WaitElection {
+export interface ElectionDuringWait {
   readonly node: NodeId;
   readonly atMicros: Micros;
   /** The protocol's name for its leader. */
@@ -96,18 +96,18 @@ export interface WaitElection {
 }
 
 /** The moment, after a write's reply, at which the write first reached a second region. */
-export interface WaitSpread {
+export interface SecondRegionArrival {
   readonly node: NodeId;
   readonly atMicros: Micros;
   readonly region: string;
   /** The region that had the only copies until then. */
   readonly firstRegion: string;
   /** The message that brought the write there. It may belong to no request. */
-  readonly message: WaitMessage | null;
+  readonly message: MessageDuringWait | null;
 }
 
 /** What a client waited for, as far as the run's position shows. */
-export interface RequestWait {
+export interface RequestWaitBreakdown {
   readonly request: OperationRecord;
   readonly status: 'answered' | 'gave-up' | 'waiting' | 'crashed';
   readonly micros: Micros;
@@ -115,19 +115,19 @@ export interface RequestWait {
    * The critical path, covering the time from the request to its end without gaps. It is empty for an unanswered
    * request.
    */
-  readonly steps: readonly WaitStep[];
+  readonly steps: readonly CriticalPathStep[];
   /** The steps' total time by kind. */
-  readonly parts: readonly { readonly kind: WaitKind; readonly micros: Micros }[];
+  readonly parts: readonly { readonly kind: WaitCategory; readonly micros: Micros }[];
   /** The number of messages among the steps. */
   readonly messageDelays: number;
-  readonly origin: WaitOrigin | null;
-  readonly messages: readonly WaitMessage[];
-  readonly quorums: readonly WaitQuorum[];
-  readonly outages: readonly WaitOutage[];
-  readonly elections: readonly WaitElection[];
+  readonly origin: CriticalPathOrigin | null;
+  readonly messages: readonly MessageDuringWait[];
+  readonly quorums: readonly QuorumDuringWait[];
+  readonly outages: readonly OutageDuringWait[];
+  readonly elections: readonly ElectionDuringWait[];
   /** The servers that a client in a cluster with regions skipped, which saved it a timeout. */
   readonly skips: readonly Skip[];
-  readonly spread: WaitSpread | null;
+  readonly spread: SecondRegionArrival | null;
   /** The client, and then the other nodes in the order in which they took part. */
   readonly nodes: readonly { readonly id: NodeId; readonly region: string | null }[];
 }

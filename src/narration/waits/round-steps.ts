@@ -1,7 +1,7 @@
 import { sum } from '../../sim/data/arithmetic.ts';
 import type { Micros } from '../../sim/data/time.ts';
-import type { RequestWait, WaitStep } from './request-wait.ts';
-import { waitUnitOf } from './wait-time.ts';
+import type { CriticalPathStep, RequestWaitBreakdown } from './request-wait.ts';
+import { waitRoundingUnitOf } from './wait-time.ts';
 
 /** Rounds durations to a unit by the largest remainder method, so that they add up to the rounded total. */
 const apportion = <Item extends { readonly micros: Micros }>(
@@ -20,22 +20,27 @@ const apportion = <Item extends { readonly micros: Micros }>(
 };
 
 /** Returns a wait's parts as they are printed, which add up to the printed wait. */
-export const roundParts = ({ micros, parts }: RequestWait): RequestWait['parts'] =>
-  apportion(parts, micros, waitUnitOf(micros));
+export const roundWaitPartDurations = ({
+  micros,
+  parts,
+}: RequestWaitBreakdown): RequestWaitBreakdown['parts'] =>
+  apportion(parts, micros, waitRoundingUnitOf(micros));
 
 /** A step with its printed duration. */
-export type RoundedStep = WaitStep & { readonly micros: Micros };
+export type StepWithRoundedDuration = CriticalPathStep & { readonly micros: Micros };
 
 /** Returns a wait's steps with durations that add up to the printed parts. */
-export const roundSteps = (wait: RequestWait): readonly RoundedStep[] => {
+export const roundStepDurations = (
+  wait: RequestWaitBreakdown,
+): readonly StepWithRoundedDuration[] => {
   const exact = wait.steps.map((step) => ({ step, micros: step.toMicros - step.fromMicros }));
   const rounded = new Map(
-    roundParts(wait)
+    roundWaitPartDurations(wait)
       .flatMap(({ kind, micros }) =>
         apportion(
           exact.filter(({ step }) => step.kind === kind),
           micros,
-          waitUnitOf(wait.micros),
+          waitRoundingUnitOf(wait.micros),
         ),
       )
       .map(({ micros, step }) => [step, micros]),

@@ -1,8 +1,8 @@
 import type { Micros } from '../../sim/data/time.ts';
-import type { RequestWait, WaitMessage } from './request-wait.ts';
+import type { MessageDuringWait, RequestWaitBreakdown } from './request-wait.ts';
 
 /** One round of a wait: a message between servers on the critical path, with its answer or the hops that pass it on. */
-export interface WaitRound {
+export interface CriticalPathRound {
   readonly name: string;
   readonly fromMicros: Micros;
   readonly toMicros: Micros;
@@ -12,11 +12,14 @@ export interface WaitRound {
  * Extracts a message's name from its label, such as `G1 ack index 4`. The name comes before the payload, but after any
  * group or transaction.
  */
-const nameOf = ({ label }: WaitMessage): string =>
+const nameOf = ({ label }: MessageDuringWait): string =>
   /(?<=^| )(?:[a-z-]+ [a-z]+|[a-zA-Z][a-zA-Z_-]+|\d[a-z])(?=$|[ (:])/.exec(label)?.[0] ?? label;
 
 /** Divides the messages between servers on the critical path into rounds, each named after its first message. */
-export const listRounds = ({ messages, steps }: RequestWait): readonly WaitRound[] => {
+export const listCriticalPathRounds = ({
+  messages,
+  steps,
+}: RequestWaitBreakdown): readonly CriticalPathRound[] => {
   const path = steps.flatMap((step) =>
     'message' in step
       ? messages
@@ -25,7 +28,7 @@ export const listRounds = ({ messages, steps }: RequestWait): readonly WaitRound
       : [],
   );
   // A broadcast begins a round of its own, even where it returns to the last sender.
-  const isBroadcast = ({ from, fromMicros, label, to }: WaitMessage): boolean =>
+  const isBroadcast = ({ from, fromMicros, label, to }: MessageDuringWait): boolean =>
     messages.some(
       (other) =>
         other.from === from &&
@@ -33,7 +36,7 @@ export const listRounds = ({ messages, steps }: RequestWait): readonly WaitRound
         other.label === label &&
         other.to !== to,
     );
-  const rounds: (WaitRound & { readonly isAnswered: boolean })[] = [];
+  const rounds: (CriticalPathRound & { readonly isAnswered: boolean })[] = [];
   for (const [index, message] of path.entries()) {
     if (message.kind !== 'servers') continue;
     const [before, last, name] = [path[index - 1], rounds.at(-1), nameOf(message)];

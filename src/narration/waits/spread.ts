@@ -4,8 +4,8 @@ import type { EventRecord, NodeState } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
-import { holdingsOf, requestCopies } from '../cluster/copies.ts';
-import type { WaitSpread } from './request-wait.ts';
+import { copiesWrittenByRequest, storedCopiesOf } from '../cluster/copies.ts';
+import type { SecondRegionArrival } from './request-wait.ts';
 import { describeDelivery } from './wait-messages.ts';
 
 /** The number of events after a write's reply that are searched for its arrival in a second region. */
@@ -13,10 +13,10 @@ const FOLLOWED_EVENTS = 1_000;
 
 /** Returns a test of whether an event gave its server a copy of a write. Null for a read, or a write of several keys. */
 const gainsCopyOf = ({ protocol }: Run, request: OperationRecord) => {
-  const [written, ...others] = requestCopies(protocol, request.operation);
+  const [written, ...others] = copiesWrittenByRequest(protocol, request.operation);
   if (written === undefined || others.length > 0) return null;
   const countIn = (state: NodeState): number =>
-    holdingsOf(protocol, state).copies.filter((copy) =>
+    storedCopiesOf(protocol, state).copies.filter((copy) =>
       copy.request
         ? copy.request === request.id
         : copy.id === written.id || copy.contains?.includes(written.id),
@@ -30,10 +30,10 @@ const gainsCopyOf = ({ protocol }: Run, request: OperationRecord) => {
  * and also if a second region had the write before the reply. `finalEventCount` is the event count from which the
  * answer no longer changes.
  */
-export const findSpread = (
+export const findSecondRegionArrival = (
   run: Run,
   request: OperationRecord,
-): { readonly spread: WaitSpread | null; readonly finalEventCount: number } => {
+): { readonly spread: SecondRegionArrival | null; readonly finalEventCount: number } => {
   const { eventCount, records, scenario } = run;
   const { completedByEvent, invokedByEvent, outcome } = request;
   const regions = new Set(serverIds(scenario).map((id) => regionNameOf(scenario.regions, id)));

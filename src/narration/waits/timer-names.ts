@@ -32,7 +32,7 @@ const SERVER_TIMERS: Readonly<Record<string, readonly string[]>> = {
 /**
  * Turns a timer's identifier into words. An XState `after` without a named delay, such as `after80`, becomes `80 ms`.
  */
-export const timerWords = (timer: string): string =>
+export const timerNameInWords = (timer: string): string =>
   wordsOf(timer).replace(/\bafter(\d+)$/, '$1 ms');
 
 /** Names a node's timer for a learner: `election timeout`, `retransmission timer`. */
@@ -46,6 +46,6 @@ export const timerName = ({
   const known = isServerId(node)
     ? Object.entries(SERVER_TIMERS).find(([, timers]) => timers.includes(timer))?.[0]
     : CLIENT_TIMERS[timer];
-  const words = timerWords(timer).replace(/ due$/, '');
+  const words = timerNameInWords(timer).replace(/ due$/, '');
   return known ?? (/\btime(out|r)\b/.test(words) ? words : `${words} timer`);
 };

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
-import { describeWait, listWaitSteps } from './describe-wait.ts';
-import { startOnMatrix } from './testing/measure-write.ts';
-import { traceWait } from './trace-wait.ts';
-import { formatWait } from './wait-time.ts';
+import { describeClientWait, listWaitStepsAsText } from './describe-wait.ts';
+import { startWithLatencyMatrix } from './testing/measure-write.ts';
+import { traceRequestWait } from './trace-wait.ts';
+import { formatWaitDuration } from './wait-time.ts';
 
 const write = {
   kind: 'operation',
@@ -15,7 +15,7 @@ const write = {
 
 /** Plays actions, given with their times in milliseconds, on links of 10 ms. */
 const play = async (protocol, actions, changes = {}) => {
-  const run = await startOnMatrix({ protocol }, () => 10_000, changes);
+  const run = await startWithLatencyMatrix({ protocol }, () => 10_000, changes);
   for (const [millis, action] of actions) {
     run.advanceTo(1_000_000 + 1_000 * millis);
     run.intervene(action);
@@ -64,23 +64,23 @@ it.each([
   ],
 ])('tells %s from the network', async (_, actions, changes, rest) => {
   const run = await play('multi-master', [[0, write], ...actions], changes);
-  expect(describeWait(traceWait(run, 'c1#1')).division).toBe(
+  expect(describeClientWait(traceRequestWait(run, 'c1#1')).division).toBe(
     `That is 20 ms between client and server${rest}.`,
   );
 });
 
 it('says whom a client asked after its timeout, and lists the lost request', async () => {
-  const wait = traceWait(
+  const wait = traceRequestWait(
     await play('multi-master', [
       [0, at('kill', 'n1')],
       [0, write],
     ]),
     'c1#1',
   );
-  expect(describeWait(wait).remarks).toEqual([
+  expect(describeClientWait(wait).remarks).toEqual([
     'c1 waited 500 ms for its timeout, and then asked n2.',
   ]);
-  expect(listWaitSteps(wait)).toContain('c1 to n1, put x=1, lost');
+  expect(listWaitStepsAsText(wait)).toContain('c1 to n1, put x=1, lost');
 });
 
 it('says after how long a client gave up', async () => {
@@ -88,7 +88,7 @@ it('says after how long a client gave up', async () => {
     [0, at('kill', 'n1')],
     [0, write],
   ]);
-  expect(describeWait(traceWait(run, 'c1#1')).title).toBe('c1 gave up after 500 ms');
+  expect(describeClientWait(traceRequestWait(run, 'c1#1')).title).toBe('c1 gave up after 500 ms');
 });
 
 it.each([
@@ -103,7 +103,7 @@ it.each([
     [...faults, write].map((action) => [0, action]),
     { nodes: 3 },
   );
-  expect(describeWait(traceWait(run, 'c1#1')).remarks).toContain(cause);
+  expect(describeClientWait(traceRequestWait(run, 'c1#1')).remarks).toContain(cause);
 });
 
 it('stops counting when the client crashes', async () => {
@@ -111,7 +111,7 @@ it('stops counting when the client crashes', async () => {
     [0, write],
     [15, at('kill', 'c1')],
   ]);
-  expect(describeWait(traceWait(run, 'c1#1')).title).toBe('c1 crashed after 15 ms');
+  expect(describeClientWait(traceRequestWait(run, 'c1#1')).title).toBe('c1 crashed after 15 ms');
 });
 
 it('names the request that held a lock', async () => {
@@ -120,30 +120,36 @@ it('names the request that held a lock', async () => {
     [0, lock('c2', 'n2')],
     [35, lock('c1', 'n1')],
   ]);
-  expect(describeWait(traceWait(run, 'c1#1')).remarks[0]).toContain(
+  expect(describeClientWait(traceRequestWait(run, 'c1#1')).remarks[0]).toContain(
     'c2’s request to acquire the lock',
   );
 });
 
 it('names the earlier timer that made a block', async () => {
-  const wait = traceWait(await play('casper', [[13, write]]), 'c1#1');
-  expect(describeWait(wait).remarks[0]).toContain('slot timer, which was set before this request');
+  const wait = traceRequestWait(await play('casper', [[13, write]]), 'c1#1');
+  expect(describeClientWait(wait).remarks[0]).toContain(
+    'slot timer, which was set before this request',
+  );
 });
 
 it('knows nothing of the future after a rewind, and follows an action in the past', async () => {
   const run = await play('abd', [[0, write]]);
-  expect(traceWait(run, 'c1#1').micros).toBe(60_000);
+  expect(traceRequestWait(run, 'c1#1').micros).toBe(60_000);
   run.seekTo(999_000);
-  expect(traceWait(run, 'c1#1')).toBeNull();
+  expect(traceRequestWait(run, 'c1#1')).toBeNull();
   run.seekTo(1_025_000);
-  expect(traceWait(run, 'c1#1')).toMatchObject({ status: 'waiting', micros: 25_000, quorums: [] });
+  expect(traceRequestWait(run, 'c1#1')).toMatchObject({
+    status: 'waiting',
+    micros: 25_000,
+    quorums: [],
+  });
   run.intervene(at('kill', 'n1'));
   run.advanceTo(2_000_000);
-  expect(traceWait(run, 'c1#1').status).toBe('gave-up');
+  expect(traceRequestWait(run, 'c1#1').status).toBe('gave-up');
 });
 
 it('formats a wait to the millisecond', () => {
-  expect([200, 41_500, 999_600, 1_234_400].map(formatWait)).toEqual([
+  expect([200, 41_500, 999_600, 1_234_400].map(formatWaitDuration)).toEqual([
     '0.2 ms',
     '42 ms',
     '1 s',
@@ -163,9 +169,9 @@ it('blames a pause, and not the request whose messages it held up', () => {
     4 s c1 get x to n1
     4.1 s resume n1`,
   );
-  const wait = traceWait(run, run.operations.at(-1).id);
-  const { division, remarks } = describeWait(wait);
-  const steps = listWaitSteps(wait);
+  const wait = traceRequestWait(run, run.operations.at(-1).id);
+  const { division, remarks } = describeClientWait(wait);
+  const steps = listWaitStepsAsText(wait);
   expect(division).toContain('100 ms paused');
   expect(remarks[0]).toBe('The reply followed the end of n1’s pause.');
   expect([division, ...steps].join()).not.toMatch(/another request|c2’s/);

@@ -5,14 +5,14 @@ import { isServerId, type OperationId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
 import { findCriticalPath } from './critical-path.ts';
-import { findLaneEvents } from './lane-events.ts';
-import { findPathQuorums } from './path-quorums.ts';
-import { type RequestWait, WAIT_KINDS } from './request-wait.ts';
-import { findSpread } from './spread.ts';
-import { listWaitMessages } from './wait-messages.ts';
+import { findOutagesAndElections } from './lane-events.ts';
+import { findCriticalPathQuorums } from './path-quorums.ts';
+import { type RequestWaitBreakdown, WAIT_CATEGORIES } from './request-wait.ts';
+import { findSecondRegionArrival } from './spread.ts';
+import { listMessagesDuringWait } from './wait-messages.ts';
 import { clientCrashMicrosOf, waitMicrosOf } from './wait-time.ts';
 
-const statusOf = (run: Run, request: OperationRecord): RequestWait['status'] => {
+const statusOf = (run: Run, request: OperationRecord): RequestWaitBreakdown['status'] => {
   if (request.outcome !== 'open') return request.outcome === 'unknown' ? 'gave-up' : 'answered';
   return clientCrashMicrosOf(run, request) === undefined ? 'waiting' : 'crashed';
 };
@@ -20,14 +20,14 @@ const statusOf = (run: Run, request: OperationRecord): RequestWait['status'] => 
 const trace = (run: Run, request: OperationRecord): Traced => {
   const path = findCriticalPath(run, request);
   const { origin, steps } = path;
-  const quorums = findPathQuorums(run, request, path.events);
-  const listed = listWaitMessages(run, request, path, quorums);
+  const quorums = findCriticalPathQuorums(run, request, path.events);
+  const listed = listMessagesDuringWait(run, request, path, quorums);
   const { messages } = listed;
-  const { spread, finalEventCount: spreadEventCount } = findSpread(run, request);
+  const { spread, finalEventCount: spreadEventCount } = findSecondRegionArrival(run, request);
   const finalEventCount = Math.max(listed.finalEventCount, spreadEventCount);
   const lastEvent = request.completedByEvent ?? Math.min(run.eventCount, finalEventCount) - 1;
   const endEvent = Math.max(lastEvent + 1, listed.lastEvent + 1, spread ? spreadEventCount : 0);
-  const laneEvents = findLaneEvents(run, request, endEvent);
+  const laneEvents = findOutagesAndElections(run, request, endEvent);
   const involved = [
     ...messages
       .toSorted((one, other) => other.progress - one.progress || one.toMicros - other.toMicros)
@@ -38,12 +38,12 @@ const trace = (run: Run, request: OperationRecord): Traced => {
     ...[...laneEvents.elections, ...laneEvents.outages].map(({ node }) => node).filter(isServerId),
   ];
   const ids = new Set([request.client, ...involved.filter((id) => !isServerId(id)), ...involved]);
-  const wait: RequestWait = {
+  const wait: RequestWaitBreakdown = {
     request,
     status: statusOf(run, request),
     micros: waitMicrosOf(run, request),
     steps,
-    parts: WAIT_KINDS.map((kind) => ({
+    parts: WAIT_CATEGORIES.map((kind) => ({
       kind,
       micros: sum(steps.map((step) => (step.kind === kind ? step.toMicros - step.fromMicros : 0))),
     })).filter(({ micros }) => micros > 0),
@@ -68,7 +68,7 @@ const trace = (run: Run, request: OperationRecord): Traced => {
 
 /** A cached wait. It no longer changes once the run has `finalEventCount` events. */
 interface Traced {
-  readonly wait: RequestWait;
+  readonly wait: RequestWaitBreakdown;
   readonly finalEventCount: number;
   readonly revision: number;
 }
@@ -80,7 +80,7 @@ interface Traced {
 const cache = new WeakMap<OperationRecord, Traced>();
 
 /** Returns what a request's client waited for, as of the run's position. Null if the request has not been sent by then. */
-export const traceWait = (run: Run, id: OperationId): RequestWait | null => {
+export const traceRequestWait = (run: Run, id: OperationId): RequestWaitBreakdown | null => {
   const { eventCount, operations, records } = run;
   const [request] = operationsAfter(
     operations.filter((each) => each.id === id),

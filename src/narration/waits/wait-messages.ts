@@ -10,8 +10,8 @@ import {
 } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { type CriticalPath, departureMicrosOf } from './critical-path.ts';
-import type { MessageArrival, PathQuorum } from './path-quorums.ts';
-import type { WaitMessage } from './request-wait.ts';
+import type { CriticalPathQuorum, MessageArrival } from './path-quorums.ts';
+import type { MessageDuringWait } from './request-wait.ts';
 
 /**
  * A request's messages are traced for at most this many events after it ends, or after it starts if it is unanswered.
@@ -80,7 +80,7 @@ const collectFlights = (
 /** Whether a message is a late answer: its receiver's quorum was completed without its sender, before it arrived. */
 const isLate = (
   { end, message: { from, message, to } }: Flight,
-  quorums: readonly PathQuorum[],
+  quorums: readonly CriticalPathQuorum[],
 ): boolean => {
   const quorum = quorums.findLast(({ node, types }) => node === to && types.includes(message.type));
   if (quorum === undefined || quorum.members.includes(from) || !isServerId(from)) return false;
@@ -90,7 +90,7 @@ const isLate = (
 const timesOf = (
   { end, message }: Flight,
   nowMicros: Micros,
-): Pick<WaitMessage, 'status' | 'fromMicros' | 'toMicros' | 'progress'> => {
+): Pick<MessageDuringWait, 'status' | 'fromMicros' | 'toMicros' | 'progress'> => {
   const toMicros = Math.min(message.arrivesAtMicros, end?.atMicros ?? nowMicros);
   return {
     status: end === undefined ? 'in-flight' : end.kind === 'deliver' ? 'delivered' : 'lost',
@@ -100,7 +100,11 @@ const timesOf = (
   };
 };
 
-const describeFlight = (run: Run, flight: Flight, role: WaitMessage['role']): WaitMessage => {
+const describeFlight = (
+  run: Run,
+  flight: Flight,
+  role: MessageDuringWait['role'],
+): MessageDuringWait => {
   const { delayed, from, message, to } = flight.message;
   const times = timesOf(flight, run.nowMicros);
   // Draw a late answer up to its actual delivery. If it was held on the way, it would otherwise seem to arrive before
@@ -119,20 +123,20 @@ const describeFlight = (run: Run, flight: Flight, role: WaitMessage['role']): Wa
 };
 
 /** Describes a delivered message that is not on the critical path, and that no quorum counted. */
-export const describeDelivery = (run: Run, end: MessageArrival): WaitMessage =>
+export const describeDelivery = (run: Run, end: MessageArrival): MessageDuringWait =>
   describeFlight(run, { message: end.message, end }, 'other');
 
 /**
  * Lists the messages of a request's diagram, in the order in which they were sent. Also returns the last event that
  * they reach, and the event count from which the list no longer changes.
  */
-export const listWaitMessages = (
+export const listMessagesDuringWait = (
   run: Run,
   request: OperationRecord,
   { events, steps }: CriticalPath,
-  quorums: readonly PathQuorum[],
+  quorums: readonly CriticalPathQuorum[],
 ): {
-  readonly messages: readonly WaitMessage[];
+  readonly messages: readonly MessageDuringWait[];
   readonly lastEvent: number;
   readonly finalEventCount: number;
 } => {
@@ -147,7 +151,7 @@ export const listWaitMessages = (
     })
     .filter(({ cause }) => cause >= request.invokedByEvent);
   const countedIds = new Set(counted.map(messageIdOf));
-  const roleOf = (id: MessageId, flight: Flight): WaitMessage['role'] => {
+  const roleOf = (id: MessageId, flight: Flight): MessageDuringWait['role'] => {
     if (critical.has(id)) return 'critical';
     if (countedIds.has(id)) return 'counted';
     return isLate(flight, quorums) ? 'late' : 'other';
@@ -155,7 +159,7 @@ export const listWaitMessages = (
   const given = [...events.slice(1).flatMap(messagesEndedBy), ...counted];
   const { finalEventCount, flights } = collectFlights(run, request, given);
   const messages = flights
-    .map((flight): WaitMessage => {
+    .map((flight): MessageDuringWait => {
       const id = messageIdOf(flight.message);
       const message = describeFlight(run, flight, roleOf(id, flight));
       return { ...message, toMicros: critical.get(id)?.toMicros ?? message.toMicros };

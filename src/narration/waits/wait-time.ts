@@ -23,8 +23,8 @@ export const waitMicrosOf = (run: Run, request: OperationRecord): Micros =>
   ) - request.invokedAtMicros;
 
 /** Returns the unit to which a wait and its parts are rounded. */
-export const waitUnitOf = (micros: Micros): Micros => (micros < 1_000 ? 1 : 1_000);
+export const waitRoundingUnitOf = (micros: Micros): Micros => (micros < 1_000 ? 1 : 1_000);
 
 /** Formats a wait: `42 ms`, `1.234 s`. A long one keeps its milliseconds, so that its parts add up to it. */
-export const formatWait = (micros: Micros): string =>
-  printTime(Math.round(micros / waitUnitOf(micros)) * waitUnitOf(micros));
+export const formatWaitDuration = (micros: Micros): string =>
+  printTime(Math.round(micros / waitRoundingUnitOf(micros)) * waitRoundingUnitOf(micros));

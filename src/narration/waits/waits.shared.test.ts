@@ -11,12 +11,12 @@ import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import { parseMicros } from '../../text/time.ts';
-import { namedOperationsOf, operationFor } from '../cluster/named-operations.ts';
-import { variantsOf } from '../setup/modes.ts';
-import { canChange, changeSetup } from '../setup/setup.ts';
-import { describeParts, describeWait, listWaitSteps } from './describe-wait.ts';
-import { traceWait } from './trace-wait.ts';
-import { formatWait } from './wait-time.ts';
+import { namedOperationsOf, operationForButton } from '../cluster/named-operations.ts';
+import { setupVariantsOf } from '../setup/modes.ts';
+import { changeSetup, isSetupChangeValid } from '../setup/setup.ts';
+import { describeClientWait, describeWaitBreakdown, listWaitStepsAsText } from './describe-wait.ts';
+import { traceRequestWait } from './trace-wait.ts';
+import { formatWaitDuration } from './wait-time.ts';
 
 const ACTIONS_PER_WALK = 16;
 const PAUSES_MICROS = [3_000, 12_000, 25_000, 60_000, 300_000];
@@ -27,7 +27,7 @@ export const appliesTo = (protocol) =>
 const drawRequest = (run, choose) => ({
   kind: 'operation',
   client: choose(run.world.nodeIds.filter((id) => !isServerId(id))),
-  operation: operationFor(run, choose(namedOperationsOf(run.protocol).slice(0, 2)), null),
+  operation: operationForButton(run, choose(namedOperationsOf(run.protocol).slice(0, 2)), null),
 });
 
 const drawFault = ({ world }, choose) => {
@@ -94,8 +94,8 @@ const checkPath = (run, wait) => {
       expect(step.message?.split('>')[0] ?? step.node).toBe(before?.node ?? request.client);
   }
   expect(sum(parts.map((part) => part.micros))).toBe(micros);
-  expect(sum(describeParts(wait).map(({ time }) => parseMicros(time, '')))).toBe(
-    parseMicros(formatWait(micros), ''),
+  expect(sum(describeWaitBreakdown(wait).map(({ time }) => parseMicros(time, '')))).toBe(
+    parseMicros(formatWaitDuration(micros), ''),
   );
 };
 
@@ -131,14 +131,14 @@ const checkDrawing = (wait) => {
     { width: 360, height: 200 },
     'green',
   );
-  expect(JSON.stringify([sections, describeWait(wait), listWaitSteps(wait)])).not.toMatch(
-    /NaN|undefined|Infinity/,
-  );
+  expect(
+    JSON.stringify([sections, describeClientWait(wait), listWaitStepsAsText(wait)]),
+  ).not.toMatch(/NaN|undefined|Infinity/);
   const texts = sections[0].shapes.filter(({ kind }) => kind === 'text');
   expect(texts.filter(({ x, y }) => !(x >= 0 && x <= width && y > 0 && y < height))).toEqual([]);
 };
 
-const waitsOf = (run) => run.operations.flatMap(({ id }) => traceWait(run, id) ?? []);
+const waitsOf = (run) => run.operations.flatMap(({ id }) => traceRequestWait(run, id) ?? []);
 
 const checkWalk = (protocol, seed) => {
   let draws = 0;
@@ -147,10 +147,10 @@ const checkWalk = (protocol, seed) => {
   const mode = changeSetup(
     protocol,
     usual,
-    choose([{ changes: {} }, ...variantsOf(protocol, usual)]).changes,
+    choose([{ changes: {} }, ...setupVariantsOf(protocol, usual)]).changes,
   );
   const size = { nodes: mode.nodes + choose([0, 0, 2]) };
-  const setup = canChange(protocol, mode, size) ? changeSetup(protocol, mode, size) : mode;
+  const setup = isSetupChangeValid(protocol, mode, size) ? changeSetup(protocol, mode, size) : mode;
   const run = Run.start(protocol, setup, { monitors: false });
   run.advanceTo(600_000);
   const moments = Array.from({ length: ACTIONS_PER_WALK }, (_, step) => {

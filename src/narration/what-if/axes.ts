@@ -2,17 +2,17 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Axis, TableLevel, TableQuestion } from '../../sim/protocol/tables.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { changeSetup, setParameters } from '../setup/setup.ts';
+import { changeSetup, parametersChange } from '../setup/setup.ts';
 
 /**
  * Lists the levels (the rows or columns) of a table's axis. A missing axis has a single level, which changes no
  * setting.
  */
-export const levelsOf = (axis: Axis | undefined, { nodes }: Scenario): readonly TableLevel[] =>
+export const axisLevelsOf = (axis: Axis | undefined, { nodes }: Scenario): readonly TableLevel[] =>
   typeof axis === 'function' ? axis(nodes) : (axis ?? [{ label: '' }]);
 
 /** Combines the changes of several levels. */
-export const mergeLevels = (levels: readonly TableLevel[]): TableLevel =>
+export const mergeAxisLevels = (levels: readonly TableLevel[]): TableLevel =>
   levels.reduce(
     (merged, level) =>
       Object.assign(merged, level, {
@@ -23,13 +23,17 @@ export const mergeLevels = (levels: readonly TableLevel[]): TableLevel =>
   );
 
 /** Returns a setup with a level's settings. */
-export const applyLevel = (protocol: Protocol, setup: Scenario, level: TableLevel): Scenario => {
+export const applyAxisLevel = (
+  protocol: Protocol,
+  setup: Scenario,
+  level: TableLevel,
+): Scenario => {
   const { nodes = setup.nodes, parameters = {}, rules = {} } = level;
   const rulesOff = [...new Set([...(setup.rulesOff ?? []), ...Object.keys(rules)])].filter(
     (id) => !rules[id],
   );
   return changeSetup(protocol, setup, {
-    ...setParameters(protocol, setup, parameters),
+    ...parametersChange(protocol, setup, parameters),
     nodes,
     rulesOff,
   });
@@ -39,7 +43,7 @@ export const applyLevel = (protocol: Protocol, setup: Scenario, level: TableLeve
  * Resets the settings that a question's rows and columns vary, so that opening one cell's run does not change the
  * table.
  */
-export const withoutAxes = (
+export const withoutAxisSettings = (
   protocol: Protocol,
   setup: Scenario,
   { columns, rows }: TableQuestion,
@@ -48,7 +52,7 @@ export const withoutAxes = (
     nodes,
     parameters = {},
     rules = {},
-  } = mergeLevels([rows, columns].flatMap((axis) => levelsOf(axis, setup)));
+  } = mergeAxisLevels([rows, columns].flatMap((axis) => axisLevelsOf(axis, setup)));
   const { scenario: usual } = freePlayOf(protocol);
   const sized = changeSetup(
     protocol,

@@ -1,13 +1,18 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { broadcastName, receiversOf } from '../cluster/broadcast.ts';
-import { type NarrationStop, stepOf } from '../model/stop.ts';
-import { locateAnchor, readAnchor } from '../replay/anchor.ts';
-import type { Baseline } from './baseline.ts';
+import { latestMessageName, receiversOf } from '../cluster/broadcast.ts';
+import { lastStepOfStop, type NarrationStop } from '../model/stop.ts';
+import { phaseAnchorToTime, timeToPhaseAnchor } from '../replay/anchor.ts';
+import type { FaultFreeBaseline } from './baseline.ts';
 import type { WhatIfFault } from './question.ts';
-import { nameRow, numberRepeat, type RowName, sentAt } from './row-label.ts';
-import { type MessageReach, REACH_IDS } from './table.ts';
+import {
+  messagesSentSinceLastStop,
+  nameWhatIfRow,
+  numberRepeatedLabel,
+  type WhatIfRowName,
+} from './row-label.ts';
+import { MESSAGE_REACH_IDS, type MessageReach } from './table.ts';
 
 const MAX_ROWS = 8;
 /**
@@ -16,7 +21,7 @@ const MAX_ROWS = 8;
  */
 const MAX_RECEIVERS = 4;
 /** A cluster with more servers than this is run with only one seed and one choice of receivers. */
-export const MAX_SMALL_CLUSTER = 9;
+export const MAX_SERVERS_FOR_ALL_CASES = 9;
 
 /** The plan for one run of a What if table: which server suffers the fault, and when. */
 export interface FaultPlan {
@@ -37,7 +42,7 @@ export interface FaultPlan {
 }
 
 /** A row, with the runs to try for each cell. */
-interface PlannedRow extends RowName {
+interface PlannedRow extends WhatIfRowName {
   readonly cells: readonly {
     readonly reaches: readonly MessageReach[];
     readonly plans: readonly FaultPlan[];
@@ -45,7 +50,7 @@ interface PlannedRow extends RowName {
 }
 
 /** What a server is doing at one step of the request. */
-interface Situation extends Omit<FaultPlan, 'reached'>, RowName {
+interface Situation extends Omit<FaultPlan, 'reached'>, WhatIfRowName {
   /**
    * The number of receivers that make a majority, counting the sender if it votes. It is 0 if no step waits for a
    * majority.
@@ -53,25 +58,25 @@ interface Situation extends Omit<FaultPlan, 'reached'>, RowName {
   readonly majorityCount: number;
 }
 
-const majorityCountOf = ({ stops }: Baseline, node: NodeId): number => {
+const majorityCountOf = ({ stops }: FaultFreeBaseline, node: NodeId): number => {
   const meter = stops
     .flatMap(({ proof }) => proof?.meters ?? [])
     .find(({ needed, total }) => needed === Math.floor(total / 2) + 1);
   return meter ? meter.needed - Number(meter.of?.includes(node) ?? true) : 0;
 };
 
-const situationAt = (baseline: Baseline, stop: NarrationStop, node: NodeId): Situation => {
+const situationAt = (baseline: FaultFreeBaseline, stop: NarrationStop, node: NodeId): Situation => {
   const { refusers, run } = baseline;
   run.seekTo(stop.atMicros);
   return {
-    ...nameRow(baseline, stop, node),
+    ...nameWhatIfRow(baseline, stop, node),
     scenario: run.scenario,
     refusers,
     node,
     atMicros: stop.atMicros,
-    phase: stepOf(stop).phase?.id ?? '',
+    phase: lastStepOfStop(stop).phase?.id ?? '',
     peers: [...baseline.roles.values()].flat().filter((id) => id !== node),
-    receivers: receiversOf(sentAt(baseline, stop, node)),
+    receivers: receiversOf(messagesSentSinceLastStop(baseline, stop, node)),
     majorityCount: majorityCountOf(baseline, node),
   };
 };
@@ -81,16 +86,16 @@ const situationAt = (baseline: Baseline, stop: NarrationStop, node: NodeId): Sit
  * falls between a check and the use of its result.
  */
 const situationBefore = (
-  baseline: Baseline,
+  baseline: FaultFreeBaseline,
   stop: NarrationStop,
   node: NodeId,
 ): Situation | null => {
   const { run } = baseline;
   const situation = situationAt(baseline, stop, node);
-  const sent = sentAt(baseline, stop, node);
+  const sent = messagesSentSinceLastStop(baseline, stop, node);
   const [cause] = sent[0] ? run.records.between(sent[0].cause, sent[0].cause + 1) : [];
   if (cause?.kind !== 'timer') return null;
-  const label = `Just before it sends ${broadcastName(run.protocol, sent)}`;
+  const label = `Just before it sends ${latestMessageName(run.protocol, sent)}`;
   return {
     ...situation,
     label,
@@ -108,7 +113,7 @@ const planReaching = (
   seedIndex: number,
 ): readonly FaultPlan[] => {
   const { receivers, scenario } = situation;
-  const isThorough = count > 0 && seedIndex === 0 && scenario.nodes <= MAX_SMALL_CLUSTER;
+  const isThorough = count > 0 && seedIndex === 0 && scenario.nodes <= MAX_SERVERS_FOR_ALL_CASES;
   const starts = isThorough
     ? [...receivers.keys()].slice(0, MAX_RECEIVERS)
     : [seedIndex % receivers.length];
@@ -139,8 +144,8 @@ const planCells = (
  * determines the rows. Each further baseline adds runs, with the role's next server, to the rows in which it has the
  * same situation.
  */
-export const planRows = (
-  baselines: readonly Baseline[],
+export const planWhatIfRows = (
+  baselines: readonly FaultFreeBaseline[],
   role: string | null,
   fault: WhatIfFault,
 ): readonly PlannedRow[] => {
@@ -160,9 +165,9 @@ export const planRows = (
     .slice(0, MAX_ROWS)
     .flatMap((stop) => finders.map((find) => ({ find, stop })));
   const rows = moments.flatMap(({ find, stop }) => {
-    const anchor = readAnchor(first, stop.atMicros);
+    const anchor = timeToPhaseAnchor(first, stop.atMicros);
     const situations = baselines.flatMap((baseline, index) => {
-      const { atMicros, isFound } = locateAnchor(baseline, anchor);
+      const { atMicros, isFound } = phaseAnchorToTime(baseline, anchor);
       const same = baseline.stops.find((each) => each.atMicros === atMicros);
       const servers = baseline.roles.get(role ?? [...first.roles.keys()][0] ?? '') ?? [];
       const node = servers[index % servers.length];
@@ -176,14 +181,14 @@ export const planRows = (
   const hasMajority = rows.some(
     ({ majorityCount, receivers }) => majorityCount > 1 && majorityCount < receivers.length,
   );
-  const columns = REACH_IDS.filter((id) => hasMajority || id !== 'majority');
+  const columns = MESSAGE_REACH_IDS.filter((id) => hasMajority || id !== 'majority');
   const labels = rows.map(({ label }) => label);
   return rows.map(({ alike, key, label }, index) => ({
-    key: numberRepeat(
+    key: numberRepeatedLabel(
       key,
       rows.slice(0, index).map((each) => each.key),
     ),
-    label: numberRepeat(label, labels.slice(0, index)),
+    label: numberRepeatedLabel(label, labels.slice(0, index)),
     cells: planCells(alike, columns),
   }));
 };

@@ -1,7 +1,7 @@
 import { isRead, type OperationKind } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { currentLeader, currentReader } from '../cluster/leader.ts';
+import { currentLeader, currentReadServer } from '../cluster/leader.ts';
 
 /**
  * Chooses the server for a request among `servers`: for a read, the one that serves reads, or else the leader, or else
@@ -12,10 +12,10 @@ export const chooseServer = (
   kind: OperationKind,
   servers: readonly NodeId[],
 ): NodeId | undefined =>
-  (isRead(kind) ? currentReader(run, servers) : null) ??
+  (isRead(kind) ? currentReadServer(run, servers) : null) ??
   currentLeader(run, servers)?.id ??
   servers[0];
 
 /** Whether two racing requests go to different servers, because no leader has to order them. */
-export const racesApart = (run: Run): boolean =>
+export const racingRequestsUseDifferentServers = (run: Run): boolean =>
   run.protocol.needsLeader === false || currentLeader(run) === null;

@@ -4,11 +4,11 @@ import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { type NarrationStop, stepOf } from '../model/stop.ts';
+import { lastStepOfStop, type NarrationStop } from '../model/stop.ts';
 import { listRunStops } from '../stops/stops.ts';
 import { advanceToEnding } from './baseline.ts';
-import { presentStateOf } from './plots/judge.ts';
-import type { StepRequest } from './table.ts';
+import { claimsWithoutLookahead } from './plots/judge.ts';
+import type { DecidingStepRequest } from './table.ts';
 
 /**
  * Finds the first phase in `steps` that occurs, and returns its last stop (captioned moment). For the name `fault`, it
@@ -49,7 +49,7 @@ const describeHolders = (
 ): string => {
   if (kind !== 'elected') return '';
   run.seekTo(atMicros);
-  const holders = presentStateOf(run, phases).fates[0]?.result.holders?.running;
+  const holders = claimsWithoutLookahead(run, phases).fates[0]?.result.holders?.running;
   if (holders === undefined) return '';
   return ` At that moment, ${holders.length === 0 ? 'no running server has' : formatServers(holders, 'has', 'have')} the write.`;
 };
@@ -58,9 +58,9 @@ const describeHolders = (
  * Returns the caption of the step that decided a run, preferably one after the fault. Returns null if only the final
  * caption explains the result.
  */
-export const findDecidingStep = async (
+export const findDecidingStepCaption = async (
   protocol: Protocol,
-  { steps, trial }: StepRequest,
+  { steps, trial }: DecidingStepRequest,
 ): Promise<string | null> => {
   const { faultAtMicros, scenario } = trial;
   const { phases } = await loadNarrator(protocol);
@@ -69,7 +69,7 @@ export const findDecidingStep = async (
   advanceToEnding(run);
   const firstEvent = run.interventions.find(({ atMicros }) => atMicros > 0)?.index ?? 0;
   const stops = listRunStops(run)
-    .map(stepOf)
+    .map(lastStepOfStop)
     .filter(({ event }) => event >= firstEvent);
   const later = stops.filter(
     ({ action, atMicros }) => atMicros > faultAtMicros || (action && atMicros === faultAtMicros),

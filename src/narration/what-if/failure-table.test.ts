@@ -9,19 +9,23 @@ import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { WorldRegion } from '../../sim/scenario/world-regions.ts';
 import { headlineOf } from '../endings/headline.ts';
-import { resultsOf } from '../endings/result-history.ts';
+import { requestResultsOf } from '../endings/result-history.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { judge } from '../model/result.ts';
-import { outcomesOf } from '../outcomes/run-outcomes.ts';
-import { placeScenario } from '../setup/place-scenario.ts';
-import { layOut, READY_PLACEMENTS } from '../setup/placement.ts';
-import { currentOutcome } from '../stops/current-stop.ts';
+import { judgeRequestResult } from '../model/result.ts';
+import { narratedOutcomesOf } from '../outcomes/run-outcomes.ts';
+import { scenarioForRegionPlacement } from '../setup/place-scenario.ts';
+import { PRESET_PLACEMENTS, spreadNodesOverRegions } from '../setup/placement.ts';
+import { currentCaptionStop } from '../stops/current-stop.ts';
 import { listRunStops } from '../stops/stops.ts';
 import { advanceToEnding } from './baseline.ts';
-import { fillTable } from './fill-table.ts';
+import { fillWhatIfTable } from './fill-table.ts';
 import { linkToTrial } from './link.ts';
-import { DEFAULT_QUESTION, failureQuestion, loadTables } from './question.ts';
-import { type CaseTable, cellsOf, tableRequestOf } from './table.ts';
+import {
+  DEFAULT_WHAT_IF_QUESTION,
+  loadWhatIfTables,
+  regionOrServerFailureQuestion,
+} from './question.ts';
+import { type WhatIfTable, whatIfCellsOf, whatIfTableRequestOf } from './table.ts';
 
 const THREE: readonly WorldRegion[] = ['virginia', 'dublin', 'california'];
 
@@ -35,15 +39,15 @@ const fill = async (
   if (!protocol) throw new Error(`There is no protocol ${id}.`);
   const { scenario } = freePlayOf(protocol);
   const servers = Object.fromEntries(regions.map((region, index) => [`n${index + 1}`, region]));
-  const setup = placeScenario(
+  const setup = scenarioForRegionPlacement(
     protocol,
     { ...scenario, parameters: { ...scenario.parameters, ...parameters } },
     { ...servers, c1: 'virginia', c2: 'dublin' },
     'virginia',
   );
-  const request = tableRequestOf(protocol, setup, failureQuestion(scope));
-  const reports: CaseTable[] = [];
-  const table = await fillTable(protocol, request, (each) => reports.push(each));
+  const request = whatIfTableRequestOf(protocol, setup, regionOrServerFailureQuestion(scope));
+  const reports: WhatIfTable[] = [];
+  const table = await fillWhatIfTable(protocol, request, (each) => reports.push(each));
   return { protocol, reports, request, table };
 };
 
@@ -81,24 +85,26 @@ describe('the table of failures', () => {
           );
           if (link.kind !== 'scenario') throw new Error(`The link of ${name} does not open.`);
           const run = playToEnding(protocol, link.scenario);
-          const ending = currentOutcome(run);
+          const ending = currentCaptionStop(run);
           expect(ending && headlineOf(ending), name).toContain(trial.text);
           expect(
-            outcomesOf(run)
+            narratedOutcomesOf(run)
               .map(({ text }) => text)
               .join(),
             name,
           ).not.toMatch(/links? (.* )?cut\b/i);
-          expect(tableRequestOf(protocol, run.scenario, table.question), name).toEqual(request);
+          expect(whatIfTableRequestOf(protocol, run.scenario, table.question), name).toEqual(
+            request,
+          );
           // The claim must be true at the moment at which it is shown.
-          const own = [...resultsOf(run, phases).values()].flatMap(({ fate }) =>
+          const own = [...requestResultsOf(run, phases).values()].flatMap(({ fate }) =>
             fate.request.client === `c${column + 1}` ? fate.result : [],
           );
           const anomalies =
             ANOMALIES[result.detail.includes('can be stale') ? 'Stale read' : result.label];
           if (anomalies)
             expect(
-              own.some((each) => anomalies.includes(judge(each).anomaly ?? '')),
+              own.some((each) => anomalies.includes(judgeRequestResult(each).anomaly ?? '')),
               name,
             ).toBe(true);
           else
@@ -162,13 +168,17 @@ it('scales the waits and slow links of the other tables with a placement', async
   const protocol = await loadProtocol('dynamo');
   if (!protocol) throw new Error('There is no Dynamo.');
   const { scenario } = freePlayOf(protocol);
-  const question = { ...DEFAULT_QUESTION, id: 'stale-read' };
-  const tables = await loadTables(protocol);
+  const question = { ...DEFAULT_WHAT_IF_QUESTION, id: 'stale-read' };
+  const tables = await loadWhatIfTables(protocol);
   const labelsIn = async (setup: Scenario) =>
-    cellsOf(await fillTable(protocol, tableRequestOf(protocol, setup, question, tables))).map(
-      ({ results }) => results[0]?.label,
-    );
-  const world = READY_PLACEMENTS.at(-1);
-  const placed = placeScenario(protocol, scenario, world ? layOut(protocol, world, scenario) : {});
+    whatIfCellsOf(
+      await fillWhatIfTable(protocol, whatIfTableRequestOf(protocol, setup, question, tables)),
+    ).map(({ results }) => results[0]?.label);
+  const world = PRESET_PLACEMENTS.at(-1);
+  const placed = scenarioForRegionPlacement(
+    protocol,
+    scenario,
+    world ? spreadNodesOverRegions(protocol, world, scenario) : {},
+  );
   expect(await labelsIn(placed)).toEqual(await labelsIn(scenario));
 });

@@ -8,23 +8,28 @@ import { Run } from '../../sim/run/run.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
 import { clientIds } from '../../sim/world/nodes.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { summariseCell } from '../failures/cell-words.ts';
+import { summariseFailureCell } from '../failures/cell-words.ts';
 import {
-  type FailureHarm,
-  type FailureRow,
+  type ClientAnomaly,
   type FailureScope,
-  listFailures,
+  type FailureTableRow,
+  listFailureCases,
   type RegionOrServerFailure,
-  type Witness,
+  type WitnessRun,
 } from '../failures/failure.ts';
-import { testFailure } from '../failures/test-failure.ts';
+import { runFailureTrials } from '../failures/test-failure.ts';
 import { prepareFailureTrials } from '../failures/trial-setup.ts';
 import { type ResultStyle, resultStyleOfKind } from '../model/report.ts';
-import { allowedIn } from '../outcomes/allowed.ts';
-import { explainThreeRegions } from '../setup/three-regions.ts';
-import { trialOfFailure } from './failure-trial.ts';
-import { FAILURES_SCENE, formatQuestion } from './question.ts';
-import { type CaseResult, type CaseTable, formatSummary, type TableRequest } from './table.ts';
+import { allowedViolationsIn } from '../outcomes/allowed.ts';
+import { explainThreeRegionAdjustment } from '../setup/three-regions.ts';
+import { exampleTrialOfFailure } from './failure-trial.ts';
+import { FAILURE_TABLE_DESCRIPTION, formatWhatIfQuestion } from './question.ts';
+import {
+  formatResultSummary,
+  type TrialsWithSameResult,
+  type WhatIfTable,
+  type WhatIfTableRequest,
+} from './table.ts';
 
 /**
  * A row that stands for one or more failures with the same results. Once the row has been run, each client has a result
@@ -33,7 +38,7 @@ import { type CaseResult, type CaseTable, formatSummary, type TableRequest } fro
 interface FoldedRow {
   readonly names: readonly string[];
   readonly kind: RegionOrServerFailure['kind'] | 'either';
-  readonly results: readonly (readonly CaseResult[])[];
+  readonly results: readonly (readonly TrialsWithSameResult[])[];
   readonly runCount: number;
 }
 
@@ -50,33 +55,37 @@ const KINDS = {
  */
 const resultStyleOfHarm = (
   protocol: Protocol,
-  kind: FailureHarm,
-  { scenario, untilMicros }: Witness,
+  kind: ClientAnomaly,
+  { scenario, untilMicros }: WitnessRun,
 ): ResultStyle => {
   const run = Run.start(protocol, scenario);
   run.advanceTo(untilMicros);
-  return resultStyleOfKind(kind, allowedIn(run));
+  return resultStyleOfKind(kind, allowedViolationsIn(run));
 };
 
 const resultsOf = (
   protocol: Protocol,
-  row: FailureRow,
-  healthy: FailureRow,
+  row: FailureTableRow,
+  healthy: FailureTableRow,
 ): FoldedRow['results'] =>
   row.cells.map((cell, index) => {
-    const { witness, ...summary } = summariseCell(row.failure, cell, healthy.cells[index] ?? cell);
+    const { witness, ...summary } = summariseFailureCell(
+      row.failure,
+      cell,
+      healthy.cells[index] ?? cell,
+    );
     const reason = cell.harms.length === 0 ? cell.service.reason : '';
     const claim = `${witness.claim} ${reason}`.trimEnd();
     const service = summary.tone === 'good' ? 'done' : 'blocked';
     const [worst] = cell.harms;
-    const result: CaseResult = {
+    const result: TrialsWithSameResult = {
       ...summary,
       resultStyle: worst && resultStyleOfHarm(protocol, worst.kind, witness),
       outcome: cell.harms.length > 0 ? 'damage' : service,
-      trials: [trialOfFailure(protocol, row.failure, { ...witness, claim })],
+      trials: [exampleTrialOfFailure(protocol, row.failure, { ...witness, claim })],
     };
     if (cell.caveat?.kind !== 'lost') return [result];
-    const trial = trialOfFailure(protocol, row.failure, cell.caveat.witness);
+    const trial = exampleTrialOfFailure(protocol, row.failure, cell.caveat.witness);
     return [
       result,
       {
@@ -98,7 +107,7 @@ const fold = (
   mayJoin: (one: FoldedRow, other: FoldedRow) => boolean,
 ): readonly FoldedRow[] => {
   const wordsOf = ({ results }: FoldedRow): string =>
-    results.map((cell) => cell.map(formatSummary)).join('\n');
+    results.map((cell) => cell.map(formatResultSummary)).join('\n');
   const folded: FoldedRow[] = [];
   for (const row of rows) {
     const earlier = folded.find((each) => mayJoin(each, row) && wordsOf(each) === wordsOf(row));
@@ -110,7 +119,7 @@ const fold = (
         runCount: earlier.runCount + row.runCount,
         results: earlier.results.map((cell, column) =>
           cell.map(
-            (result, index): CaseResult => ({
+            (result, index): TrialsWithSameResult => ({
               ...result,
               trials: [...result.trials, ...(row.results[column]?.[index]?.trials ?? [])],
             }),
@@ -137,12 +146,12 @@ const foldRows = (rows: readonly FoldedRow[]): readonly FoldedRow[] =>
  */
 export const fillFailureTable = async (
   protocol: Protocol,
-  request: TableRequest,
+  request: WhatIfTableRequest,
   scope: FailureScope,
-  report: (table: CaseTable) => void,
-): Promise<CaseTable> => {
+  report: (table: WhatIfTable) => void,
+): Promise<WhatIfTable> => {
   const { isOutline, question, setup } = request;
-  const listed = listFailures(setup, scope);
+  const listed = listFailureCases(setup, scope);
   // Put the failures of one region or server next to each other, so that merging them does not move a cell that a
   // shared link has revealed by index.
   const failures = [...new Set(listed.map(({ name }) => name))].flatMap((name) =>
@@ -160,13 +169,13 @@ export const fillFailureTable = async (
   }));
   const system = findSystem(protocol.id, setup.freePlay?.system);
   const notes = [
-    explainThreeRegions(protocol, setup),
+    explainThreeRegionAdjustment(protocol, setup),
     system && systemNotesOf(system).inFailures,
   ].flatMap((note) => note || []);
-  const snapshot = (): CaseTable => ({
+  const snapshot = (): WhatIfTable => ({
     ...request,
-    title: formatQuestion(question),
-    scene: FAILURES_SCENE,
+    title: formatWhatIfQuestion(question),
+    scene: FAILURE_TABLE_DESCRIPTION,
     notes,
     roles: [],
     columns,
@@ -187,10 +196,10 @@ export const fillFailureTable = async (
   if (isOutline) return snapshot();
   report(snapshot());
   const trialSetup = prepareFailureTrials(protocol, (await loadNarrator(protocol)).phases, setup);
-  let healthy: FailureRow | undefined;
+  let healthy: FailureTableRow | undefined;
   for (const [index, failure] of failures.entries()) {
     if (index > 0) report(snapshot());
-    const row = testFailure(trialSetup, failure);
+    const row = runFailureTrials(trialSetup, failure);
     healthy ??= row;
     const { kind, name } = failure;
     const results = resultsOf(protocol, row, healthy);

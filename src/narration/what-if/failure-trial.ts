@@ -4,10 +4,10 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { endOnClaim } from '../experiments/case-claim.ts';
-import type { RegionOrServerFailure, Witness } from '../failures/failure.ts';
+import { labelScenarioAsWhatIfCase } from '../experiments/case-claim.ts';
+import type { RegionOrServerFailure, WitnessRun } from '../failures/failure.ts';
 import { advanceToEnding } from './baseline.ts';
-import { FAILURE_QUESTIONS } from './question.ts';
+import { FAILURE_QUESTION_IDS } from './question.ts';
 import type { WhatIfTrial } from './table.ts';
 
 const formatTitle = ({ kind, name }: RegionOrServerFailure): string =>
@@ -19,15 +19,19 @@ const formatTitle = ({ kind, name }: RegionOrServerFailure): string =>
  * Returns the run that the user watches for one statement in the table of failures. It is ordinary free play, with that
  * statement as its last caption.
  */
-export const trialOfFailure = (
+export const exampleTrialOfFailure = (
   protocol: Protocol,
   failure: RegionOrServerFailure,
-  { claim, fromMicros, scenario, untilMicros: claimMicros }: Witness,
+  { claim, fromMicros, scenario, untilMicros: claimMicros }: WitnessRun,
 ): WhatIfTrial => {
   const untilMicros = Math.max(freePlayOf(protocol).scenario.untilMicros, claimMicros);
-  const labels = { question: FAILURE_QUESTIONS[failure.scope], title: formatTitle(failure), claim };
+  const labels = {
+    question: FAILURE_QUESTION_IDS[failure.scope],
+    title: formatTitle(failure),
+    claim,
+  };
   return {
-    scenario: endOnClaim(protocol, { ...scenario, untilMicros }, labels),
+    scenario: labelScenarioAsWhatIfCase(protocol, { ...scenario, untilMicros }, labels),
     isSlowed: false,
     faultAtMicros: fromMicros,
     requests: [],
@@ -35,8 +39,11 @@ export const trialOfFailure = (
   };
 };
 
-/** Returns the time at which a run from `trialOfFailure` shows its last caption. */
-export const findClaimMicros = async (protocol: Protocol, scenario: Scenario): Promise<Micros> => {
+/** Returns the time at which a run from `exampleTrialOfFailure` shows its last caption. */
+export const findTimeThatShowsClaim = async (
+  protocol: Protocol,
+  scenario: Scenario,
+): Promise<Micros> => {
   await loadNarrator(protocol);
   const run = Run.start(protocol, scenario, { monitors: false });
   run.advanceTo(scenario.script.at(-1)?.atMicros ?? 0);

@@ -5,13 +5,13 @@ import { randomSearch } from '../../protocols/testing/every-folder/random-search
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { draw, pick, randomBelow } from '../../sim/data/random.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
-import { sizesOf } from '../setup/modes.ts';
+import { validClusterSizesOf } from '../setup/modes.ts';
 import { changeSetup } from '../setup/setup.ts';
-import { planTable } from './plan-table.ts';
+import { planWhatIfTable } from './plan-table.ts';
 import { serversOf } from './plots/attempt.ts';
-import { isSynchronous } from './plots/timing.ts';
-import { decodeQuestion, loadTables } from './question.ts';
-import { cellsOf, tableRequestOf } from './table.ts';
+import { assumesSynchrony } from './plots/timing.ts';
+import { decodeQuestion, loadWhatIfTables } from './question.ts';
+import { whatIfCellsOf, whatIfTableRequestOf } from './table.ts';
 
 /** Longer than any election timeout. */
 const STORM_MICROS = 1_000_000;
@@ -24,7 +24,7 @@ const createAdversary = (next) => {
   const below = (limit) => randomBelow(next(), limit);
   return {
     begin(run) {
-      const isBounded = isSynchronous(run.protocol, run.scenario);
+      const isBounded = assumesSynchrony(run.protocol, run.scenario);
       for (const message of run.world.messages().map(messageIdOf)) {
         const byMicros = 1 + below(isBounded ? SLACK_MICROS : pick(next(), [50_000, STORM_MICROS]));
         const isLost = !isBounded && below(2) === 0;
@@ -61,9 +61,9 @@ export const appliesTo = (protocol) => protocol.freePlay?.loadTables !== undefin
 export const tests: SharedTests = (protocol) => {
   const options = { count: 1, cost: 40, regressions: regressionSeedsOf(protocol, 'must') };
   randomSearch('cannot refute a result that must be so', options, async (seeds) => {
-    const tables = await loadTables(protocol);
+    const tables = await loadWhatIfTables(protocol);
     const { scenario: usual } = freePlayOf(protocol);
-    const sizes = sizesOf(protocol, usual).filter((size) => size > 2 && size < 8);
+    const sizes = validClusterSizesOf(protocol, usual).filter((size) => size > 2 && size < 8);
     const questions = [
       ...tables.questions.flatMap(({ id, theory }) => (theory ? id : [])),
       ...Object.keys(tables.theories ?? {}).map((fault) => `${fault}.nothing`),
@@ -76,12 +76,12 @@ export const tests: SharedTests = (protocol) => {
         // The first seed tries the tables that the page opens with.
         const nodes = seed === 1 ? usual.nodes : pick(next(), sizes);
         const setup = changeSetup(protocol, usual, { nodes, seed: randomBelow(next(), 1e6) });
-        const request = tableRequestOf(protocol, setup, question, tables);
-        const table = await planTable(protocol, request, 1, createAdversary(next));
-        for (const { attempts, name, reason, scenario } of cellsOf(table)) {
+        const request = whatIfTableRequestOf(protocol, setup, question, tables);
+        const table = await planWhatIfTable(protocol, request, 1, createAdversary(next));
+        for (const { attempts, name, reason, scenario } of whatIfCellsOf(table)) {
           if (!reason?.must) continue;
           // The adversary spares such a protocol, so its mark must say so.
-          if (isSynchronous(protocol, scenario)) expect(reason.assumesTiming).toBe(true);
+          if (assumesSynchrony(protocol, scenario)) expect(reason.assumesTiming).toBe(true);
           const played = pick(next(), attempts).play([]);
           const where = `Seed ${seed}, ${nodes} servers. ${table.title} ${name}: ${played.text}`;
           if (!played.isMoot) expect.soft(played.outcome, where).toBe(reason.must);

@@ -3,19 +3,24 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { Run } from '../../sim/run/run.ts';
 import { changeSetup } from '../setup/setup.ts';
-import { findDecidingStep } from './deciding-step.ts';
-import { fillTable } from './fill-table.ts';
-import { planTable } from './plan-table.ts';
+import { findDecidingStepCaption } from './deciding-step.ts';
+import { fillWhatIfTable } from './fill-table.ts';
+import { planWhatIfTable } from './plan-table.ts';
 import { serversOf } from './plots/attempt.ts';
-import { decodeQuestion, loadTables } from './question.ts';
-import { cellsOf, tableRequestOf } from './table.ts';
+import { decodeQuestion, loadWhatIfTables } from './question.ts';
+import { whatIfCellsOf, whatIfTableRequestOf } from './table.ts';
 
-const ask = async (id, question, changes = {}, answer = fillTable) => {
+const ask = async (id, question, changes = {}, answer = fillWhatIfTable) => {
   const protocol = await loadProtocol(id);
   const setup = changeSetup(protocol, freePlayOf(protocol).scenario, changes);
   return answer(
     protocol,
-    tableRequestOf(protocol, setup, decodeQuestion(question), await loadTables(protocol)),
+    whatIfTableRequestOf(
+      protocol,
+      setup,
+      decodeQuestion(question),
+      await loadWhatIfTables(protocol),
+    ),
   );
 };
 
@@ -150,7 +155,7 @@ describe.each(EXPECTED)('the table of %s about %s', (id, question, expected, rul
   it(`changes without the rule ${rule}, and claims nothing`, async () => {
     const table = await ask(id, question, { rulesOff: [`${id}/${rule}`] });
     expect(outcomesOf(table)).not.toEqual(expected.map((row) => row.replaceAll('!', '')));
-    expect(cellsOf(table).filter(({ reason }) => reason)).toEqual([]);
+    expect(whatIfCellsOf(table).filter(({ reason }) => reason)).toEqual([]);
   });
 });
 
@@ -165,13 +170,13 @@ describe('the hard timing', () => {
     'finds Dynamo’s stale read in %s',
     async (question) => {
       const table = await ask('dynamo', question, { parameters: { R: 1, W: 1 } });
-      expect(cellsOf(table)[0].results[0].outcome).toBe('damage');
+      expect(whatIfCellsOf(table)[0].results[0].outcome).toBe('damage');
     },
   );
 
   it('tries at most four runs for a cell of a large cluster', async () => {
-    const table = await ask('raft', 'crash.nothing', { nodes: 11 }, planTable);
-    expect(Math.max(...cellsOf(table).map(({ attempts }) => attempts.length))).toBe(4);
+    const table = await ask('raft', 'crash.nothing', { nodes: 11 }, planWhatIfTable);
+    expect(Math.max(...whatIfCellsOf(table).map(({ attempts }) => attempts.length))).toBe(4);
   });
 });
 
@@ -181,7 +186,7 @@ it.each([
 ])(
   'puts the value on the disks that a column of %s names, before the fault',
   async (id, question, message, value) => {
-    const { rows } = await ask(id, question, {}, planTable);
+    const { rows } = await ask(id, question, {}, planWhatIfTable);
     const protocol = await loadProtocol(id);
     const holders = rows
       .find(({ label }) => label === `Sending ${message}`)
@@ -208,13 +213,13 @@ it.each([
   ['cops', 'both-sides', 3, { outcome: 'diverged', tone: 'bad' }],
   ['bracha-broadcast', 'liars', 3, { detail: 'Integrity' }],
 ])('shows the lesson of %s about %s in cell %i', async (id, question, index, result) => {
-  expect(cellsOf(await ask(id, question)).at(index).results[0]).toMatchObject(result);
+  expect(whatIfCellsOf(await ask(id, question)).at(index).results[0]).toMatchObject(result);
 });
 
 it('finds the step that decided a case', async () => {
-  const [, { reason, results }] = cellsOf(await ask('two-phase-commit', 'crash.nothing'));
+  const [, { reason, results }] = whatIfCellsOf(await ask('two-phase-commit', 'crash.nothing'));
   const request = { steps: reason.steps, trial: results[0].trials[0] };
-  expect(await findDecidingStep(await loadProtocol('two-phase-commit'), request)).toMatch(
+  expect(await findDecidingStepCaption(await loadProtocol('two-phase-commit'), request)).toMatch(
     /not voted/,
   );
 });

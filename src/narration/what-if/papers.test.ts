@@ -2,17 +2,17 @@ import { describe, expect, it } from 'vitest';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { changeSetup } from '../setup/setup.ts';
-import { fillTable } from './fill-table.ts';
-import { DEFAULT_QUESTION } from './question.ts';
-import { tableRequestOf } from './table.ts';
+import { fillWhatIfTable } from './fill-table.ts';
+import { DEFAULT_WHAT_IF_QUESTION } from './question.ts';
+import { whatIfTableRequestOf } from './table.ts';
 
 /** Returns a table's rows as `phase: no server | one server | all`, with a majority before `all` where the table has one. */
 const ask = async (id: string, question = {}, changes = {}) => {
   const protocol = await loadProtocol(id);
   const setup = changeSetup(protocol, freePlayOf(protocol).scenario, changes);
-  const { rows } = await fillTable(
+  const { rows } = await fillWhatIfTable(
     protocol,
-    tableRequestOf(protocol, setup, { ...DEFAULT_QUESTION, ...question }),
+    whatIfTableRequestOf(protocol, setup, { ...DEFAULT_WHAT_IF_QUESTION, ...question }),
   );
   const format = ({ results }) =>
     results

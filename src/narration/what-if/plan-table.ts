@@ -17,42 +17,42 @@ import { checkScenario } from '../../sim/world/check-scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
 import { findSetupProblem } from '../setup/setup.ts';
-import { applyLevel, levelsOf, mergeLevels } from './axes.ts';
-import { type Baseline, runBaseline } from './baseline.ts';
-import { type FaultPlan, MAX_SMALL_CLUSTER, planRows } from './cases.ts';
-import type { Adversary, CaseRunPlan, CaseSetup } from './plots/attempt.ts';
-import { planBothSides } from './plots/both-sides.ts';
-import { planCrashes } from './plots/crashes.ts';
-import { planFault } from './plots/fault.ts';
-import { planLiars } from './plots/liars.ts';
-import { planSimultaneous } from './plots/simultaneous.ts';
+import { applyAxisLevel, axisLevelsOf, mergeAxisLevels } from './axes.ts';
+import { type FaultFreeBaseline, runFaultFreeBaseline } from './baseline.ts';
+import { type FaultPlan, MAX_SERVERS_FOR_ALL_CASES, planWhatIfRows } from './cases.ts';
+import type { CaseRunPlan, NetworkAdversary, WhatIfCaseSetup } from './plots/attempt.ts';
+import { planWritesOnBothSides } from './plots/both-sides.ts';
+import { planRequestAfterCrashes } from './plots/crashes.ts';
+import { planFaultRuns } from './plots/fault.ts';
+import { planByzantineRuns } from './plots/liars.ts';
+import { planSimultaneousRequests } from './plots/simultaneous.ts';
 import { planStaleReads } from './plots/stale-read.ts';
-import { isSynchronous } from './plots/timing.ts';
+import { assumesSynchrony } from './plots/timing.ts';
 import {
-  findQuestion,
-  findRole,
-  formatOwnQuestion,
-  formatQuestion,
-  loadTables,
-  requestsOf,
+  findProtocolQuestion,
+  findRoleByName,
+  formatProtocolQuestion,
+  formatWhatIfQuestion,
+  loadWhatIfTables,
+  whatIfRequestsOf,
 } from './question.ts';
 import {
-  type CaseTable,
-  REACHES,
-  SEED_COUNT,
-  type TableRequest,
+  MESSAGE_REACH_COLUMNS,
+  SEEDS_PER_CASE,
   type WhatIfCell,
+  type WhatIfTable,
+  type WhatIfTableRequest,
 } from './table.ts';
 
 /** A cell of a What if table before its runs have been simulated. */
-export interface PlannedCell extends Omit<WhatIfCell, 'results' | 'runCount'> {
+export interface PlannedWhatIfCell extends Omit<WhatIfCell, 'results' | 'runCount'> {
   readonly scenario: Scenario;
   readonly attempts: readonly CaseRunPlan[];
   /** True if the runs are a search for one bad result, such as a stale read, so that only the worst result is shown. */
   readonly isSearch?: boolean;
 }
 
-type Layout = Pick<CaseTable<PlannedCell>, 'columns' | 'rows'>;
+type Layout = Pick<WhatIfTable<PlannedWhatIfCell>, 'columns' | 'rows'>;
 
 /**
  * Whether the protocol's theories (its predictions of the results) apply to a setup. It must be that of free play,
@@ -80,7 +80,7 @@ const isCovered = (protocol: Protocol, setup: Scenario, { covers = [] }: Tables)
 
 const reasonFor = (
   theory: Theory | undefined,
-  setup: CaseSetup,
+  setup: WhatIfCaseSetup,
   plan?: Pick<FaultPlan, 'phase' | 'reached' | 'receivers'>,
 ): PaperCaseReason | null => {
   const { count = 0, heals = false, protocol, scenario, writes } = setup;
@@ -96,26 +96,26 @@ const reasonFor = (
     reached: (plan?.reached ?? plan?.receivers)?.length ?? 0,
   };
   const reason = theory?.(facts) ?? null;
-  return reason?.must && isSynchronous(protocol, scenario)
+  return reason?.must && assumesSynchrony(protocol, scenario)
     ? { ...reason, assumesTiming: true }
     : reason;
 };
 
 const runBaselines = (
-  { protocol, request, scenario }: CaseSetup,
+  { protocol, request, scenario }: WhatIfCaseSetup,
   count: number,
-): readonly Baseline[] =>
-  Array.from({ length: scenario.nodes > MAX_SMALL_CLUSTER ? 1 : count }, (_, index) =>
-    runBaseline(protocol, { ...scenario, seed: (scenario.seed + index) >>> 0 }, request),
+): readonly FaultFreeBaseline[] =>
+  Array.from({ length: scenario.nodes > MAX_SERVERS_FOR_ALL_CASES ? 1 : count }, (_, index) =>
+    runFaultFreeBaseline(protocol, { ...scenario, seed: (scenario.seed + index) >>> 0 }, request),
   ).filter(({ roles }) => roles.size > 1);
 
-const withLevel = (base: CaseSetup, level: TableLevel): CaseSetup => ({
+const withLevel = (base: WhatIfCaseSetup, level: TableLevel): WhatIfCaseSetup => ({
   ...base,
   ...level,
-  scenario: applyLevel(base.protocol, base.scenario, level),
+  scenario: applyAxisLevel(base.protocol, base.scenario, level),
 });
 
-const canRun = ({ protocol, scenario }: CaseSetup): boolean =>
+const canRun = ({ protocol, scenario }: WhatIfCaseSetup): boolean =>
   findSetupProblem(protocol, scenario) === null;
 
 const headColumns = (labels: readonly string[], group = ''): Layout['columns'] =>
@@ -129,15 +129,15 @@ const nameCell = (row: string, heading: string | undefined, column: string): str
  * messages reach.
  */
 const layOutReaches = (
-  base: CaseSetup,
-  baselines: readonly Baseline[],
-  { fault, role, sequel }: TableRequest['question'],
+  base: WhatIfCaseSetup,
+  baselines: readonly FaultFreeBaseline[],
+  { fault, role, sequel }: WhatIfTableRequest['question'],
   {
     heading = 'Its last messages were received by',
     theory,
   }: Pick<TableQuestion, 'heading' | 'theory'>,
 ): Layout => {
-  const rows = planRows(baselines, role, fault);
+  const rows = planWhatIfRows(baselines, role, fault);
   const reaches = rows[0]?.cells.flatMap((cell) => cell.reaches) ?? [];
   const phaseRows = rows.map(({ cells, label }) => ({
     label,
@@ -145,13 +145,16 @@ const layOutReaches = (
       reaches,
       span: reaches.length,
       scenario: base.scenario,
-      name: cells.length === 1 ? label : `${label}, reaching ${REACHES[reaches.at(-1) ?? 'all']}`,
+      name:
+        cells.length === 1
+          ? label
+          : `${label}, reaching ${MESSAGE_REACH_COLUMNS[reaches.at(-1) ?? 'all']}`,
       reason: reasonFor(theory, base, plans[0]),
-      attempts: planFault({ ...base, fault, sequel, isRace: false, hasReaches: true }, plans),
+      attempts: planFaultRuns({ ...base, fault, sequel, isRace: false, hasReaches: true }, plans),
     })),
   }));
   const columns = headColumns(
-    reaches.map((id) => REACHES[id]),
+    reaches.map((id) => MESSAGE_REACH_COLUMNS[id]),
     heading,
   );
   if (fault !== 'rival' || rows.length === 0) return { columns, rows: phaseRows };
@@ -161,7 +164,7 @@ const layOutReaches = (
     scenario: base.scenario,
     name: 'At the same time',
     reason: reasonFor(theory, base, { phase: 'simultaneous', reached: [], receivers: [] }),
-    attempts: planSimultaneous(base, baselines, sequel),
+    attempts: planSimultaneousRequests(base, baselines, sequel),
   };
   // The new row comes last, because shared links identify the revealed cells by index.
   return { columns, rows: [...phaseRows, { label: cell.name, cells: [cell] }] };
@@ -172,14 +175,14 @@ const layOutReaches = (
  * loses none of the server's last messages, and any other fault loses them all.
  */
 const layOutPhases = (
-  base: CaseSetup,
+  base: WhatIfCaseSetup,
   { columns, heading, theory }: TableQuestion,
   { fault, race }: Extract<TablePlot, { kind: 'fault' }>,
 ): Layout => {
   const request = race ? { label: '', kind: race } : base.request;
-  const planned = levelsOf(columns, base.scenario).map((level) => {
+  const planned = axisLevelsOf(columns, base.scenario).map((level) => {
     const setup = withLevel({ ...base, request }, level);
-    return { level, setup, rows: planRows(runBaselines(setup, 1), null, fault) };
+    return { level, setup, rows: planWhatIfRows(runBaselines(setup, 1), null, fault) };
   });
   const rows = (planned[0]?.rows ?? []).map(({ key, label }) => ({
     label,
@@ -194,7 +197,7 @@ const layOutPhases = (
         name: nameCell(label, heading, level.label),
         scenario: setup.scenario,
         reason: reasonFor(theory, setup, plans[0]),
-        attempts: planFault(
+        attempts: planFaultRuns(
           { ...setup, fault, sequel: 'nothing', isRace: race !== undefined, hasReaches: false },
           plans,
         ),
@@ -213,7 +216,7 @@ const layOutPhases = (
 type SettingsPlot = Exclude<TablePlot, { kind: 'fault' }>;
 
 const planPlot = (
-  setup: CaseSetup,
+  setup: WhatIfCaseSetup,
   plot: SettingsPlot,
   replicas: readonly NodeId[],
 ): readonly CaseRunPlan[] => {
@@ -221,21 +224,25 @@ const planPlot = (
     case 'stale-read':
       return planStaleReads(setup, replicas, plot.isOwnWrite === true);
     case 'crashes':
-      return planCrashes(setup);
+      return planRequestAfterCrashes(setup);
     case 'both-sides':
-      return planBothSides(setup, plot.reads === true);
+      return planWritesOnBothSides(setup, plot.reads === true);
     case 'liars':
-      return planLiars(setup, plot);
+      return planByzantineRuns(setup, plot);
   }
 };
 
 /** Lays out a table whose rows and columns are both settings, leaving out those that cannot run. */
-const layOutSettings = (base: CaseSetup, question: TableQuestion, plot: SettingsPlot): Layout => {
+const layOutSettings = (
+  base: WhatIfCaseSetup,
+  question: TableQuestion,
+  plot: SettingsPlot,
+): Layout => {
   const { heading, theory } = question;
-  const setupAt = (...levels: readonly TableLevel[]): CaseSetup =>
-    withLevel(base, mergeLevels(levels));
-  const allRows = levelsOf(question.rows, base.scenario);
-  const columns = levelsOf(question.columns, base.scenario).filter((column) =>
+  const setupAt = (...levels: readonly TableLevel[]): WhatIfCaseSetup =>
+    withLevel(base, mergeAxisLevels(levels));
+  const allRows = axisLevelsOf(question.rows, base.scenario);
+  const columns = axisLevelsOf(question.columns, base.scenario).filter((column) =>
     allRows.some((row) => canRun(setupAt(row, column))),
   );
   const rows = allRows.filter((row) => columns.every((column) => canRun(setupAt(row, column))));
@@ -243,7 +250,9 @@ const layOutSettings = (base: CaseSetup, question: TableQuestion, plot: Settings
   checkScenario(base.protocol, corner.scenario);
   const replicas =
     plot.kind === 'stale-read'
-      ? [...runBaseline(base.protocol, corner.scenario, base.request).roles.values()].flat()
+      ? [
+          ...runFaultFreeBaseline(base.protocol, corner.scenario, base.request).roles.values(),
+        ].flat()
       : [];
   return {
     columns: headColumns(
@@ -265,7 +274,7 @@ const layOutSettings = (base: CaseSetup, question: TableQuestion, plot: Settings
   };
 };
 
-const layOutOwn = (base: CaseSetup, question: TableQuestion, seedCount: number): Layout => {
+const layOutOwn = (base: WhatIfCaseSetup, question: TableQuestion, seedCount: number): Layout => {
   const { columns, plot } = question;
   if (plot.kind !== 'fault') return layOutSettings(base, question, plot);
   if (columns !== undefined) return layOutPhases(base, question, plot);
@@ -278,17 +287,20 @@ const layOutOwn = (base: CaseSetup, question: TableQuestion, seedCount: number):
  * table is about the server that acts first.
  * @throws ScenarioError if the setup cannot run
  */
-export const planTable = async (
+export const planWhatIfTable = async (
   protocol: Protocol,
-  input: TableRequest,
-  seedCount = SEED_COUNT,
-  adversary?: Adversary,
-): Promise<CaseTable<PlannedCell>> => {
-  const [{ phases }, tables] = await Promise.all([loadNarrator(protocol), loadTables(protocol)]);
-  const { request } = requestsOf(protocol);
+  input: WhatIfTableRequest,
+  seedCount = SEEDS_PER_CASE,
+  adversary?: NetworkAdversary,
+): Promise<WhatIfTable<PlannedWhatIfCell>> => {
+  const [{ phases }, tables] = await Promise.all([
+    loadNarrator(protocol),
+    loadWhatIfTables(protocol),
+  ]);
+  const { request } = whatIfRequestsOf(protocol);
   const empty = {
     ...input,
-    title: formatQuestion(input.question),
+    title: formatWhatIfQuestion(input.question),
     scene: null,
     roles: [],
     columns: [],
@@ -304,14 +316,14 @@ export const planTable = async (
     collisionNote: tables.collisionNote,
   };
   const hasTheory = !isChanged(input.setup) && isCovered(protocol, input.setup, tables);
-  const own = findQuestion(tables, input.question);
+  const own = findProtocolQuestion(tables, input.question);
   if (own !== undefined) {
     const layout = layOutOwn(base, hasTheory ? own : { ...own, theory: undefined }, seedCount);
-    return { ...empty, ...layout, title: formatOwnQuestion(own), scene: own.scene };
+    return { ...empty, ...layout, title: formatProtocolQuestion(own), scene: own.scene };
   }
   const baselines = runBaselines(base, seedCount);
   const roles = [...(baselines[0]?.roles.keys() ?? [])];
-  const role = findRole(roles, input.question.role ?? '') ?? roles[0];
+  const role = findRoleByName(roles, input.question.role ?? '') ?? roles[0];
   if (role === undefined) return empty;
   const { fault, sequel } = input.question;
   const question = { role, fault, sequel };
@@ -322,6 +334,6 @@ export const planTable = async (
     ...layOutReaches(base, baselines, question, { theory }),
     question,
     roles,
-    title: formatQuestion(question),
+    title: formatWhatIfQuestion(question),
   };
 };

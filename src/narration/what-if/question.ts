@@ -4,13 +4,13 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { TableFault, TableQuestion, Tables } from '../../sim/protocol/tables.ts';
 import { isPlaced } from '../../sim/scenario/regions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { arrangeOperations } from '../cluster/named-operations.ts';
+import { splitToolbarAndMenuOperations } from '../cluster/named-operations.ts';
 import type { FailureScope } from '../failures/failure.ts';
 import { supportsRegionPlacement } from '../setup/change-placement.ts';
-import { SERVER_FAILURES } from '../text/destruction.ts';
+import { SERVER_FAILURES_QUESTION_ID } from '../text/destruction.ts';
 
 /** The faults that a What if table can ask about, each with its wording in the question. */
-export const FAULTS: Readonly<Record<TableFault, string>> = {
+export const WHAT_IF_FAULTS: Readonly<Record<TableFault, string>> = {
   crash: 'crashes',
   restart: 'crashes and restarts',
   isolate: 'is cut off',
@@ -33,7 +33,7 @@ export const WHAT_IF_FOLLOW_UPS = {
 export type WhatIfFault = TableFault;
 export type WhatIfFollowUp = keyof typeof WHAT_IF_FOLLOW_UPS;
 
-export const FAULT_IDS = Object.keys(FAULTS) as readonly WhatIfFault[];
+export const FAULT_IDS = Object.keys(WHAT_IF_FAULTS) as readonly WhatIfFault[];
 export const FOLLOW_UP_IDS = Object.keys(WHAT_IF_FOLLOW_UPS) as readonly WhatIfFollowUp[];
 
 /** The question that a What if table answers. */
@@ -50,29 +50,36 @@ export interface WhatIfQuestion {
 }
 
 /** The question to use if a command or a link specifies none. */
-export const DEFAULT_QUESTION: WhatIfQuestion = { role: null, fault: 'crash', sequel: 'nothing' };
+export const DEFAULT_WHAT_IF_QUESTION: WhatIfQuestion = {
+  role: null,
+  fault: 'crash',
+  sequel: 'nothing',
+};
 
 /**
  * The IDs of the two questions, “What if a region fails?” and “What if a server fails?”, that every store answers with
  * a table of failures.
  */
-export const FAILURE_QUESTIONS = { region: 'region-fails', server: SERVER_FAILURES } as const;
+export const FAILURE_QUESTION_IDS = {
+  region: 'region-fails',
+  server: SERVER_FAILURES_QUESTION_ID,
+} as const;
 
 export const FAILURE_SCOPES: readonly FailureScope[] = ['region', 'server'];
 
 /** The text that describes the cases in a table of failures. */
-export const FAILURES_SCENE =
+export const FAILURE_TABLE_DESCRIPTION =
   'Each failure comes at a bad moment. Outage times depend on the simulator’s timeouts, which grow with distance, so a real system’s will differ.';
 
 /** Returns the question of what happens if a region or a server fails. */
-export const failureQuestion = (scope: FailureScope): WhatIfQuestion => ({
-  ...DEFAULT_QUESTION,
-  id: FAILURE_QUESTIONS[scope],
+export const regionOrServerFailureQuestion = (scope: FailureScope): WhatIfQuestion => ({
+  ...DEFAULT_WHAT_IF_QUESTION,
+  id: FAILURE_QUESTION_IDS[scope],
 });
 
 /** Returns whether a question is about a failing `region` or `server`, or undefined for any other question. */
 export const failureScopeOf = ({ id }: WhatIfQuestion): FailureScope | undefined =>
-  FAILURE_SCOPES.find((scope) => FAILURE_QUESTIONS[scope] === id);
+  FAILURE_SCOPES.find((scope) => FAILURE_QUESTION_IDS[scope] === id);
 
 /**
  * Whether the questions about failures can be asked of a cluster. It must be a key-value store whose servers have
@@ -83,45 +90,48 @@ export const supportsFailureTable = (protocol: Protocol, scenario: Scenario): bo
   protocol.operations.includes('get') &&
   protocol.readsReturn !== 'beliefs' &&
   // Transactions span several shards, but each failure run uses one key and so would test only one shard.
-  requestsOf(protocol).request?.kind !== 'transaction' &&
+  whatIfRequestsOf(protocol).request?.kind !== 'transaction' &&
   (isPlaced(scenario) ||
     supportsRegionPlacement(protocol, { ...scenario, freePlay: {}, captions: [] }));
 
 /** Formats a question: `What if the leader crashes, and a read follows?` */
-export const formatQuestion = (question: WhatIfQuestion): string => {
+export const formatWhatIfQuestion = (question: WhatIfQuestion): string => {
   const { fault, role, sequel } = question;
   const scope = failureScopeOf(question);
   return scope
     ? `What if a ${scope} fails?`
-    : `What if ${role ?? 'a server'} ${FAULTS[fault]}${sequel === 'nothing' ? '' : `, and ${WHAT_IF_FOLLOW_UPS[sequel]}`}?`;
+    : `What if ${role ?? 'a server'} ${WHAT_IF_FAULTS[fault]}${sequel === 'nothing' ? '' : `, and ${WHAT_IF_FOLLOW_UPS[sequel]}`}?`;
 };
 
 /** Formats a question that the protocol itself defines. */
-export const formatOwnQuestion = ({ words }: TableQuestion): string => `${words.join(' ')}?`;
+export const formatProtocolQuestion = ({ words }: TableQuestion): string => `${words.join(' ')}?`;
 
 /** Loads the questions that a protocol defines, and the results that its theory predicts. */
-export const loadTables = async ({ freePlay }: Protocol): Promise<Tables> =>
+export const loadWhatIfTables = async ({ freePlay }: Protocol): Promise<Tables> =>
   (await freePlay?.loadTables?.()) ?? { questions: [] };
 
 /** Returns the protocol's definition of a question, or undefined if the protocol does not define that question. */
-export const findQuestion = (
+export const findProtocolQuestion = (
   { questions }: Tables,
   { id }: WhatIfQuestion,
 ): TableQuestion | undefined => questions.find((each) => each.id === id);
 
 /** Returns the question that a protocol's What if tab shows first. */
 export const initialWhatIfQuestion = ({ freePlay }: Pick<Protocol, 'freePlay'>): WhatIfQuestion =>
-  decodeQuestion(freePlay?.question ?? '') ?? DEFAULT_QUESTION;
+  decodeQuestion(freePlay?.question ?? '') ?? DEFAULT_WHAT_IF_QUESTION;
 
 /** Returns the question of the table from which a run was opened, or null if the run is not from a table. */
-export const questionOf = ({ freePlay }: Scenario): WhatIfQuestion | null =>
+export const whatIfQuestionOf = ({ freePlay }: Scenario): WhatIfQuestion | null =>
   freePlay?.question === undefined ? null : decodeQuestion(freePlay.question);
 
 /** Returns the toolbar's first request, whose phases become the rows of a table, and the toolbar's read request. */
-export const requestsOf = (
+export const whatIfRequestsOf = (
   protocol: Protocol,
 ): Readonly<Record<'request' | 'read', NamedOperation | undefined>> => {
-  const { buttons } = arrangeOperations({ protocol, scenario: freePlayOf(protocol).scenario });
+  const { buttons } = splitToolbarAndMenuOperations({
+    protocol,
+    scenario: freePlayOf(protocol).scenario,
+  });
   const request = buttons.find(({ isStep }) => !isStep);
   return {
     request,
@@ -131,7 +141,7 @@ export const requestsOf = (
 
 /** Returns the follow-ups that a protocol supports. A read can follow only if the protocol has reads. */
 export const supportedFollowUpsOf = (protocol: Protocol): readonly WhatIfFollowUp[] =>
-  FOLLOW_UP_IDS.filter((id) => id !== 'read' || requestsOf(protocol).read !== undefined);
+  FOLLOW_UP_IDS.filter((id) => id !== 'read' || whatIfRequestsOf(protocol).read !== undefined);
 
 const withoutArticle = (role: string): string =>
   role
@@ -143,7 +153,7 @@ const withoutArticle = (role: string): string =>
  * Finds a role by name, ignoring any article. The generic names “first server” and “server” match any protocol's first
  * and second role.
  */
-export const findRole = (roles: readonly string[], name: string): string | undefined =>
+export const findRoleByName = (roles: readonly string[], name: string): string | undefined =>
   roles.find((each) => withoutArticle(each) === withoutArticle(name)) ??
   roles[['first server', 'server'].indexOf(withoutArticle(name))];
 
@@ -153,7 +163,7 @@ export const encodeQuestion = ({ fault, id, role, sequel }: WhatIfQuestion): str
 
 /** Parses a string that `encodeQuestion` wrote. Returns null if it is not a valid question. */
 export const decodeQuestion = (text: string): WhatIfQuestion | null => {
-  if (/^[a-z][a-z\d-]*$/.test(text)) return { ...DEFAULT_QUESTION, id: text };
+  if (/^[a-z][a-z\d-]*$/.test(text)) return { ...DEFAULT_WHAT_IF_QUESTION, id: text };
   const [first, second, ...role] = text.split('.');
   const fault = FAULT_IDS.find((id) => id === first);
   const sequel = FOLLOW_UP_IDS.find((id) => id === second);

@@ -5,25 +5,25 @@ import type { SharedTests } from '../../protocols/testing/every-folder/shared-ru
 import { decodeLink } from '../../scenario/links/link.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
 import { Run } from '../../sim/run/run.ts';
-import { finalStateOf } from '../endings/final-state.ts';
+import { finalClaimsOf } from '../endings/final-state.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
-import { episodeAt } from '../stops/narrator.ts';
+import { episodeOfLastActionAt } from '../stops/narrator.ts';
 import { linkToTrial } from './link.ts';
-import { planTable } from './plan-table.ts';
+import { planWhatIfTable } from './plan-table.ts';
 import {
   decodeQuestion,
   FAULT_IDS,
   initialWhatIfQuestion,
-  loadTables,
-  questionOf,
-  requestsOf,
+  loadWhatIfTables,
   supportedFollowUpsOf,
+  whatIfQuestionOf,
+  whatIfRequestsOf,
 } from './question.ts';
-import { tableRequestOf } from './table.ts';
+import { whatIfTableRequestOf } from './table.ts';
 
 const cellsIn = ({ rows }) => rows.flatMap(({ cells }) => cells);
 
-export const appliesTo = (protocol) => requestsOf(protocol).request !== undefined;
+export const appliesTo = (protocol) => whatIfRequestsOf(protocol).request !== undefined;
 
 export const tests: SharedTests = (protocol) => {
   randomSearch(
@@ -39,12 +39,12 @@ export const tests: SharedTests = (protocol) => {
           fault: FAULT_IDS[(4 * seed + protocol.id.length) % FAULT_IDS.length],
           sequel: pick(supportedFollowUpsOf(protocol)),
         };
-        const request = tableRequestOf(
+        const request = whatIfTableRequestOf(
           protocol,
           { ...freePlayOf(protocol).scenario, seed: seed + 10 },
           draft,
         );
-        const table = await planTable(
+        const table = await planWhatIfTable(
           protocol,
           { ...request, question: { ...draft, role: pick(roles) ?? null } },
           1,
@@ -60,15 +60,16 @@ export const tests: SharedTests = (protocol) => {
         if (trial.isMoot) continue;
         const link = linkToTrial(protocol, table, trial);
         const { scenario } = await resolveLink(decodeLink(link), async () => protocol);
-        expect(questionOf(scenario)).toEqual(question);
-        expect(tableRequestOf(protocol, scenario, draft)).toEqual(request);
+        expect(whatIfQuestionOf(scenario)).toEqual(question);
+        expect(whatIfTableRequestOf(protocol, scenario, draft)).toEqual(request);
 
         const run = Run.start(protocol, scenario, { monitors: false });
         run.advanceTo(scenario.script.at(-1).atMicros);
         expect(run.interventions.filter(({ skipped }) => skipped)).toEqual([]);
-        const { condition, fates } = finalStateOf(run, phases);
+        const { condition, fates } = finalClaimsOf(run, phases);
         for (const { text } of fates) expect(trial.text).toContain(text);
-        for (const { kind, request: own, source } of episodeAt(run).stops.at(-1).ending.claims) {
+        for (const { kind, request: own, source } of episodeOfLastActionAt(run).stops.at(-1).ending
+          .claims) {
           if (own) expect(fates.find((each) => each.request.id === own.id).kind).toBe(kind);
           else if (source === 'condition') expect(condition.kind).toBe(kind);
         }
@@ -79,16 +80,21 @@ export const tests: SharedTests = (protocol) => {
   if (protocol.freePlay?.loadTables === undefined) return;
 
   it('has the question that it opens with, and keeps a table when one of its cells is opened', async () => {
-    const tables = await loadTables(protocol);
+    const tables = await loadWhatIfTables(protocol);
     const ids = tables.questions.map(({ id }) => id);
     expect([undefined, ...ids]).toContain(initialWhatIfQuestion(protocol).id);
     for (const question of ids.map(decodeQuestion)) {
-      const request = tableRequestOf(protocol, freePlayOf(protocol).scenario, question, tables);
-      const table = await planTable(protocol, request, 1);
+      const request = whatIfTableRequestOf(
+        protocol,
+        freePlayOf(protocol).scenario,
+        question,
+        tables,
+      );
+      const table = await planWhatIfTable(protocol, request, 1);
       const { play, timing } = table.rows[0].cells.at(-1).attempts[0];
       const link = linkToTrial(protocol, table, play(timing));
       const { scenario } = await resolveLink(decodeLink(link), async () => protocol);
-      const again = tableRequestOf(protocol, scenario, questionOf(scenario), tables);
+      const again = whatIfTableRequestOf(protocol, scenario, whatIfQuestionOf(scenario), tables);
       expect(again).toEqual(request);
     }
   });

@@ -5,8 +5,8 @@ import { vi } from 'vitest';
 import { judgeRequest } from '../../course/design/worker.ts';
 import { parseSlide } from '../../course/lecture/slide-content.ts';
 import { loadSlidePicture } from '../../course/lecture/slide-figure.ts';
-import { findDecidingStep } from '../../narration/what-if/deciding-step.ts';
-import { fillTable } from '../../narration/what-if/fill-table.ts';
+import { findDecidingStepCaption } from '../../narration/what-if/deciding-step.ts';
+import { fillWhatIfTable } from '../../narration/what-if/fill-table.ts';
 import { planComparison } from '../../session/comparison/plan-comparison.ts';
 import { useCourseContext } from '../../session/course/context.ts';
 import { isSlideRequested, shownSlide } from '../../session/lecture/slides.ts';
@@ -136,8 +136,8 @@ const settle = async (): Promise<string> => {
 export const presentLecture = async (address: string): Promise<void> => {
   const protocol = () => pageSession.playback.theRun().protocol;
   stubWorkers({
-    fillTable: (request) => fillTable(protocol(), request, () => {}),
-    findDecidingStep: (request) => findDecidingStep(protocol(), request),
+    fillTable: (request) => fillWhatIfTable(protocol(), request, () => {}),
+    findDecidingStep: (request) => findDecidingStepCaption(protocol(), request),
     planComparison: (request) => planComparison(protocol(), request),
     judgeDesign: (request) => judgeRequest(request, () => {}),
     fillDial: () => new Promise(() => {}),

@@ -1,8 +1,12 @@
 /** Compares the rows, captions and verdicts of a long session. It reads their words and colours, and not how they decide. */
 
-import { holdingsOf } from '../../narration/cluster.ts';
-import { captionOf, currentOutcome } from '../../narration/index.ts';
-import type { EventEntry, HistoryEntry, RequestRow } from '../../narration/results.ts';
+import { storedCopiesOf } from '../../narration/cluster.ts';
+import { captionOfStop, currentCaptionStop } from '../../narration/index.ts';
+import type {
+  EventHistoryEntry,
+  RequestResultRow,
+  WhatHappenedEntry,
+} from '../../narration/results.ts';
 import { playLongSession, type SessionStep } from '../../session/testing/long-session.ts';
 import { historyEntriesOf } from '../../session/view/request-rows.ts';
 import { isRead, keyOf } from '../../sim/clients/operation.ts';
@@ -18,8 +22,8 @@ import { pageVerdictsOf } from './page-verdicts.ts';
 /** What the page shows at one ending. */
 interface Shown extends SessionStep {
   readonly caption: string;
-  readonly rows: readonly RequestRow[];
-  readonly elections: readonly EventEntry[];
+  readonly rows: readonly RequestResultRow[];
+  readonly elections: readonly EventHistoryEntry[];
   readonly verdicts: readonly ShownVerdict[];
   /** The event of the last action other than a request. */
   readonly faultEvent: number | undefined;
@@ -27,27 +31,27 @@ interface Shown extends SessionStep {
 
 type Check = (shown: Shown, before: Shown | undefined) => readonly string[];
 
-const unfold = (entry: HistoryEntry): readonly HistoryEntry[] =>
+const unfold = (entry: WhatHappenedEntry): readonly WhatHappenedEntry[] =>
   entry.type === 'fold' ? entry.entries : [entry];
 
 const look = (step: SessionStep): Shown => {
   const { run } = step;
-  const stop = currentOutcome(run);
+  const stop = currentCaptionStop(run);
   const entries = historyEntriesOf(run).flatMap(unfold);
   return {
     ...step,
-    caption: stop ? captionOf(stop, run) : '',
+    caption: stop ? captionOfStop(stop, run) : '',
     rows: entries.flatMap((each) => (each.type === 'request' ? each.row : [])),
-    elections: entries.filter((each): each is EventEntry => each.type.endsWith('election')),
+    elections: entries.filter((each): each is EventHistoryEntry => each.type.endsWith('election')),
     verdicts: pageVerdictsOf(run),
     faultEvent: run.interventions.findLast(({ entry }) => entry.intervention.kind !== 'operation')
       ?.index,
   };
 };
 
-const isGone = ({ label }: RequestRow): boolean => /lost|discarded|reversed/i.test(label);
+const isGone = ({ label }: RequestResultRow): boolean => /lost|discarded|reversed/i.test(label);
 
-const isSavedWrite = ({ request }: RequestRow): boolean =>
+const isSavedWrite = ({ request }: RequestResultRow): boolean =>
   request.outcome === 'ok' && !isRead(request.operation.kind);
 
 const checkOrder: Check = ({ rows }) =>
@@ -63,7 +67,7 @@ const checkOrder: Check = ({ rows }) =>
 
 /** Only the rows below the last fault or repair may still change. */
 const checkElections: Check = ({ elections, kind }, before) => {
-  const format = ({ detail, title }: EventEntry): string => `${title}: ${detail}`;
+  const format = ({ detail, title }: EventHistoryEntry): string => `${title}: ${detail}`;
   const isRequest = kind === 'write' || kind === 'read';
   return (before?.elections ?? [])
     .filter(
@@ -100,7 +104,7 @@ const checkCrash: Check = (shown, before) =>
     ? ['a crash has restored Durability']
     : [];
 
-const criterionOf = (row: RequestRow): string | undefined => {
+const criterionOf = (row: RequestResultRow): string | undefined => {
   if (isGone(row)) return 'no-lost-writes';
   return row.label === 'Stale' ? 'linearizable' : undefined;
 };
@@ -120,9 +124,9 @@ const checkColour: Check = ({ rows, verdicts }) => {
 
 /** A caption has one tense, and a returning server is not credited with a write that a newer one has followed. */
 const checkCaption: Check = ({ caption, kind, rows }, before) => {
-  const isDone = ({ result }: RequestRow): boolean => result.effect === 'done';
+  const isDone = ({ result }: RequestResultRow): boolean => result.effect === 'done';
   const told = rows.filter(({ name }) => caption.includes(`our write ${name} `));
-  const isOld = (row: RequestRow): boolean =>
+  const isOld = (row: RequestResultRow): boolean =>
     isDone(row) &&
     (before?.rows ?? []).some(
       (each) => each.request.id === row.request.id && isDone(each) && each.reply === row.reply,
@@ -146,7 +150,7 @@ const checkCaption: Check = ({ caption, kind, rows }, before) => {
 const checkDisks: Check = ({ rows, run: { protocol, world } }) =>
   rows.flatMap((row) => {
     const isHeldBy = ({ state }: NodeView): boolean =>
-      holdingsOf(protocol, state).copies.some((copy) => copy.request === row.request.id);
+      storedCopiesOf(protocol, state).copies.some((copy) => copy.request === row.request.id);
     const writers = (row.result.holders?.running ?? [])
       .map((id) => world.node(id))
       .filter((node) => isHeldBy(node) && !isHeldBy(withoutSlowWrites(node)));
@@ -169,7 +173,7 @@ const CHECKS = [
 const checkLastRead = ({ kind, rows }: Shown): readonly string[] => {
   const read = rows.at(-1);
   if (kind !== 'read' || read?.request.outcome !== 'ok') return [];
-  const isReturned = ({ request: { operation } }: RequestRow): boolean =>
+  const isReturned = ({ request: { operation } }: RequestResultRow): boolean =>
     operation.kind === 'put' &&
     read.name === `read ${operation.key}` &&
     operation.value === read.result.value;

@@ -1,4 +1,4 @@
-import { changeSetup, setParameters } from '../../narration/setup.ts';
+import { changeSetup, parametersChange } from '../../narration/setup.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -32,7 +32,10 @@ const withSpareServer = (
   const { nodes } = scenario;
   const name = protocol.freePlay?.firstMembers?.parameter ?? '';
   const founders = Math.min(nodes, Number(parametersOf(protocol, scenario)[name]) || nodes);
-  const changes = { ...setParameters(protocol, scenario, { [name]: founders }), nodes: nodes + 1 };
+  const changes = {
+    ...parametersChange(protocol, scenario, { [name]: founders }),
+    nodes: nodes + 1,
+  };
   try {
     const grown = Run.start(protocol, changeSetup(protocol, scenario, changes), {
       ...runOptions,

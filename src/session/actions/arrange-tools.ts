@@ -1,10 +1,10 @@
 import {
-  arrangeOperations,
   namedOperationsOf,
-  nextWrite,
-  operationsOn,
+  nextDefaultWrite,
+  operationsOnObject,
+  splitToolbarAndMenuOperations,
 } from '../../narration/cluster.ts';
-import { isQuery } from '../../narration/text.ts';
+import { isLocalQuery } from '../../narration/text.ts';
 import { isRead, type NamedOperation, type OperationKind } from '../../sim/clients/operation.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -43,7 +43,7 @@ const takesData = ({ defaultWrite }: Protocol, named: NamedOperation): boolean =
 
 /** Whether an operation only asks one server for its own view or clock. */
 export const isObservation = (named: NamedOperation): boolean =>
-  isQuery(named) || named.kind === 'time()';
+  isLocalQuery(named) || named.kind === 'time()';
 
 /**
  * Divides the operations on one data object between the toolbar's buttons and its menu. A narrow toolbar has buttons
@@ -54,14 +54,14 @@ const arrangeObject = (
   object: string,
   isNarrow: boolean,
 ): Pick<ToolArrangement, 'buttons' | 'others'> => {
-  const all = operationsOn(protocol, object);
+  const all = operationsOnObject(protocol, object);
   const buttons = all.filter(({ kind }, index) => !isNarrow || index === 0 || isRead(kind));
   return { buttons, others: all.filter((each) => !buttons.includes(each)) };
 };
 
 /** Returns the kind of request that the W key sends. */
 export const writeKindOf = (run: Run, object: string | undefined): OperationKind | undefined =>
-  (object ? operationsOn(run.protocol, object)[0] : nextWrite(run))?.kind;
+  (object ? operationsOnObject(run.protocol, object)[0] : nextDefaultWrite(run))?.kind;
 
 /**
  * Arranges the toolbar so that its first button makes the protocol do something, and queries come last. If `object` is
@@ -77,7 +77,7 @@ export const arrangeTools = (
   );
   const arranged = object
     ? arrangeObject(protocol, object, isNarrow)
-    : arrangeOperations({ protocol, scenario }, isNarrow, all);
+    : splitToolbarAndMenuOperations({ protocol, scenario }, isNarrow, all);
   const buttons = arranged.buttons.filter(({ isStep }) => !isStep);
   return {
     buttons,

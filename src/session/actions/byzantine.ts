@@ -1,5 +1,5 @@
 import { formatCount } from '../../kit/presentation/words.ts';
-import { currentLeader, membersOf } from '../../narration/cluster.ts';
+import { clusterMembersOf, currentLeader } from '../../narration/cluster.ts';
 import { capitalised } from '../../scenario/wording.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { behaviourNames } from '../../sim/protocol/parts/byzantine.ts';
@@ -31,14 +31,14 @@ export const behaviourChoices = (protocol: Protocol): readonly BehaviourChoice[]
 
 /** Returns the selected server, or else the leader, or else the first server. */
 export const defaultServer = (run: Run, selection: StageSelection | null): NodeId => {
-  const { servers } = membersOf(run.world);
+  const { servers } = clusterMembersOf(run.world);
   if (selection?.kind === 'node' && servers.includes(selection.id)) return selection.id;
   return currentLeader(run)?.id ?? servers[0] ?? 'n1';
 };
 
 /** States how many servers are Byzantine and how many the protocol tolerates. */
 export const toleranceText = ({ protocol, scenario, world }: Run): string => {
-  const { servers } = membersOf(world);
+  const { servers } = clusterMembersOf(world);
   const faulty = servers.filter((id) => world.node(id).behaviour !== null).length;
   const tolerated = protocol.tolerates?.(servers.length, parametersOf(protocol, scenario));
   const count = `Byzantine servers: ${faulty} of ${servers.length}.`;

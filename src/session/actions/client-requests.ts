@@ -1,4 +1,4 @@
-import { currentLeader, membersOf, namedOperationsOf } from '../../narration/cluster.ts';
+import { clusterMembersOf, currentLeader, namedOperationsOf } from '../../narration/cluster.ts';
 import { describeClient } from '../../sim/clients/client.ts';
 import { isRead, type NamedOperation, type OperationKind } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
@@ -50,7 +50,7 @@ const serverFor = (
   wanted: NodeId | null,
 ): NodeId | null => {
   const { protocol, world } = run;
-  const reached = membersOf(world).servers.filter(
+  const reached = clusterMembersOf(world).servers.filter(
     (id) => !isDown(world, id) && isConnected(world, client, id),
   );
   const choices = [

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { currentLeader } from '../../narration/cluster/leader.ts';
-import { nextWrite } from '../../narration/cluster/next-operation.ts';
+import { nextDefaultWrite } from '../../narration/cluster/next-operation.ts';
 import { byzantineGenerals } from '../../protocols/byzantine-generals/index.ts';
 import { calm } from '../../protocols/calm/index.ts';
 import { chainReplication } from '../../protocols/chain-replication/index.ts';
@@ -64,7 +64,7 @@ const lastOrder = () =>
     .at(-1);
 
 const nextWords = (): string => {
-  const next = nextWrite(run());
+  const next = nextDefaultWrite(run());
   return next === null ? '' : operationText(next);
 };
 
@@ -89,7 +89,7 @@ it('does not reuse the key of a custom operation for the usual write', () => {
   const story = calm.scenarios.find(({ id }) => id === 'first-visit');
   if (story === undefined) throw new Error('CALM has a first visit.');
   pageSession.open(calm, story.scenario, 50_000, { isPausePressed: true });
-  expect(nextWrite(run())).toMatchObject({ kind: 'insert', key: 'cart' });
+  expect(nextDefaultWrite(run())).toMatchObject({ kind: 'insert', key: 'cart' });
 });
 
 describe('the default write', () => {
@@ -186,7 +186,7 @@ describe('the default write', () => {
         isPausePressed: true,
       },
     );
-    expect(nextWrite(run())).toEqual({ kind: 'put', key: 'plan', value: 'attack' });
+    expect(nextDefaultWrite(run())).toEqual({ kind: 'put', key: 'plan', value: 'attack' });
   });
 
   it('starts at 100 when clients have a workload, so that no value is written twice', () => {

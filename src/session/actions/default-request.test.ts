@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { namedOperationsOf, operationFor } from '../../narration/cluster.ts';
+import { namedOperationsOf, operationForButton } from '../../narration/cluster.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { defaultWrite, withLetter } from './default-request.ts';
@@ -17,7 +17,7 @@ const open = async (id: string) => {
 
 it('broadcasts letters, while What if keeps its numbers', async () => {
   const { run, write } = await open('bracha-broadcast');
-  expect(operationFor(run(), namedOperationsOf(run().protocol)[0], null).value).toBe('1');
+  expect(operationForButton(run(), namedOperationsOf(run().protocol)[0], null).value).toBe('1');
   expect([write().value, write().value]).toEqual(['A', 'B']);
 });
 

@@ -1,4 +1,9 @@
-import { byHand, nextOperation, nextWrite, operationFor } from '../../narration/cluster.ts';
+import {
+  nextDefaultOperation,
+  nextDefaultWrite,
+  operationForButton,
+  scriptedOperationsSoFar,
+} from '../../narration/cluster.ts';
 import { isFreePlay, isPrepared } from '../../protocols/free-play.ts';
 import type { NamedOperation, Operation } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
@@ -16,10 +21,13 @@ const lettersAt = (index: number): string =>
  * Sets a request's value to the first unused letter, if its protocol uses letters as values. If the previous value was
  * a number, the request is unchanged, so that the numbering continues.
  */
-export const withLetter = (run: Parameters<typeof byHand>[0], operation: Operation): Operation => {
+export const withLetter = (
+  run: Parameters<typeof scriptedOperationsSoFar>[0],
+  operation: Operation,
+): Operation => {
   const { kind } = operation;
   if (!isFreePlay(run.scenario) || kind !== run.protocol.freePlay?.lettered) return operation;
-  const used = byHand(run).flatMap((each) =>
+  const used = scriptedOperationsSoFar(run).flatMap((each) =>
     each.kind === kind && 'value' in each ? each.value : [],
   );
   if (!('value' in operation) || /^\d+$/.test(used.at(-1) ?? '')) return operation;
@@ -38,10 +46,10 @@ const withNextKey = (run: Run, operation: Operation): Operation => {
   if (!keys || operation.kind !== 'put' || !isFreePlay(scenario) || isPrepared(scenario))
     return operation;
   const index = keys.indexOf(operation.key);
-  const hasWritten = byHand(run).some(({ kind }) => kind === 'put');
+  const hasWritten = scriptedOperationsSoFar(run).some(({ kind }) => kind === 'put');
   return index < 0 || !hasWritten || world.cutLinks().length > 0
     ? operation
-    : nextOperation(run, 'put', keys[(index + 1) % keys.length]);
+    : nextDefaultOperation(run, 'put', keys[(index + 1) % keys.length]);
 };
 
 const withFirstKey = (run: Run, named: NamedOperation): NamedOperation => {
@@ -50,14 +58,14 @@ const withFirstKey = (run: Run, named: NamedOperation): NamedOperation => {
 };
 
 /**
- * Returns the default request of a toolbar button. What if and the command line use `operationFor` instead, because
+ * Returns the default request of a toolbar button. What if and the command line use `operationForButton` instead, because
  * existing links and results refer to its values.
  */
 export const defaultRequest = (run: Run, named: NamedOperation, server: NodeId | null): Operation =>
-  withLetter(run, withNextKey(run, operationFor(run, withFirstKey(run, named), server)));
+  withLetter(run, withNextKey(run, operationForButton(run, withFirstKey(run, named), server)));
 
 /** Like `defaultRequest`, for the W key and the form. Null if writes are unsupported. */
 export const defaultWrite = (run: Run): Operation | null => {
-  const operation = nextWrite(run);
+  const operation = nextDefaultWrite(run);
   return operation && withLetter(run, withNextKey(run, operation));
 };

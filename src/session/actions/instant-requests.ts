@@ -1,4 +1,4 @@
-import { namedOperationsOf, nextRead, operationFor } from '../../narration/cluster.ts';
+import { namedOperationsOf, nextDefaultRead, operationForButton } from '../../narration/cluster.ts';
 import type { Session } from '../store.ts';
 import { objectOperation } from './chosen-object.ts';
 import { openRun, selected, sendNamed, sendOperation } from './commands.ts';
@@ -27,7 +27,8 @@ export const readNow = (asked: RequestEndpoints | undefined, session: Session): 
   const named =
     objectOperation(session, true) ??
     namedOperationsOf(run.protocol).find(({ kind }) => kind === 'get');
-  const operation = named === undefined ? nextRead(run) : operationFor(run, named, null);
+  const operation =
+    named === undefined ? nextDefaultRead(run) : operationForButton(run, named, null);
   if (operation === null) session.announce(`${run.protocol.title} does not support reads.`);
   else sendOperation(run, operation, asked ?? selected(run, session), 'stage', session);
 };

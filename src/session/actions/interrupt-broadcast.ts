@@ -1,6 +1,6 @@
 import {
-  broadcastName,
-  dropOutgoing,
+  dropOutgoingMessages,
+  latestMessageName,
   outgoingMessages,
   receiversOf,
 } from '../../narration/cluster.ts';
@@ -25,11 +25,11 @@ export const interruptForm = (
   const messages = outgoingMessages(world, node);
   if (messages.length === 0 || world.node(node).status === 'down') return null;
   return {
-    question: `Which servers still receive ${broadcastName(protocol, messages)}?`,
+    question: `Which servers still receive ${latestMessageName(protocol, messages)}?`,
     options: receiversOf(messages),
     submitLabel: `Crash ${node}`,
     onSubmit(reached) {
-      session.interveneAll([...dropOutgoing(world, node, reached), { kind: 'kill', node }]);
+      session.interveneAll([...dropOutgoingMessages(world, node, reached), { kind: 'kill', node }]);
       onDone();
     },
   };

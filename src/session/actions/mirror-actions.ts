@@ -1,4 +1,8 @@
-import { counterpartOf, type ServerMap, translateAction } from '../../narration/pairs.ts';
+import {
+  type CounterpartServerMap,
+  counterpartNodeOf,
+  translateActionToOtherCluster,
+} from '../../narration/pairs.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Session } from '../store.ts';
@@ -12,14 +16,17 @@ export const mirrorActions = (
   applied: readonly Intervention[],
   source: Run,
   target: Session,
-  map: ServerMap,
+  map: CounterpartServerMap,
 ): boolean => {
   const run = target.playback.theRun();
   const { script, clients } = run.scenario;
   const joined = source.scenario.clients[clients.length];
   const inRun =
-    (joined && withOneMoreClient(run, counterpartOf(map, joined.prefers ?? 'n1'), target)) ?? run;
-  const actions = applied.flatMap((action) => translateAction(action, source, inRun, map) ?? []);
+    (joined && withOneMoreClient(run, counterpartNodeOf(map, joined.prefers ?? 'n1'), target)) ??
+    run;
+  const actions = applied.flatMap(
+    (action) => translateActionToOtherCluster(action, source, inRun, map) ?? [],
+  );
   target.interveneAll(actions, 'stage', { inRun });
   return target.playback.theRun().scenario.script !== script;
 };

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import {
-  arrangeOperations,
   namedOperationsOf,
-  operationFor,
+  operationForButton,
+  splitToolbarAndMenuOperations,
 } from '../../narration/cluster/named-operations.ts';
-import { writeKinds } from '../../narration/cluster/next-operation.ts';
+import { PREFERRED_WRITE_KINDS } from '../../narration/cluster/next-operation.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { requestSides } from '../network/sides.ts';
@@ -24,7 +24,7 @@ const WITHOUT_READ: Readonly<Record<string, string>> = {
 };
 
 /** The kinds of operation that make a protocol a store. */
-const KEY_WRITES: readonly string[] = writeKinds.filter((kind) => kind !== 'propose');
+const KEY_WRITES: readonly string[] = PREFERRED_WRITE_KINDS.filter((kind) => kind !== 'propose');
 
 export const tests: SharedTests = (protocol) => {
   const offered = namedOperationsOf(protocol);
@@ -43,7 +43,9 @@ export const tests: SharedTests = (protocol) => {
 
   it('have one to three buttons in every scenario, with a read if the protocol serves reads', () => {
     for (const { id, scenario } of protocol.scenarios) {
-      const kinds = arrangeOperations({ protocol, scenario }).buttons.map(({ kind }) => kind);
+      const kinds = splitToolbarAndMenuOperations({ protocol, scenario }).buttons.map(
+        ({ kind }) => kind,
+      );
       expect(protocol.operations.length === 0 ? [0] : [1, 2, 3], id).toContain(kinds.length);
       expect(kinds.includes('get'), id).toBe(protocol.operations.includes('get'));
     }
@@ -53,11 +55,11 @@ export const tests: SharedTests = (protocol) => {
     const { session, run } = await openPlayground(protocol.id);
     for (const named of namedOperationsOf(protocol)) {
       const server = requestSides(run())[0]?.target ?? null;
-      const operation = operationFor(run(), named, server);
+      const operation = operationForButton(run(), named, server);
       const isSent = sendOperation(run(), operation, { client: 'c1', server }, 'stage', session);
       expect(isSent, `${named.label}: ${session.store.getState().actionError?.text}`).toBe(true);
       // A range such as x..z is no key for the next request.
-      const next = operationFor(run(), offered[0], server);
+      const next = operationForButton(run(), offered[0], server);
       expect(next.key ?? '', `after ${named.label}`).not.toContain('..');
     }
   });

@@ -1,5 +1,5 @@
 import { acceptedEventsOf } from '../../kit/statechart/input-events.ts';
-import { membersOf } from '../../narration/cluster.ts';
+import { clusterMembersOf } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
@@ -35,7 +35,7 @@ const unusedName = (run: Run): string => {
 export const nextLocalEvent = (run: Run, chosen: NodeId | null): ProcessEvent | null => {
   const { protocol, world } = run;
   if (!protocol.storyWords?.hasProcessEvents) return null;
-  const running = membersOf(world).servers.filter((id) => world.node(id).status === 'up');
+  const running = clusterMembersOf(world).servers.filter((id) => world.node(id).status === 'up');
   const receiver = eventsSoFar(run).findLast(({ receivers }) => receivers)?.receivers?.[0];
   const node = chosen ?? running.find((id) => id === receiver) ?? running[0];
   return node === undefined ? null : { kind: 'processEvent', node, name: unusedName(run) };
@@ -45,7 +45,7 @@ export const nextLocalEvent = (run: Run, chosen: NodeId | null): ProcessEvent | 
 export const nextSends = (run: Run, chosen: NodeId | null): readonly ProcessEvent[] => {
   const event = nextLocalEvent(run, chosen);
   if (event === null) return [];
-  const { servers } = membersOf(run.world);
+  const { servers } = clusterMembersOf(run.world);
   const index = servers.indexOf(event.node);
   return [...servers.slice(index + 1), ...servers.slice(0, index)].map((receiver) => ({
     ...event,

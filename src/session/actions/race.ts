@@ -1,5 +1,5 @@
-import { membersOf, operationFor } from '../../narration/cluster.ts';
-import { chooseServer, racesApart } from '../../narration/what-if.ts';
+import { clusterMembersOf, operationForButton } from '../../narration/cluster.ts';
+import { chooseServer, racingRequestsUseDifferentServers } from '../../narration/what-if.ts';
 import { describeClient } from '../../sim/clients/client.ts';
 import type { NamedOperation, OperationKind } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
@@ -22,7 +22,7 @@ const serverFor = (
 ): NodeId | undefined => {
   const { scenario, world } = run;
   const usual = scenario.clients[Number(client.slice(1)) - 1]?.prefers;
-  const reached = membersOf(world)
+  const reached = clusterMembersOf(world)
     .servers.filter((id) => !isDown(world, id) && isConnected(world, client, id))
     .toSorted((a, b) => Number(b === usual) - Number(a === usual));
   const others = reached.filter((id) => id !== avoided);
@@ -67,12 +67,12 @@ export const sendRace = (session: Session, requests: readonly NamedOperation[]):
     const operation =
       index === 0
         ? resolveRequest(session, run, named, to)
-        : withLetter(next, operationFor(next, named, to));
+        : withLetter(next, operationForButton(next, named, to));
     if (operation === null) return;
     // If the nodes are placed in regions, name no server, so that the client uses its nearest.
     const request = { client, operation, ...(to !== null && !isPlaced(scenario) && { to }) };
     entries.push({ atMicros: nowMicros, intervention: { kind: 'operation', ...request } });
-    if (racesApart(run)) avoided = to;
+    if (racingRequestsUseDifferentServers(run)) avoided = to;
   }
   if (session.interveneAll(entries.map(({ intervention }) => intervention)))
     clearTypedRequest(session);

@@ -1,13 +1,13 @@
 import {
+  clusterMembersOf,
   connectedComponents,
   currentLeader,
-  currentReader,
-  cutsOf,
-  existingLinks,
-  membersOf,
+  currentReadServer,
+  cutLinksOf,
+  listTopologyLinks,
   type NetworkComponent,
   planLinkChanges,
-  withLinks,
+  withLinksCut,
 } from '../../narration/cluster.ts';
 import { describeClient } from '../../sim/clients/client.ts';
 import { isRead, type OperationKind } from '../../sim/clients/operation.ts';
@@ -82,10 +82,10 @@ const declarationOf = ({ protocol }: Run, kind: OperationKind) =>
 export const preferredServer = (
   run: Run,
   kind: OperationKind,
-  among: readonly NodeId[] = membersOf(run.world).servers,
+  among: readonly NodeId[] = clusterMembersOf(run.world).servers,
 ): NodeId | null => {
   const canServe = declarationOf(run, kind)?.canServe;
-  if (canServe === undefined) return isRead(kind) ? currentReader(run, among) : null;
+  if (canServe === undefined) return isRead(kind) ? currentReadServer(run, among) : null;
   const able = among.filter((id) => {
     const { state, status } = run.world.node(id);
     return status === 'up' && canServe(state);
@@ -134,7 +134,7 @@ export const isLeftToClient = (
 const clientAsks = ({ world }: Run, client: NodeId, server: NodeId | null): RequestRoute => {
   const asks: RequestRoute = { kind: 'asks', client, to: server };
   if (server === null) {
-    const running = membersOf(world).servers.filter((id) => !isDown(world, id));
+    const running = clusterMembersOf(world).servers.filter((id) => !isDown(world, id));
     if (running.length === 0) return nobody(NO_SERVER);
     return running.some((id) => isConnected(world, client, id))
       ? asks
@@ -170,13 +170,13 @@ const leastBlocked = (world: WorldView, clients: readonly NodeId[]): NodeId | un
 /** Routes a request through a new client on its server's side. */
 export const routeNewClient = (run: Run, to: NodeId): Extract<RequestRoute, { kind: 'joins' }> => {
   const { world, scenario } = run;
-  const members = membersOf(world);
-  const cuts = cutsOf(world, members);
-  const parts = connectedComponents(members, cuts, existingLinks(run, members.servers));
+  const members = clusterMembersOf(world);
+  const cuts = cutLinksOf(world, members);
+  const parts = connectedComponents(members, cuts, listTopologyLinks(run, members.servers));
   const part = parts.find(({ servers }) => servers.includes(to));
   const joining: NodeId = `c${scenario.clients.length + 1}`;
   const beyond = members.servers.filter((id) => part !== undefined && !part.servers.includes(id));
-  const wanted = withLinks(
+  const wanted = withLinksCut(
     cuts,
     beyond.map((id) => [joining, id] as const),
   );
@@ -195,9 +195,9 @@ export const routeRequest = (
 ): RequestRoute => {
   if (named !== null) return clientAsks(run, named, server);
   const { world, scenario } = run;
-  const members = membersOf(world);
-  const cuts = cutsOf(world, members);
-  const parts = connectedComponents(members, cuts, existingLinks(run, members.servers));
+  const members = clusterMembersOf(world);
+  const cuts = cutLinksOf(world, members);
+  const parts = connectedComponents(members, cuts, listTopologyLinks(run, members.servers));
   const chosen = server ?? preferredServer(run, kind);
   const unserved = declarationOf(run, kind)?.unserved;
   if (chosen === null && unserved !== undefined) return nobody(unserved);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { membersOf } from '../../narration/cluster/partitions.ts';
+import { clusterMembersOf } from '../../narration/cluster/partitions.ts';
 import { gossip } from '../../protocols/gossip/index.ts';
 import { multiPaxos } from '../../protocols/multi-paxos/index.ts';
 import { paxos } from '../../protocols/paxos/index.ts';
@@ -56,7 +56,7 @@ it('gives a server that joins an open group an unused name', () => {
   const { run, choose } = open(gossip);
   choose(serverActions(run, 'n5'), 'Remove from cluster');
   choose(serverActions(run, 'n1'), 'Add a server');
-  expect(membersOf(run.world).servers).toEqual(['n1', 'n2', 'n3', 'n4', 'n6']);
+  expect(clusterMembersOf(run.world).servers).toEqual(['n1', 'n2', 'n3', 'n4', 'n6']);
 });
 
 it('names requests as the toolbar does, and offers none to a crashed server', () => {
@@ -87,7 +87,7 @@ it.each([
 
 it('keeps the clock, routine timers and membership off the first level', () => {
   const { run } = open(raft);
-  const actions = membersOf(run.world).servers.flatMap((id) => serverActions(run, id));
+  const actions = clusterMembersOf(run.world).servers.flatMap((id) => serverActions(run, id));
   expect(new Set(labelsOf(actions.filter(({ submenu }) => !submenu)))).toEqual(
     new Set(['Crash', 'Pause', 'Isolate', 'Write', 'Read', 'Fire election timeout']),
   );

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { operationFor } from '../../narration/cluster.ts';
-import { isQuery } from '../../narration/text.ts';
+import { operationForButton } from '../../narration/cluster.ts';
+import { isLocalQuery } from '../../narration/text.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
@@ -30,7 +30,7 @@ export const tests: SharedTests = (protocol) => {
   };
 
   it('starts with a tool that is not a query', () => {
-    expect(first !== undefined && isQuery(first)).toBe(startsWithFaults);
+    expect(first !== undefined && isLocalQuery(first)).toBe(startsWithFaults);
   });
 
   if (field !== undefined)
@@ -45,7 +45,7 @@ export const tests: SharedTests = (protocol) => {
         expect(formatRequest(operation)).toBe(text);
         expect(session.store.getState().typedRequest).toBeNull();
         for (const named of buttons.filter((each) => each === field || each.kind === 'get'))
-          expect(keysOf(operationFor(run(), named, null))[0]).toBe(keysOf(operation)[0]);
+          expect(keysOf(operationForButton(run(), named, null))[0]).toBe(keysOf(operation)[0]);
       },
     );
 
@@ -63,7 +63,7 @@ export const tests: SharedTests = (protocol) => {
         for (let count = 0; count < 10; count++) {
           const side = pick(draw(scenario.seed, count), sides);
           const server = pick(count, [side.target, sides.length > 1 ? side.target : null]);
-          const operation = operationFor(run(), first, side.target);
+          const operation = operationForButton(run(), first, side.target);
           const isSent = sendOperation(
             run(),
             operation,

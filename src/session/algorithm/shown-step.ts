@@ -1,6 +1,6 @@
 import { type ExecutedPseudocode, executionOf } from '../../kit/algorithm/follow.ts';
 import type { Listing } from '../../kit/algorithm/listing.ts';
-import { stopsOf } from '../../narration/index.ts';
+import { stopsAroundPosition } from '../../narration/index.ts';
 import { isChanged } from '../../sim/changes/changes.ts';
 import { decidingStepsOf } from '../../sim/changes/deciding-step.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
@@ -39,7 +39,7 @@ const decidingStepOf = (
   listing: Listing,
   playCaption: string | null,
 ): AlgorithmStep | null => {
-  const stop = stopsOf(run).find(
+  const stop = stopsAroundPosition(run).find(
     ({ atMicros, decidingEvent = run.eventCount, text }) =>
       decidingEvent < run.eventCount && (atMicros === run.nowMicros || playCaption?.includes(text)),
   );

@@ -1,4 +1,4 @@
-import { shortText } from '../../narration/text.ts';
+import { shortInterventionText } from '../../narration/text.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -52,5 +52,5 @@ export const switchEntry = (script: Script, entry: ScriptEntry, on: boolean): Sc
   entry,
   becomes: entry,
   forkMicros: entry.atMicros,
-  name: `${on ? 'with' : 'without'} ${shortText(entry.intervention)}`,
+  name: `${on ? 'with' : 'without'} ${shortInterventionText(entry.intervention)}`,
 });

@@ -1,4 +1,4 @@
-import { complete, type InterruptibleTask } from '../../narration/index.ts';
+import { type InterruptibleTask, runToCompletion } from '../../narration/index.ts';
 import { interventionText } from '../../narration/text.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
@@ -29,7 +29,7 @@ export const findStaleInterventions = (
   protocol: Protocol,
   scenario: Scenario,
   asked: ScriptEntry | null = null,
-): readonly ScriptEntry[] => complete(findStaleInSteps(protocol, scenario, asked));
+): readonly ScriptEntry[] => runToCompletion(findStaleInSteps(protocol, scenario, asked));
 
 /**
  * Like `findStaleInterventions`, but as a generator that yields regularly, so that the work can be spread over frames.

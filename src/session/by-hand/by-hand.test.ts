@@ -2,9 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { suspectsOf } from '../../hunt/why/suspects.ts';
 import { figureInput } from '../../kit/figures/input.ts';
 import { sequenceDiagram } from '../../kit/figures/sequence.ts';
-import { deliveryOf, listWaiting, nextMoveOf, stopTime } from '../../narration/by-hand.ts';
-import { captionOf, listRunStops, toStory } from '../../narration/index.ts';
-import { setParameters } from '../../narration/setup.ts';
+import {
+  actionsToStopTime,
+  deliveryActionOf,
+  listWaitingMessages,
+  nextByHandMoveOf,
+} from '../../narration/by-hand.ts';
+import { captionOfStop, listRunStops, runToStory } from '../../narration/index.ts';
+import { parametersChange } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { seconds } from '../../sim/data/time.ts';
@@ -25,12 +30,12 @@ const openByHand = async (id: string, parameters = {}, settings = {}) => {
     parameters: { ...usual, ...parameters },
   });
   const { run, session } = play;
-  session.interveneAll(stopTime(run()));
-  const waiting = () => listWaiting(run()).map(({ message }) => message);
+  session.interveneAll(actionsToStopTime(run()));
+  const waiting = () => listWaitingMessages(run()).map(({ message }) => message);
   /** Finds the newest message on a link. */
   const on = (link: string) => waiting().findLast(({ from, to }) => `${from}>${to}` === link);
   const deliver = (...links: string[]) => {
-    for (const link of links) session.intervene(deliveryOf(on(link)));
+    for (const link of links) session.intervene(deliveryActionOf(on(link)));
   };
   const press = (count: number) => {
     for (let done = 0; done < count; done++) takeNextMove(session);
@@ -39,7 +44,7 @@ const openByHand = async (id: string, parameters = {}, settings = {}) => {
     session.intervene({ kind: 'operation', client, operation, to });
   const fire = (node: string) =>
     session.intervene({ kind: 'fireTimer', node, timer: 'electionTimeout' });
-  const caption = () => captionOf(play.stop(), run());
+  const caption = () => captionOfStop(play.stop(), run());
   return { ...play, ask, caption, deliver, fire, on, press, waiting };
 };
 
@@ -83,7 +88,7 @@ describe('a stale read by hand', () => {
         touched ? `${touched.message.type} ${touched.from}>${touched.to}` : [],
       );
     const before = deliveriesOf();
-    applySetup(session, setParameters(run().protocol, run().scenario, { readRepair: 'before' }));
+    applySetup(session, parametersChange(run().protocol, run().scenario, { readRepair: 'before' }));
     expect(deliveriesOf()).toEqual(before);
     expect(run().world.isByHand).toBe(true);
     expect(run().world.nextEventMicros()).toBeNull();
@@ -139,11 +144,13 @@ it('offers an old term’s messages last, and tells an overwritten entry after D
   session.intervene({ kind: 'kill', node: 'n3' });
   fire('n5');
   fire('n5');
-  expect(listWaiting(run()).map(({ isStale }) => isStale)).toEqual([
+  expect(listWaitingMessages(run()).map(({ isStale }) => isStale)).toEqual([
     ...[true, true, true],
     ...[false, false, false],
   ]);
-  expect(nextMoveOf(run()).action).toEqual(deliveryOf(listWaiting(run())[3].message));
+  expect(nextByHandMoveOf(run()).action).toEqual(
+    deliveryActionOf(listWaitingMessages(run())[3].message),
+  );
   session.intervene({ kind: 'deliverAll' });
   expect(caption()).toMatch(/^\d+ messages arrive\..*x=1/);
 });
@@ -177,7 +184,7 @@ describe('recorded moves', () => {
 
   it('make a story with the same captions and events', async () => {
     const { captions, run } = await record();
-    const story = toStory(run());
+    const story = runToStory(run());
     const told = Run.start(run().protocol, story);
     told.advanceTo(story.untilMicros);
     expect(story.captions.map(({ text }) => text)).toEqual(captions);

@@ -1,5 +1,5 @@
-import { nextMoveOf, stopTime } from '../../narration/by-hand.ts';
-import { hasLaterAction, loadNarrator, nextStopMicros } from '../../narration/index.ts';
+import { actionsToStopTime, nextByHandMoveOf } from '../../narration/by-hand.ts';
+import { hasLaterAction, loadNarrator, nextStopTimeMicros } from '../../narration/index.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import { findStandstill } from '../../sim/run/by-hand.ts';
 import type { InterventionRecord } from '../../sim/run/record.ts';
@@ -24,7 +24,7 @@ export const stopTimeIn = (session: Session): void => {
     () => {
       pageLayout.showOnPhone('stage');
       const run = session.playback.theRun();
-      if (!run.world.isByHand) session.interveneAll(stopTime(run));
+      if (!run.world.isByHand) session.interveneAll(actionsToStopTime(run));
     },
   );
 };
@@ -38,11 +38,11 @@ export const letTimeRun = (session: Session): void => {
 /** Plays the next recorded move or, if there is none, takes the move that the main button suggests. */
 export const takeNextMove = (session: Session): void => {
   const run = session.playback.theRun();
-  if (nextStopMicros(run) !== null) {
+  if (nextStopTimeMicros(run) !== null) {
     session.nextMoment();
     return;
   }
-  const move = nextMoveOf(run);
+  const move = nextByHandMoveOf(run);
   if (move === null) session.playback.tell('No message or timer waits. Send a request.');
   else session.intervene(move.action);
 };

@@ -1,5 +1,5 @@
 import type { StoreApi } from 'zustand';
-import { hasLaterAction, nextStopMicros } from '../../narration/index.ts';
+import { hasLaterAction, nextStopTimeMicros } from '../../narration/index.ts';
 import type { Playback } from '../playback/playback.ts';
 import { DEFAULT_SPEED } from '../playback/player.ts';
 import type { SessionState } from '../state.ts';
@@ -28,16 +28,16 @@ export const createPlayByHand = (
         index >= fromEvent && index < run.eventCount && 'byHand' in entry.intervention,
     );
     if (first) travel(() => run.seekTo(first.atMicros));
-    if (nextStopMicros(run) === null) return;
+    if (nextStopTimeMicros(run) === null) return;
     let shownMillis = MOVE_MILLIS / 2;
     drive((millis) => {
       shownMillis += (millis * store.getState().speed) / DEFAULT_SPEED;
       if (shownMillis < MOVE_MILLIS) return;
       shownMillis = 0;
-      const toMicros = nextStopMicros(run) ?? run.nowMicros;
+      const toMicros = nextStopTimeMicros(run) ?? run.nowMicros;
       run.live(() => run.advanceTo(toMicros));
       player.send({ type: 'advanced', positionMicros: run.nowMicros });
-      if (isDrivenByHand(run) && nextStopMicros(run) !== null) return;
+      if (isDrivenByHand(run) && nextStopTimeMicros(run) !== null) return;
       player.send({ type: 'pause' });
       if (!isDrivenByHand(run)) player.send({ type: 'play' });
     });

@@ -1,6 +1,6 @@
 import { assert, expect, it, vi } from 'vitest';
 import { loadChallenge } from '../../course/challenges/library.ts';
-import { captionOf, loadNarrator, stopsOf } from '../../narration/index.ts';
+import { captionOfStop, loadNarrator, stopsAroundPosition } from '../../narration/index.ts';
 import { cardOperations, sendFrom } from '../actions/client-requests.ts';
 import { createAttempt } from './attempt.ts';
 import { captionSince } from './caption.ts';
@@ -195,9 +195,9 @@ it('offers only the allowed moves in a server’s menu', async () => {
 it('keeps the ending out of the caption while moves can still be made', async () => {
   const { view } = await open('lost-write', ['wait 5 s']);
   const run = view.playback.theRun();
-  const ending = stopsOf(run).findLast((stop) => stop.ending);
-  expect(captionSince(run, 0, false)).not.toBe(captionOf(ending, run));
-  expect(captionSince(run, 0, true)).toBe(captionOf(ending, run));
+  const ending = stopsAroundPosition(run).findLast((stop) => stop.ending);
+  expect(captionSince(run, 0, false)).not.toBe(captionOfStop(ending, run));
+  expect(captionSince(run, 0, true)).toBe(captionOfStop(ending, run));
 });
 
 it('ends a win on the violation that the player was after', async () => {

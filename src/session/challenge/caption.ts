@@ -1,5 +1,5 @@
 import { isNotable } from '../../course/challenges/advance.ts';
-import { captionOf, hasHappened, stopsOf } from '../../narration/index.ts';
+import { captionOfStop, hasHappened, stopsAroundPosition } from '../../narration/index.ts';
 import { describeEvent } from '../../narration/text.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -19,7 +19,9 @@ const narrate = ({ protocol }: Run, record: EventRecord): string => {
  * a challenge does not show endings until the attempt is over.
  */
 export const playCaptionOf = ({ playCaption, run }: SessionState): string | null =>
-  run && !stopsOf(run).some((stop) => stop.ending && hasHappened(stop, run)) ? playCaption : null;
+  run && !stopsAroundPosition(run).some((stop) => stop.ending && hasHappened(stop, run))
+    ? playCaption
+    : null;
 
 /**
  * Returns the caption for what has happened since an event: the latest stop or a later reply to a client, or else the
@@ -27,7 +29,7 @@ export const playCaptionOf = ({ playCaption, run }: SessionState): string | null
  * (`isOver`).
  */
 export const captionSince = (run: Run, fromEvent: number, isOver: boolean): string => {
-  const stops = stopsOf(run)
+  const stops = stopsAroundPosition(run)
     .flatMap((stop) => (stop.ending && !isOver ? (stop.lastStep ?? []) : stop))
     .filter((stop) => hasHappened(stop, run) && stop.event >= fromEvent);
   // Prefer a violation, which is the player's goal. The ending may describe only the request.
@@ -35,14 +37,14 @@ export const captionSince = (run: Run, fromEvent: number, isOver: boolean): stri
     stops.findLast(({ kind }) => kind === 'violated') ?? stops.findLast(({ ending }) => ending);
   const stop =
     (isOver ? result : undefined) ?? stops.findLast(({ isRoutine }) => !isRoutine) ?? stops.at(-1);
-  if (stop?.ending || stop?.kind === 'violated') return captionOf(stop, run);
+  if (stop?.ending || stop?.kind === 'violated') return captionOfStop(stop, run);
   const first = Math.max(stop ? stop.event + 1 : fromEvent, run.eventCount - EVENTS_LOOKED_BACK);
   const records = [...run.records.between(Math.min(first, run.eventCount), run.eventCount)];
   const reply = records.findLast(({ index }) =>
     run.operations.some(({ completedByEvent }) => completedByEvent === index),
   );
   if (reply) return narrate(run, reply);
-  if (stop) return captionOf(stop, run);
+  if (stop) return captionOfStop(stop, run);
   const record = records.findLast((each) => each.kind !== 'diskDone' && isNotable(run, each));
   return record ? narrate(run, record) : 'Time passes, and nothing new happens.';
 };

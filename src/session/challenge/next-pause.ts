@@ -1,5 +1,5 @@
 import type { Game } from '../../course/challenges/game.ts';
-import { episodeAt, MIN_GAP_MICROS } from '../../narration/index.ts';
+import { episodeOfLastActionAt, MIN_STOP_GAP_MICROS } from '../../narration/index.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 
@@ -14,11 +14,11 @@ export const nextPauseMicros = (game: Game, run: Run): Micros => {
   const { challenge, deadlineMicros, startMicros } = game;
   if (challenge.allowances.every((_, index) => game.remaining(index) === 0)) return deadlineMicros;
   const isAhead = (micros: Micros): boolean => run.nowMicros < micros && micros < deadlineMicros;
-  const stops = episodeAt(run)?.stops ?? [];
+  const stops = episodeOfLastActionAt(run)?.stops ?? [];
   // Pause just after a reply, because a request that began at the very instant of the reply would be concurrent with
   // it.
   const replies = (stops.at(-1)?.ending?.allClaims ?? []).flatMap(({ request }) =>
-    request?.completedAtMicros ? request.completedAtMicros + MIN_GAP_MICROS : [],
+    request?.completedAtMicros ? request.completedAtMicros + MIN_STOP_GAP_MICROS : [],
   );
   const restMicros =
     stops.map(({ atMicros }) => atMicros).findLast(isAhead) ??

@@ -1,4 +1,4 @@
-import { nextRead, nextWrite } from '../../narration/cluster.ts';
+import { nextDefaultRead, nextDefaultWrite } from '../../narration/cluster.ts';
 import { draftOperation } from '../actions/commands.ts';
 import { readNow, writeNow } from '../actions/instant-requests.ts';
 import type { CommandContext, Commands } from './command.ts';
@@ -23,7 +23,7 @@ export const requestCommands = {
     label: 'Write with a chosen client, key and value',
     shortLabel: 'Custom operation…',
     keys: ['Shift+W'],
-    isOffered: (cluster) => nextWrite(cluster.playback.theRun()) !== null,
+    isOffered: (cluster) => nextDefaultWrite(cluster.playback.theRun()) !== null,
     run: (cluster) => draftOperation('write', cluster),
   },
   read: {
@@ -36,7 +36,7 @@ export const requestCommands = {
     label: 'Read with a chosen client and key',
     shortLabel: 'Custom read…',
     keys: ['Shift+R'],
-    isOffered: (cluster) => nextRead(cluster.playback.theRun()) !== null,
+    isOffered: (cluster) => nextDefaultRead(cluster.playback.theRun()) !== null,
     run: (cluster) => draftOperation('read', cluster),
   },
 } satisfies Commands;

@@ -1,6 +1,10 @@
 import { toSentence } from '../../kit/presentation/words.ts';
-import { episodeAt, hasAccount, type NarrationStop } from '../../narration/index.ts';
-import { describeEvent, narration } from '../../narration/text.ts';
+import {
+  episodeOfLastActionAt,
+  isNarratedAsWholeScript,
+  type NarrationStop,
+} from '../../narration/index.ts';
+import { describeEvent, eventNarrationOf } from '../../narration/text.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { type ComparisonStep, NO_STOP, type RunStop, unionOf } from './steps.ts';
@@ -19,7 +23,7 @@ export const describeInterval = (run: Run, afterMicros: Micros, atMicros: Micros
       record.kind !== 'intervention' ||
       !['deliverNow', 'fireTimer', 'operation'].includes(record.entry.intervention.kind),
   );
-  const narrated = steps.filter((record) => narration(protocol, record));
+  const narrated = steps.filter((record) => eventNarrationOf(protocol, record));
   const told =
     narrated.length > 0
       ? narrated.slice(-MAX_SENTENCES)
@@ -36,7 +40,7 @@ export const describeInterval = (run: Run, afterMicros: Micros, atMicros: Micros
  * for any other run. The protocol's narrator must be loaded.
  */
 export const accountOf = (run: Run): readonly NarrationStop[] =>
-  (hasAccount(run) && episodeAt(run)?.stops) || [];
+  (isNarratedAsWholeScript(run) && episodeOfLastActionAt(run)?.stops) || [];
 
 /**
  * Returns the steps that show runs together at the stops of their accounts, from where they diverge to the step `last`.

@@ -1,7 +1,7 @@
 import {
-  type ActionRow,
-  compareActions,
-  listActions,
+  buildPairActionTable,
+  listActionsWithResults,
+  type PairActionRow,
   type PairResultCell,
 } from '../../narration/pairs.ts';
 import { isRead } from '../../sim/clients/operation.ts';
@@ -30,7 +30,7 @@ export interface ClusterSteps {
    * with a steady workload.
    */
   readonly results: readonly {
-    readonly rows: readonly ActionRow[];
+    readonly rows: readonly PairActionRow[];
     readonly costs: readonly string[];
   }[];
 }
@@ -55,7 +55,7 @@ export const syncTimesOf = (run: Run): readonly Micros[] =>
  */
 const findDifference = (results: ClusterSteps['results']): number | null => {
   const last = results.at(-1)?.rows ?? [];
-  const firstWith = (test: (cell: PairResultCell | null, row: ActionRow) => boolean): number =>
+  const firstWith = (test: (cell: PairResultCell | null, row: PairActionRow) => boolean): number =>
     results.findIndex(({ rows }) =>
       rows.some((row) => row.differs && row.cells.some((cell) => test(cell, row))),
     );
@@ -121,7 +121,7 @@ export const stepQuietClusters = async (
       const endMicros = run.nowMicros;
       const columns = steps.map((step) => {
         run.seekTo(step[side]?.atMicros ?? 0);
-        return { actions: listActions(run, scenes[side]), cost: describeCost() };
+        return { actions: listActionsWithResults(run, scenes[side]), cost: describeCost() };
       });
       run.seekTo(endMicros);
       return columns;
@@ -130,7 +130,7 @@ export const stepQuietClusters = async (
   const results = steps.map((_, index) => {
     const columns = bySide.flatMap((own) => own[index] ?? []);
     return {
-      rows: compareActions(columns.map(({ actions }) => actions)),
+      rows: buildPairActionTable(columns.map(({ actions }) => actions)),
       costs: columns.map(({ cost }) => cost),
     };
   });

@@ -1,15 +1,15 @@
 import { formatList } from '../../kit/presentation/words.ts';
 import {
-  cachedLinks,
+  cachedTopologyLinks,
+  clusterMembersOf,
   connectedComponents,
   currentLeader,
-  cutsOf,
-  delayOf,
-  membersOf,
-  nextRead,
-  nextWrite,
+  cutLinksOf,
+  nextDefaultRead,
+  nextDefaultWrite,
+  usualMessageDelayOf,
 } from '../../narration/cluster.ts';
-import { episodeAt, hasWorkload, nextRepair } from '../../narration/index.ts';
+import { episodeOfLastActionAt, hasWorkload, nextFaultRepair } from '../../narration/index.ts';
 import { timeoutScaleOf } from '../../narration/setup.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import { capitalised } from '../../scenario/wording.ts';
@@ -72,10 +72,12 @@ const settle = (runs: RunPair, action?: Intervention): boolean => {
   const [{ nowMicros, protocol, scenario }] = runs;
   const limitMicros = nowMicros + MAX_WAIT_MICROS * timeoutScaleOf(protocol, scenario);
   const isRepair = action !== undefined && action.kind !== 'operation';
-  const endings = isRepair ? runs.map((run) => episodeAt(run)?.stops.at(-1)?.atMicros ?? 0) : [];
+  const endings = isRepair
+    ? runs.map((run) => episodeOfLastActionAt(run)?.stops.at(-1)?.atMicros ?? 0)
+    : [];
   let atMicros = Math.min(limitMicros, Math.max(nowMicros, ...endings));
   do {
-    atMicros += Math.max(MIN_POLL_MICROS, Math.ceil(delayOf(scenario)));
+    atMicros += Math.max(MIN_POLL_MICROS, Math.ceil(usualMessageDelayOf(scenario)));
     if (!advanceBoth(runs, atMicros)) return false;
   } while (atMicros < limitMicros && runs.some(isWaiting));
   return true;
@@ -104,13 +106,13 @@ const replay = (
  */
 const listTargets = (run: Run, witnesses: readonly NodeId[]): readonly NodeId[] => {
   const { world } = run;
-  const members = membersOf(world);
+  const members = clusterMembersOf(world);
   const isRunning = (id: NodeId): boolean =>
     members.servers.includes(id) && world.node(id).status === 'up';
   const sides = connectedComponents(
     members,
-    cutsOf(world, members),
-    cachedLinks(run, members.servers),
+    cutLinksOf(world, members),
+    cachedTopologyLinks(run, members.servers),
   )
     .map(({ servers }) => servers.filter(isRunning))
     .flatMap((running) => currentLeader(run, running)?.id ?? running[0] ?? []);
@@ -131,18 +133,18 @@ function* listActions(
   }
   if (move === 'repair') {
     for (let count = 0; count < MAX_REPAIRS; count++) {
-      const repair = nextRepair(run.world);
+      const repair = nextFaultRepair(run.world);
       if (repair) yield repair.actions;
     }
     return;
   }
   const { world } = run;
   for (const [index, to] of listTargets(run, witnesses).slice(0, MAX_TARGETS).entries()) {
-    const near = membersOf(world).clients.filter(
+    const near = clusterMembersOf(world).clients.filter(
       (id) => !world.isCut(id, to) && !world.isCut(to, id),
     );
     const client = near[index % near.length];
-    const operation = (move === 'read' ? nextRead : nextWrite)(run);
+    const operation = (move === 'read' ? nextDefaultRead : nextDefaultWrite)(run);
     if (client && operation) yield [{ kind: 'operation', client, operation, to }];
   }
 }
@@ -241,10 +243,10 @@ export const findConsequence = (
   const [real] = base;
   const fromMicros = Math.max(afterMicros, ...real.scenario.script.map(({ atMicros }) => atMicros));
   const open = (): RunPair | undefined => unlessRefused(() => replay(base, fromMicros));
-  const settled = hasWorkload(real) || nextRead(real) === null ? undefined : open();
+  const settled = hasWorkload(real) || nextDefaultRead(real) === null ? undefined : open();
   if (!settled || findVictim(settled)) return { reachesClient: settled !== undefined };
   // With no fault to repair, the first plan is the same as the second, so skip it.
-  const plans = PLANS.slice(nextRepair(settled[1].world) ? 0 : 1).filter(
+  const plans = PLANS.slice(nextFaultRepair(settled[1].world) ? 0 : 1).filter(
     (plan) => mayWrite || !plan.includes('write'),
   );
   const attempt = (

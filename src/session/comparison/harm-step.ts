@@ -1,10 +1,10 @@
 import { judgeRun } from '../../check/run/judge-run.ts';
 import { BUDGET_STEPS, type DescribedViolation } from '../../hunt/safeguards/harm.ts';
-import { delayOf, descriptionOf } from '../../narration/cluster.ts';
+import { nodeDescriptionOf, usualMessageDelayOf } from '../../narration/cluster.ts';
 import type { NarrationStop } from '../../narration/index.ts';
-import { tellShortQuorum } from '../../narration/rules.ts';
-import { quoteAll } from '../../narration/text.ts';
-import { harmAt, type MarkedHarm } from '../../narration/violations.ts';
+import { describeMissingQuorum } from '../../narration/rules.ts';
+import { joinClaimsIntoCaption } from '../../narration/text.ts';
+import { type MarkedViolation, violationToMarkAt } from '../../narration/violations.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { operationsAfter } from '../../sim/clients/operations-log.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
@@ -30,8 +30,8 @@ const MAX_CLAIMS = 2;
 const MAX_ENDING_CHARACTERS = 190;
 
 /** Returns the label that the stage shows for a property's violation at a run's current moment, if there is one. */
-export const calloutOf = (run: Run, property: string): MarkedHarm | undefined => {
-  const marked = harmAt(run, { property });
+export const calloutOf = (run: Run, property: string): MarkedViolation | undefined => {
+  const marked = violationToMarkAt(run, { property });
   return marked?.id === property ? marked : undefined;
 };
 
@@ -52,7 +52,7 @@ const firstMicrosOf = (run: Run, harm: DescribedViolation): Micros => {
  */
 export const clearestMicrosOf = (run: Run, harm: DescribedViolation): Micros => {
   const firstMicros = firstMicrosOf(run, harm);
-  const limitMicros = harm.atMicros + REPLY_DELAYS * delayOf(run.scenario);
+  const limitMicros = harm.atMicros + REPLY_DELAYS * usualMessageDelayOf(run.scenario);
   const replies = run.operations
     .flatMap(({ completedAtMicros }) => completedAtMicros ?? [])
     .filter((micros) => micros <= limitMicros);
@@ -84,7 +84,7 @@ const hasAllWords = (text: string, phrase: string): boolean => {
 
 const tellHarm = (
   harm: DescribedViolation,
-  callout?: MarkedHarm,
+  callout?: MarkedViolation,
   flattered?: OperationRecord,
 ): string => {
   const sentence = withoutAssumption(harm.sentence);
@@ -102,14 +102,14 @@ const tellHarm = (
 
 const roleOf = ({ protocol, world }: Run, node: NodeId): string | null => {
   const { state, status } = world.node(node);
-  return status === 'up' ? descriptionOf(protocol, state).role : null;
+  return status === 'up' ? nodeDescriptionOf(protocol, state).role : null;
 };
 
 /**
  * If the violation is that two servers have the same role, says which of them has that role in the run with the rule.
  * Both runs must be at the time of the violation.
  */
-const tellRivals = ([real, altered]: RunPair, callout?: MarkedHarm): string | undefined => {
+const tellRivals = ([real, altered]: RunPair, callout?: MarkedViolation): string | undefined => {
   const evidence = callout?.evidence ?? [];
   const rivals = [...new Set(evidence.map(({ node }) => node))];
   const isServer = (node: NodeId): boolean => isServerId(node) && real.world.nodeIds.includes(node);
@@ -120,7 +120,7 @@ const tellRivals = ([real, altered]: RunPair, callout?: MarkedHarm): string | un
   if (isAboutData || !role || role !== otherRole || others.length === 0) return undefined;
   const holder = rivals.find((node) => !others.includes(node));
   const who = holder ? `only ${holder}` : `neither ${rivals.join(' nor ')}`;
-  const [wait] = others.flatMap((node) => tellShortQuorum(real, node) ?? []);
+  const [wait] = others.flatMap((node) => describeMissingQuorum(real, node) ?? []);
   return [`At the same moment, ${who} has the role “${role}”.`, wait ?? []].flat().join(' ');
 };
 
@@ -137,8 +137,8 @@ const tellEnding = ({ ending }: NarrationStop, harmed?: OperationRecord): string
   const isWaiting = own.some(({ request }) => request?.outcome === 'open');
   const reasons = claims.filter(({ request }) => isWaiting && !request);
   const chosen = [[...own, ...reasons], fates].find(({ length }) => length > 0) ?? claims;
-  const text = quoteAll(chosen.slice(0, MAX_CLAIMS));
-  return text.length > MAX_ENDING_CHARACTERS ? quoteAll(chosen.slice(0, 1)) : text;
+  const text = joinClaimsIntoCaption(chosen.slice(0, MAX_CLAIMS));
+  return text.length > MAX_ENDING_CHARACTERS ? joinClaimsIntoCaption(chosen.slice(0, 1)) : text;
 };
 
 const tellVerdict = (real: Run, harm: DescribedViolation): string => {

@@ -2,12 +2,12 @@
 
 import { lostWritesOf } from '../../check/durability/run-lost-writes.ts';
 import {
-  episodeAt,
-  followsPhases,
+  episodeOfLastActionAt,
+  isSteppedByPhase,
   loadNarrator,
   type NarrationStop,
-  outcomesOf,
-  violationsOf,
+  narratedOutcomesOf,
+  violationOutcomesOf,
 } from '../../narration/index.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -22,13 +22,13 @@ const listPhases = (run: Run): readonly NarrationStop[] =>
   [{ atMicros: 0, index: -1 }, ...run.interventions].flatMap((start, index, all) => {
     const nextMicros = all[index + 1]?.atMicros ?? Number.POSITIVE_INFINITY;
     if (nextMicros <= start.atMicros) return [];
-    return (episodeAt(run, start.index + 1)?.stops ?? []).filter(
+    return (episodeOfLastActionAt(run, start.index + 1)?.stops ?? []).filter(
       ({ atMicros, recovery, retry }) => atMicros < nextMicros && !recovery && !retry,
     );
   });
 
 const listOutcomes = (run: Run): readonly NarrationStop[] =>
-  outcomesOf(run)
+  narratedOutcomesOf(run)
     .filter(({ type }) => type !== 'arrival')
     .filter(({ isRoutine }) => !isRoutine)
     .filter(({ kind }, index, all) => kind !== 'answered' || all[index - 1]?.kind !== 'committed');
@@ -36,7 +36,7 @@ const listOutcomes = (run: Run): readonly NarrationStop[] =>
 const listCountedStops = (run: Run): readonly RunStop[] => {
   const actions = run.interventions.filter(({ selected }) => selected?.isDone !== false);
   const consequences = (
-    followsPhases(run) ? [...listPhases(run), ...violationsOf(run)] : listOutcomes(run)
+    isSteppedByPhase(run) ? [...listPhases(run), ...violationOutcomesOf(run)] : listOutcomes(run)
   ).filter(({ kind }) => !['fault', 'repair', 'request'].includes(kind));
   return unionOf([[...actions, ...consequences].map(({ atMicros }) => atMicros)])
     .filter((atMicros) => atMicros <= run.nowMicros)

@@ -1,5 +1,5 @@
 import { findFinalHarm } from '../../hunt/safeguards/final-harm.ts';
-import { endingOf, hasAccount } from '../../narration/index.ts';
+import { endingOfLastAction, isNarratedAsWholeScript } from '../../narration/index.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
@@ -45,12 +45,12 @@ export type ComparisonApi = {
 
 const stepsToEndings = async (one: RecordedRun, other: RecordedRun, partingMicros: Micros) => {
   const runs = [one.run, other.run];
-  const endings = [await endingOf(one.run), await endingOf(other.run)];
+  const endings = [await endingOfLastAction(one.run), await endingOfLastAction(other.run)];
   const accounts = runs.map(accountOf);
   const last = [one, other].map((each, side) => {
     const { atMicros, subject, text } =
       accounts[side]?.at(-1) ??
-      (runs.some(hasAccount) ? finishOrder(each) : null) ??
+      (runs.some(isNarratedAsWholeScript) ? finishOrder(each) : null) ??
       finish(
         each,
         endings[side],
@@ -58,7 +58,7 @@ const stepsToEndings = async (one: RecordedRun, other: RecordedRun, partingMicro
       );
     return { atMicros, subject, text };
   });
-  return runs.some(hasAccount)
+  return runs.some(isNarratedAsWholeScript)
     ? stepsByAccount(runs, accounts, partingMicros, last)
     : stepsFromParting(runs, partingMicros, last);
 };

@@ -1,15 +1,15 @@
 import { groupBy } from '../../check/replicas/difference.ts';
 import {
-  episodeAt,
+  episodeOfLastActionAt,
   listRunStops,
   loadNarrator,
-  momentOf,
   type NarrationStop,
   type OutcomeKind,
-  withQuestion,
+  positionOfStop,
+  stopTextWithQuestion,
 } from '../../narration/index.ts';
 import type { CaptionClaim } from '../../narration/results.ts';
-import { quote, quoteAll } from '../../narration/text.ts';
+import { joinClaimsIntoCaption, rewordForThirdParty } from '../../narration/text.ts';
 import { scriptedWrites } from '../../scenario/scripted-writes.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -35,16 +35,16 @@ const toRunStop = (run: Run, stop: NarrationStop, hasEndings: boolean): RunStop 
   // A comparison seeks by time only. So a stop at whose instant an action was taken is moved one microsecond earlier,
   // to come before that action.
   const precedesAction =
-    momentOf(run, stop).eventCount !== null && (run.events.atMicrosOf(event) ?? 0) < atMicros;
+    positionOfStop(run, stop).eventCount !== null && (run.events.atMicrosOf(event) ?? 0) < atMicros;
   return {
     atMicros: atMicros - Number(precedesAction),
     text: claims
-      ? withQuestion({
+      ? stopTextWithQuestion({
           ...stop,
           question: hasEndings ? stop.question : undefined,
-          text: quoteAll(claims),
+          text: joinClaimsIntoCaption(claims),
         })
-      : quote({ text: stop.text, writes: scriptedWrites(run.scenario) }),
+      : rewordForThirdParty({ text: stop.text, writes: scriptedWrites(run.scenario) }),
     subject: stop.subject,
     role: roleOf(stop),
     isMinor: roleOf(stop) === 'phase' && MINOR_KINDS.includes(kind),
@@ -63,7 +63,7 @@ export const listStops = async (run: Run, hasEndings: boolean): Promise<readonly
   await loadNarrator(run.protocol);
   // Compute and cache each action's stops first, yielding between actions so that the page can draw.
   for (const actions of groupBy(run.interventions, ({ atMicros }) => `${atMicros}`)) {
-    if (episodeAt(run, (actions.at(-1)?.index ?? 0) + 1))
+    if (episodeOfLastActionAt(run, (actions.at(-1)?.index ?? 0) + 1))
       await new Promise((resolve) => setTimeout(resolve));
   }
   const unmatched = run.interventions.filter(({ selected }) => selected?.isDone === false);

@@ -1,5 +1,5 @@
 import { currentLeader } from '../../narration/cluster.ts';
-import { targetsOf } from '../../narration/pairs.ts';
+import { nodesHitByAction } from '../../narration/pairs.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -23,7 +23,7 @@ export const orderServersForScene = (
   const leader = currentLeader(run)?.id ?? 'n1';
   run.advanceTo(atMicros);
   const hit = run.interventions.flatMap(({ entry }) =>
-    entry.atMicros === atMicros ? targetsOf(run, entry.intervention) : [],
+    entry.atMicros === atMicros ? nodesHitByAction(run, entry.intervention) : [],
   );
   const servers = serverIds(scenario);
   return [

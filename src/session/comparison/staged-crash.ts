@@ -1,4 +1,4 @@
-import { outcomesOf } from '../../narration/index.ts';
+import { narratedOutcomesOf } from '../../narration/index.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { RunStop } from './steps.ts';
 
@@ -8,7 +8,7 @@ import type { RunStop } from './steps.ts';
  * the cuts.
  */
 export const nameStagedCrash = (run: Run, stops: readonly RunStop[]): readonly RunStop[] => {
-  const faults = outcomesOf(run).filter(
+  const faults = narratedOutcomesOf(run).filter(
     ({ action, atMicros }) => atMicros > 0 && action && action.intervention.kind !== 'operation',
   );
   const index = faults.findIndex(({ action }) => action?.intervention.kind === 'kill');

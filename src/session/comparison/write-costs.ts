@@ -3,7 +3,7 @@ import { InDoubtLog } from '../../compare/runs/in-doubt.ts';
 import type { NumberAt } from '../../compare/runs/requests.ts';
 import { loadEvaluation } from '../../compare/table/compared-protocol.ts';
 import { formatDuration } from '../../kit/presentation/words.ts';
-import { describeCost } from '../../narration/pairs.ts';
+import { describeRequestMessageCost } from '../../narration/pairs.ts';
 import { isRead, type OperationRecord } from '../../sim/clients/operation.ts';
 import { operationsAfter } from '../../sim/clients/operations-log.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -27,7 +27,7 @@ const findBlocking = async ({
 
 const describeWrite = (run: Run, write: OperationRecord, blocking: NumberAt | null): string => {
   const { completedAtMicros, invokedAtMicros, outcome } = write;
-  const { messages } = describeCost(run, write);
+  const { messages } = describeRequestMessageCost(run, write);
   if (blocking !== null && blocking.atMicros >= invokedAtMicros && outcome === 'ok')
     return run.nowMicros - blocking.atMicros < blocking.value
       ? 'The client has its reply, but participants are in doubt and hold their locks'

@@ -1,5 +1,9 @@
 import type { InterruptibleTask } from '../../narration/index.ts';
-import { asFreePlay, divideAtEdit, repeatLaterInSteps } from '../../narration/retelling.ts';
+import {
+  asFreePlay,
+  replayLaterActionsIncrementally,
+  splitScriptAtEdit,
+} from '../../narration/retelling.ts';
 import { sameData } from '../../scenario/schema/same-data.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
@@ -33,14 +37,14 @@ export function* repeatByPhase(
   edited: Scenario,
   original: Scenario,
 ): InterruptibleTask<CorrectedScript> {
-  const correction = divideAtEdit(original.script, edited.script);
+  const correction = splitScriptAtEdit(original.script, edited.script);
   if (correction === null) return yield* keepTimes(protocol, edited);
   const { notice, script, stale } = yield* keepTimes(protocol, {
     ...edited,
     script: correction.script,
   });
   try {
-    const { gaps, run } = yield* repeatLaterInSteps(
+    const { gaps, run } = yield* replayLaterActionsIncrementally(
       protocol,
       asFreePlay(original),
       asFreePlay(edited),

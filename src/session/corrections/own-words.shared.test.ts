@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
-import { listMovable } from '../../narration/moments.ts';
+import { listMovableActions } from '../../narration/moments.ts';
 import { asFreePlay } from '../../narration/retelling.ts';
-import { fillRuler } from '../../narration/run-moments.ts';
-import { canChange, variantsOf } from '../../narration/setup.ts';
+import { simulateActionAtEachMoment } from '../../narration/run-moments.ts';
+import { isSetupChangeValid, setupVariantsOf } from '../../narration/setup.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { parseScenario } from '../../scenario/schema/schema.ts';
@@ -45,15 +45,21 @@ const EDITS: Record<string, (play: FreePlay, pick: Pick) => unknown> = {
     const changes = [
       { seed: scenario.seed + 1 },
       { nodes: scenario.nodes + 2 },
-      ...variantsOf(protocol, scenario).map((each) => each.changes),
+      ...setupVariantsOf(protocol, scenario).map((each) => each.changes),
     ];
-    applySetup(session, pick(changes.filter((each) => canChange(protocol, scenario, each))));
+    applySetup(
+      session,
+      pick(changes.filter((each) => isSetupChangeValid(protocol, scenario, each))),
+    );
   },
   'the timeline': async ({ run, session }, pick) => {
     const scenario = asFreePlay(run().scenario);
-    const action = pick(listMovable(run().protocol, scenario));
+    const action = pick(listMovableActions(run().protocol, scenario));
     if (action === undefined) return;
-    const filling = fillRuler(run().protocol, { scenario, actionIndex: action.index });
+    const filling = simulateActionAtEachMoment(run().protocol, {
+      scenario,
+      actionIndex: action.index,
+    });
     holdAction(session, action, filling);
     const { snapPoints } = await filling;
     const { held } = session.store.getState();

@@ -1,10 +1,10 @@
 import type { InterruptibleTask } from '../../narration/index.ts';
 import {
   type ComputedNarration,
-  isEditedRun,
+  computeNarration,
   isSameRun,
+  isStoryMadeFromFreePlay,
   mergeCaptions,
-  narrate,
 } from '../../narration/retelling.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -42,7 +42,7 @@ export const createReteller = () => {
   ): InterruptibleTask<ComputedNarration> {
     const found =
       narrations.find((each) => isSameRun(each.scenario, scenario)) ??
-      (yield* narrate(protocol, scenario));
+      (yield* computeNarration(protocol, scenario));
     narrations = [...new Set([found, ...narrations])].slice(0, CACHED_NARRATIONS);
     return found;
   }
@@ -80,7 +80,10 @@ export const createReteller = () => {
 
     /** Returns true if a story is an edited run: free play whose computed captions its author has taken over. */
     *recognise(protocol: Protocol, story: Scenario): InterruptibleTask<boolean> {
-      return isEditedRun(yield* narrationOf(protocol, described.get(story) ?? story), story);
+      return isStoryMadeFromFreePlay(
+        yield* narrationOf(protocol, described.get(story) ?? story),
+        story,
+      );
     },
 
     /**

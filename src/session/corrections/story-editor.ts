@@ -1,6 +1,6 @@
-import { advanceInSteps, type InterruptibleTask } from '../../narration/index.ts';
+import { advanceIncrementally, type InterruptibleTask } from '../../narration/index.ts';
 import { asFreePlay } from '../../narration/retelling.ts';
-import { askAgainInSteps, type ReplayInOtherSetup } from '../../narration/setup.ts';
+import { type ReplayInOtherSetup, replayInOtherSetupIncrementally } from '../../narration/setup.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import { Run } from '../../sim/run/run.ts';
 import { withoutOrigin } from '../../sim/scenario/origin.ts';
@@ -20,7 +20,7 @@ export const createStoryEditor = ({ retell }: Reteller): StoryEditor => {
       ...(story.afterwards !== undefined && { afterwards: story.afterwards }),
     });
     const run = Run.start(protocol, retold, runOptions);
-    yield* advanceInSteps(run, Math.min(nowMicros, retold.untilMicros - 1));
+    yield* advanceIncrementally(run, Math.min(nowMicros, retold.untilMicros - 1));
     return run;
   }
 
@@ -29,8 +29,8 @@ export const createStoryEditor = ({ retell }: Reteller): StoryEditor => {
     setup: Scenario,
   ): InterruptibleTask<ReplayInOtherSetup> {
     const original = Run.start(protocol, asFreePlay(scenario));
-    yield* advanceInSteps(original, nowMicros);
-    const replay = yield* askAgainInSteps(original, asFreePlay(setup));
+    yield* advanceIncrementally(original, nowMicros);
+    const replay = yield* replayInOtherSetupIncrementally(original, asFreePlay(setup));
     const run = yield* asStory(scenario, replay.run);
     const atMicros = Math.min(replay.atMicros, run.scenario.untilMicros - 1);
     return { run, atMicros, authored: run.scenario.script, gaps: replay.gaps };

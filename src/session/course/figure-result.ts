@@ -2,8 +2,12 @@ import { judgeRun } from '../../check/run/judge-run.ts';
 import type { PropertyVerdict } from '../../check/run/property-verdict.ts';
 import { formatDuration } from '../../kit/presentation/words.ts';
 import { outcomeLogOf } from '../../narration/index.ts';
-import { observeReplicas } from '../../narration/results.ts';
-import { describeCompletion, describeReplicas, taskText } from '../../narration/text.ts';
+import { replicaEvidenceOf } from '../../narration/results.ts';
+import {
+  describeOperationCompletion,
+  describeReplicas,
+  formatOperationAsTask,
+} from '../../narration/text.ts';
 import { matchAnswer } from '../../scenario/stories/run-question.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import type { Micros } from '../../sim/data/time.ts';
@@ -18,8 +22,8 @@ const MOST_OPERATIONS = 2;
 const describeOperation = ({ protocol }: Run, record: OperationRecord): string => {
   const { client, operation, outcome } = record;
   return outcome === 'open'
-    ? `${client} is still waiting for a reply to its request to ${taskText(operation)}.`
-    : describeCompletion(protocol, client, operation, { ...record, outcome }, null).text;
+    ? `${client} is still waiting for a reply to its request to ${formatOperationAsTask(operation)}.`
+    : describeOperationCompletion(protocol, client, operation, { ...record, outcome }, null).text;
 };
 
 const describeVerdict = (verdict: PropertyVerdict): string => {
@@ -40,7 +44,7 @@ const describeVerdict = (verdict: PropertyVerdict): string => {
  */
 const describeAgreement = (run: Run, atMicros: Micros, when = ''): string => {
   const { answer } = matchAnswer(run.protocol, run.scenario, { kind: 'agree', atMicros }, []);
-  const found = when === '' ? observeReplicas(outcomeLogOf(run), null) : null;
+  const found = when === '' ? replicaEvidenceOf(outcomeLogOf(run), null) : null;
   const comparison = found && describeReplicas(found.evidence);
   if (
     comparison !== null &&
@@ -109,7 +113,7 @@ const describeDifferences = (
       .filter((text) => !before.includes(text))
       .slice(-MOST_OPERATIONS),
     verdict === undefined ? unchanged : describeVerdict(verdict),
-    observeReplicas(outcomeLogOf(run), null) ? describeAgreement(run, run.nowMicros) : '',
+    replicaEvidenceOf(outcomeLogOf(run), null) ? describeAgreement(run, run.nowMicros) : '',
   ];
 };
 

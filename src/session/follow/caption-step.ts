@@ -1,11 +1,11 @@
 /* Finds the server's step that the caption describes. */
 import {
-  captionOf,
-  currentOutcome,
+  captionOfStop,
+  currentCaptionStop,
+  episodeComputedSoFar,
   hasHappened,
   type NarrationStop,
-  outcomesOf,
-  shownEpisode,
+  narratedOutcomesOf,
 } from '../../narration/index.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
@@ -40,7 +40,7 @@ const stepBehind = (run: Run, index: number): EventRecord | null => {
 const stepOfMove = (run: Run, action: EventRecord): EventRecord | null => {
   const events = [...run.records.between(action.index, run.eventCount)];
   if (action.kind === 'intervention' && action.entry.intervention.kind === 'deliverAll') {
-    const result = outcomesOf(run).findLast(
+    const result = narratedOutcomesOf(run).findLast(
       (each) =>
         each.event > action.index &&
         hasHappened(each, run) &&
@@ -55,7 +55,7 @@ const stepOfMove = (run: Run, action: EventRecord): EventRecord | null => {
 };
 
 const stepOfStop = (run: Run, stop: NarrationStop): EventRecord | null => {
-  const episode = shownEpisode(run);
+  const episode = episodeComputedSoFar(run);
   if (episode?.isMove && episode.firstAction && stop.kind !== 'violated')
     return stepOfMove(run, episode.firstAction);
   const { action, arrival, ending, event, kind, lastStep, node, subject } = stop;
@@ -64,7 +64,7 @@ const stepOfStop = (run: Run, stop: NarrationStop): EventRecord | null => {
     // Use an ending's last step only if the caption includes it. Otherwise use a reply, but not one from before the
     // action, which the caption may also mention.
     const [sentence] = sentencesOf(lastStep?.text ?? '', []);
-    const isStepTold = lastStep && sentence && captionOf(stop, run).includes(sentence);
+    const isStepTold = lastStep && sentence && captionOfStop(stop, run).includes(sentence);
     const reply = ending.claims
       .map(({ request }) => request?.completedByEvent ?? -1)
       .find((index) => index >= (episode?.fromEvent ?? 0));
@@ -92,7 +92,7 @@ export interface CaptionStep {
  */
 export const captionStepOf = (run: Run, hasAside: boolean): CaptionStep | null => {
   if (hasAside) return { record: stepJustTaken(run), server: null };
-  const outcome = currentOutcome(run);
+  const outcome = currentCaptionStop(run);
   const isAtOutcome = outcome?.atMicros === run.nowMicros || (outcome && run.world.isByHand);
   const record = isAtOutcome ? stepOfStop(run, outcome) : null;
   const position = storyPositionOf(run);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { captionOf, nextStopMicros } from '../../narration/index.ts';
+import { captionOfStop, nextStopTimeMicros } from '../../narration/index.ts';
 import { createVariableReader } from '../../narration/variables.ts';
 import { loadSource } from '../../sandbox/protocol/register.ts';
 import { Draws } from '../../sim/data/draws.ts';
@@ -25,7 +25,7 @@ const statesIn = (state): string => JSON.stringify(state?.context.stateValue ?? 
 const checkCaption = (play: FreePlay): boolean => {
   const stop = play.stop();
   if (stop === null) return false;
-  const caption = captionOf(stop, play.run());
+  const caption = captionOfStop(stop, play.run());
   const step = shownIn(play);
   const { interventions, operations } = play.run();
   const isReplyNew = operations.some(
@@ -78,7 +78,7 @@ describe.each(MACHINES)('%s', (name) => {
     ]) {
       act();
       if (play.stop()?.action) checked += Number(checkCaption(play));
-      for (let count = 0; count < 8 && nextStopMicros(run()) !== null; count++) {
+      for (let count = 0; count < 8 && nextStopTimeMicros(run()) !== null; count++) {
         play.next();
         checked += Number(checkCaption(play));
       }

@@ -1,7 +1,7 @@
 /*
  * Chooses the server step that is shown beside a user's code, in a node's panel, and in the States and Algorithm tabs.
  */
-import { isSetupEntry } from '../../narration/setup.ts';
+import { isSetupScriptEntry } from '../../narration/setup.ts';
 import type { VariableReader } from '../../narration/variables.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
@@ -55,7 +55,7 @@ export const isStepOf =
 export const lastActionIndexOf = ({ eventCount, interventions }: Run): number =>
   interventions.findLast(
     ({ entry, index, skipped }) =>
-      index < eventCount && skipped === undefined && !isSetupEntry(entry),
+      index < eventCount && skipped === undefined && !isSetupScriptEntry(entry),
   )?.index ?? -1;
 
 /**

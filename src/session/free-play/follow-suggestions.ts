@@ -1,5 +1,5 @@
 import { shallow } from 'zustand/vanilla/shallow';
-import { shownEpisode } from '../../narration/index.ts';
+import { episodeComputedSoFar } from '../../narration/index.ts';
 import { isFreePlay } from '../../protocols/free-play.ts';
 import { experimentId } from '../../scenario/experiment-id.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -55,7 +55,7 @@ const UNRANKED: readonly FreePlayNextStep['kind'][] = [
  * Returns true if the main button controls a single cluster in free play, with no seek in progress and its stops known.
  */
 const isAtHand = ({ companion, pendingSeek }: SessionState, run: Run): boolean =>
-  !(companion || pendingSeek) && isFreePlay(run.scenario) && shownEpisode(run) !== null;
+  !(companion || pendingSeek) && isFreePlay(run.scenario) && episodeComputedSoFar(run) !== null;
 
 /**
  * Returns true if the main button chooses among several suggestions. In presentation mode, an embed, a lecture or

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadExperiments } from '../../narration/experiments/experiment.ts';
-import { toStory } from '../../narration/stops/to-story.ts';
+import { runToStory } from '../../narration/stops/to-story.ts';
 import { multiPaxos } from '../../protocols/multi-paxos/index.ts';
 import { paxos } from '../../protocols/paxos/index.ts';
 import { pbft } from '../../protocols/pbft/index.ts';
@@ -274,7 +274,7 @@ it('keeps the captions as the stops of a story, including a phase that an action
   const texts = [look(), next(), next()];
   session.intervene({ kind: 'kill', node: 'n1' });
   texts.push(look(), ...follow());
-  const scenario = toStory(run());
+  const scenario = runToStory(run());
   expect(scenario.captions.map(({ text }) => text).join(' ')).toBe(
     texts.join(' ').replace('Your ', 'The '),
   );

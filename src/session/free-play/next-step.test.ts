@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { builtInChallenges } from '../../course/challenges/entries.ts';
 import { textIds } from '../../course/chapters/library.ts';
 import { chapterOf } from '../../course/chapters/protocols.ts';
-import { episodeAt, loadedExperiments } from '../../narration/stops/narrator.ts';
+import { episodeOfLastActionAt, loadedExperiments } from '../../narration/stops/narrator.ts';
 import { abd } from '../../protocols/abd/index.ts';
 import { protocols } from '../../protocols/index.ts';
 import { paxos } from '../../protocols/paxos/index.ts';
@@ -38,9 +38,9 @@ it('drops an experiment’s question and answer at the first action after the an
   startExperiment(session, loadedExperiments(raft)[0]);
   settle();
   expect(follow().at(-1)).toContain('takes over');
-  expect(episodeAt(run()).question).not.toBeNull();
+  expect(episodeOfLastActionAt(run()).question).not.toBeNull();
   session.intervene({ kind: 'kill', node: 'n5' });
-  expect(episodeAt(run()).question).toBeNull();
+  expect(episodeOfLastActionAt(run()).question).toBeNull();
   expect(follow().at(-1)).not.toContain('takes over');
 });
 

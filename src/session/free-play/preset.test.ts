@@ -1,5 +1,5 @@
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
-import { loadExperiments, parseActions } from '../../narration/experiments/experiment.ts';
+import { loadExperiments, parseStoryActions } from '../../narration/experiments/experiment.ts';
 import { isFreePlay } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { REAL_SYSTEMS } from '../../scenario/real-systems.ts';
@@ -26,7 +26,7 @@ it.each(REAL_SYSTEMS)(
     expect(run.scenario).toMatchObject({ protocol: system.protocol, ...system.settings });
     expect(run.scenario.title).toContain(system.name);
     run.advanceTo(run.nowMicros + 500_000);
-    for (const action of parseActions(run, 'c1 put x=1')) run.intervene(action);
+    for (const action of parseStoryActions(run, 'c1 put x=1')) run.intervene(action);
     run.advanceTo(run.nowMicros + 1_000_000);
     expect([...run.operations]).toMatchObject([{ outcome: 'ok' }]);
   },

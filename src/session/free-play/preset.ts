@@ -1,10 +1,13 @@
 import { loadListing } from '../../kit/algorithm/parse.ts';
-import { loadNamedSetup, type NamedSetup } from '../../narration/setup.ts';
+import {
+  type ExperimentOrRealSystemSetup,
+  loadExperimentOrRealSystemSetup,
+} from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { withLineShown } from '../algorithm/line-mode.ts';
 
-interface Preset extends NamedSetup {
+interface Preset extends ExperimentOrRealSystemSetup {
   readonly protocol: Protocol;
   /** The line of the algorithm to show. */
   readonly lineId?: string;
@@ -31,7 +34,7 @@ export const loadPreset = async (
   if (protocol === null) return `There is no protocol “${id}”.`;
   const lineId = new URLSearchParams(hash.split('?')[1]).get('line');
   if (lineId !== null) return linePreset(protocol, lineId);
-  const named = await loadNamedSetup(protocol, hash);
+  const named = await loadExperimentOrRealSystemSetup(protocol, hash);
   if (typeof named === 'string') return named;
   const { scenario, opensAtMicros = 0 } = freePlayOf(protocol);
   return { protocol, scenario, atMicros: opensAtMicros, isExperiment: false, ...named };

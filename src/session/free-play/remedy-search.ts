@@ -1,4 +1,4 @@
-import { episodeAt, type InterruptibleTask } from '../../narration/index.ts';
+import { episodeOfLastActionAt, type InterruptibleTask } from '../../narration/index.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { runInSlices, type SlicedTask } from '../moments/slices.ts';
 import type { MainButtonSuggestion } from './rank-suggestions.ts';
@@ -21,7 +21,7 @@ interface RemedySearch {
 
 /** Creates a search, which calls `onDone` when it has an answer. */
 export const createRemedySearch = (onDone: () => void): RemedySearch => {
-  let searched: ReturnType<typeof episodeAt> = null;
+  let searched: ReturnType<typeof episodeOfLastActionAt> = null;
   let suggestion: MainButtonSuggestion | null = null;
   let task: SlicedTask | undefined;
 
@@ -33,9 +33,9 @@ export const createRemedySearch = (onDone: () => void): RemedySearch => {
 
   return {
     offerAt(run) {
-      if (episodeAt(run) === searched) return suggestion;
+      if (episodeOfLastActionAt(run) === searched) return suggestion;
       task?.cancel();
-      [searched, suggestion] = [episodeAt(run), SEARCHING];
+      [searched, suggestion] = [episodeOfLastActionAt(run), SEARCHING];
       task = runInSlices(search(findRemedy(run)));
       return suggestion;
     },

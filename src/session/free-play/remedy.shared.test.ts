@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
-import { isStale } from '../../narration/clients/reply-tags.ts';
-import { membersOf } from '../../narration/cluster.ts';
-import { captionOf, complete } from '../../narration/index.ts';
-import { harmAt, listReadEvidence } from '../../narration/violations.ts';
+import { isStaleRead } from '../../narration/clients/reply-tags.ts';
+import { clusterMembersOf } from '../../narration/cluster.ts';
+import { captionOfStop, runToCompletion } from '../../narration/index.ts';
+import { listViolatingReads, violationToMarkAt } from '../../narration/violations.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { STORES } from '../../scenario/pairable.ts';
@@ -32,7 +32,7 @@ const readAtSlowServer = async (protocol, seed: number) => {
   const setup = { ...drawSetup(protocol, pick), seed };
   const play = await openFreePlay(protocol, undefined, setup, 2_000_000);
   const { run, session } = play;
-  const { servers } = membersOf(run().world);
+  const { servers } = clusterMembersOf(run().world);
   const leads = (id) => protocol.describeNode(run().world.node(id).state).leads;
   const near = servers.find(leads) ?? servers[0];
   const far = pick(servers.filter((id) => id !== near));
@@ -64,21 +64,21 @@ export const tests: SharedTests = (protocol) => {
         const play = await readAtSlowServer(protocol, seed);
         const { run, session, stop } = play;
         const read = run().operations.at(-1);
-        if (!isStale(run(), read)) continue;
+        if (!isStaleRead(run(), read)) continue;
         const { answeredBy: server, client } = read;
-        expect(listReadEvidence(run(), harmAt(run()).evidence ?? [])).toEqual([
+        expect(listViolatingReads(run(), violationToMarkAt(run()).evidence ?? [])).toEqual([
           { client, server, answer: expect.stringMatching(/^Answered “empty”/) },
         ]);
-        const caption = captionOf(stop(), run());
+        const caption = captionOfStop(stop(), run());
         expect(caption).toMatch(new RegExp(`missed the acknowledged write x=1\\..*${server}`));
         expect(caption).not.toContain('timeout');
-        const remedy = neededRemedyOf(run()) && complete(findRemedy(run()));
+        const remedy = neededRemedyOf(run()) && runToCompletion(findRemedy(run()));
         await note(`${caption} > ${remedy?.name ?? 'no remedy'}`);
         if (!remedy) continue;
         takeStep(session, remedy);
         finish(play);
         expect(run().operations.map(({ outcome }) => outcome)).toEqual(['ok', 'ok']);
-        expect(isStale(run(), run().operations[1])).toBe(false);
+        expect(isStaleRead(run(), run().operations[1])).toBe(false);
       }
     },
   );

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { captionOf, complete } from '../../narration/index.ts';
-import { harmAt, listReadEvidence } from '../../narration/violations.ts';
+import { captionOfStop, runToCompletion } from '../../narration/index.ts';
+import { listViolatingReads, violationToMarkAt } from '../../narration/violations.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readRunnableFile } from '../../scenario/files/read-file.ts';
 import { describeChange } from '../setup/describe-change.ts';
@@ -32,18 +32,18 @@ const LAGGING_BACKUP = [
 it('blames a stale read on the backup that answered, and cures it by switching its reads off', async () => {
   const play = await openAtEnding(...LAGGING_BACKUP, '2.04 s c1 get x to n3');
   const { run, session, stop } = play;
-  expect(captionOf(stop(), run())).toMatch(
+  expect(captionOfStop(stop(), run())).toMatch(
     /x=1\. The backup n3 answered from its own copy, which lacked that write\.$/,
   );
-  expect(listReadEvidence(run(), [])).toEqual([
+  expect(listViolatingReads(run(), [])).toEqual([
     { client: 'c1', server: 'n3', answer: 'Answered “empty” before it got x=1' },
   ]);
-  expect(harmAt(run()).label).toBe('Stale read: violates read-your-writes');
-  const remedy = complete(findRemedy(run()));
+  expect(violationToMarkAt(run()).label).toBe('Stale read: violates read-your-writes');
+  const remedy = runToCompletion(findRemedy(run()));
   expect(remedy.name).toBe('Replay with backup reads off');
   takeStep(session, remedy);
   finish(play);
-  expect(listReadEvidence(run(), [])).toEqual([]);
+  expect(listViolatingReads(run(), [])).toEqual([]);
   expect(describeChange(run().protocol, session.store.getState().setupChange).atEnding).toBe(
     'With backup reads off, c1’s read of x is no longer stale and returns 1, whereas previously it returned no value.',
   );
@@ -55,7 +55,7 @@ it('names monotonic reads if one client reads a value and then an older one', as
     '2.04 s c2 get x to n2',
     '2.08 s c2 get x to n3',
   );
-  expect(harmAt(run()).label).toBe('Stale read: violates monotonic reads');
+  expect(violationToMarkAt(run()).label).toBe('Stale read: violates monotonic reads');
 });
 
 it('offers no remedy for a stale read that every mode either repeats or refuses', async () => {
@@ -66,5 +66,5 @@ it('offers no remedy for a stale read that every mode either repeats or refuses'
     '2 s c1 put x=1 to n1',
     '3 s c2 get x to n3',
   );
-  expect(complete(findRemedy(run()))).toBeNull();
+  expect(runToCompletion(findRemedy(run()))).toBeNull();
 });

@@ -5,20 +5,20 @@
 
 import { partition, sortBy } from 'es-toolkit';
 import {
-  advanceInSteps,
-  episodeAt,
+  advanceIncrementally,
+  computeEpisodeIncrementallyAt,
+  episodeOfLastActionAt,
   type InterruptibleTask,
   type NarrationStop,
-  prepareEpisodeAt,
 } from '../../narration/index.ts';
-import { harmOf } from '../../narration/results.ts';
+import { harmOfClaim } from '../../narration/results.ts';
 import {
-  askAgainInSteps,
-  changeKeepingLeader,
+  changeSetupKeepingLeaderRegion,
+  replayInOtherSetupIncrementally,
   type ScenarioChanges,
-  scaleTimeouts,
-  setupOf,
-  variantsOf,
+  scaledTimeoutsChange,
+  scenarioWithoutActions,
+  setupVariantsOf,
 } from '../../narration/setup.ts';
 import { judgeRead } from '../../protocols/families/stores/judge-read.ts';
 import { freePlayOf, isPrepared } from '../../protocols/free-play.ts';
@@ -41,7 +41,7 @@ const GRACE_MICROS = seconds(1);
  */
 const MAX_REPLAYED_MODES = 3;
 
-const endingAt = (run: Run): Ending | undefined => episodeAt(run)?.stops.at(-1)?.ending;
+const endingAt = (run: Run): Ending | undefined => episodeOfLastActionAt(run)?.stops.at(-1)?.ending;
 
 const hasStaleRead = ({ claims }: Ending): boolean => claims.some(({ result }) => result?.isStale);
 
@@ -81,7 +81,7 @@ function* runUntil(
   untilMicros: number,
 ): InterruptibleTask<Run> {
   const run = Run.start(protocol, scenario, { monitors: false });
-  yield* advanceInSteps(run, Math.min(untilMicros, scenario.untilMicros));
+  yield* advanceIncrementally(run, Math.min(untilMicros, scenario.untilMicros));
   return run;
 }
 
@@ -101,7 +101,7 @@ const servesFreshReads = (original: Run, { operations }: Run): boolean =>
  * stale. Another mode also sends other messages, so a second seed is tried to rule out luck.
  */
 function* tryMode(original: Run, changes: ScenarioChanges): InterruptibleTask<number | null> {
-  const changed = changeKeepingLeader(original.protocol, original.scenario, changes);
+  const changed = changeSetupKeepingLeaderRegion(original.protocol, original.scenario, changes);
   let waitMicros = 0;
   for (const seed of [changed.seed, changed.seed + 1]) {
     const trial = yield* runUntil(
@@ -124,7 +124,7 @@ function* listModes(original: Run): InterruptibleTask<readonly Remedy[]> {
   const { protocol, scenario } = original;
   const usual = parametersOf(protocol, freePlayOf(protocol).scenario);
   const groups = partition(
-    variantsOf(protocol, scenario),
+    setupVariantsOf(protocol, scenario),
     ({ changes, id }) => parametersOf(protocol, { ...scenario, ...changes })[id] === usual[id],
   );
   const found: { readonly remedy: Remedy; readonly waitMicros: number }[] = [];
@@ -144,17 +144,18 @@ function* listModes(original: Run): InterruptibleTask<readonly Remedy[]> {
 const longerTimeouts = ({ protocol, scenario }: Run, { messageFault }: Ending): Remedy => ({
   kind: 'remedy',
   name: messageFault?.timeoutFactor ? 'Try longer timeouts' : 'Scale timeouts',
-  changes: scaleTimeouts(protocol, scenario, messageFault?.timeoutFactor),
+  changes: scaledTimeoutsChange(protocol, scenario, messageFault?.timeoutFactor),
 });
 
 /** Replays the user's actions as the button would, and returns whether the harm is gone. */
 function* cures(original: Run, ending: Ending, { changes }: Remedy): InterruptibleTask<boolean> {
   const { protocol, scenario } = original;
-  const setup = changeKeepingLeader(protocol, setupOf(scenario), changes);
-  const { run } = yield* askAgainInSteps(original, setup);
-  const stop = episodeAt(run)?.stops.at(-1);
-  if (!stop?.ending || stop.ending.claims.some((each) => harmOf(each) === 'damage')) return false;
-  yield* advanceInSteps(run, Math.min(stop.atMicros, run.scenario.untilMicros));
+  const setup = changeSetupKeepingLeaderRegion(protocol, scenarioWithoutActions(scenario), changes);
+  const { run } = yield* replayInOtherSetupIncrementally(original, setup);
+  const stop = episodeOfLastActionAt(run)?.stops.at(-1);
+  if (!stop?.ending || stop.ending.claims.some((each) => harmOfClaim(each) === 'damage'))
+    return false;
+  yield* advanceIncrementally(run, Math.min(stop.atMicros, run.scenario.untilMicros));
   if (hasStaleRead(ending)) return servesFreshReads(original, run);
   const isServed = stop.ending.claims.every(({ result }) => result?.reply !== 'unknown');
   return isServed && !advisesScaling(stop.ending);
@@ -165,7 +166,7 @@ function* searchCopy(
   ending: Ending,
 ): InterruptibleTask<Remedy | null> {
   const original = yield* runUntil(shown, shown.scenario, shown.nowMicros);
-  yield* prepareEpisodeAt(original);
+  yield* computeEpisodeIncrementallyAt(original);
   const candidates = hasStaleRead(ending)
     ? yield* listModes(original)
     : [longerTimeouts(original, ending)];

@@ -1,5 +1,5 @@
-import { listActions } from '../../narration/moments.ts';
-import { parseActions } from '../../narration/setup.ts';
+import { listScriptActions } from '../../narration/moments.ts';
+import { parseStoryActions } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import type { FreePlayExperiment } from '../../sim/protocol/free-play.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -18,7 +18,7 @@ const actionsOf = (
   const cluster = { protocol, scenario: freePlayOf(protocol).scenario };
   try {
     return [...setup, ...turns.map(({ action }) => action)].flatMap((step) =>
-      typeof step === 'string' ? parseActions(cluster, step) : [],
+      typeof step === 'string' ? parseStoryActions(cluster, step) : [],
     );
   } catch (error) {
     if (error instanceof InvariantError) return [];
@@ -38,7 +38,7 @@ export const repeatsCrash = (run: Run, experiment: FreePlayExperiment, tried: Tr
   const actions = actionsOf(run, experiment).filter(({ kind }) => kind !== 'restart');
   const [crash, ...otherFaults] = actions.filter(({ kind }) => kind !== 'operation');
   if (crash?.kind !== 'kill' || otherFaults.length > 0 || actions.length > 2) return false;
-  return listActions(run.protocol, run.scenario).some(
+  return listScriptActions(run.protocol, run.scenario).some(
     ({ entries, name }) =>
       entries.some(({ intervention: own }) => own.kind === 'kill' && own.node === crash.node) &&
       (actions[0] === crash || hasMoved(tried, run.scenario, name)),

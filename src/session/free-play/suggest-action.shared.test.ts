@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { namedOperationsOf, operationFor } from '../../narration/cluster/named-operations.ts';
-import { membersOf } from '../../narration/cluster.ts';
-import { episodeAt } from '../../narration/index.ts';
-import { describeInability } from '../../narration/news/play-captions.ts';
+import { namedOperationsOf, operationForButton } from '../../narration/cluster/named-operations.ts';
+import { clusterMembersOf } from '../../narration/cluster.ts';
+import { episodeOfLastActionAt } from '../../narration/index.ts';
+import { describeWhatClusterCannotDo } from '../../narration/news/play-captions.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { sendOperation } from '../actions/commands.ts';
@@ -29,7 +29,7 @@ export const tests: SharedTests = (protocol) => {
     'sends $label from the first screen to a server that serves it',
     async (named) => {
       const { run, session } = await openFreePlay(protocol);
-      const operation = operationFor(run(), named, null);
+      const operation = operationForButton(run(), named, null);
       const isSent = sendOperation(
         run(),
         operation,
@@ -75,9 +75,9 @@ export const tests: SharedTests = (protocol) => {
 
   it('offers a restart where the last crash says that too few servers are left', async () => {
     const { run, session, settle } = await openFreePlay(protocol);
-    const { servers } = membersOf(run().world);
+    const { servers } = clusterMembersOf(run().world);
     session.interveneAll(servers.slice(0, -1).map((node) => ({ kind: 'kill', node })));
-    const isUnable = describeInability(episodeAt(run()).stops[0]) !== null;
+    const isUnable = describeWhatClusterCannotDo(episodeOfLastActionAt(run()).stops[0]) !== null;
     session.skipToEnding();
     settle();
     const step = suggestAction(run());

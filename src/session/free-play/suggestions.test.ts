@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { captionOf } from '../../narration/index.ts';
+import { captionOfStop } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { sendFromNewClient } from '../actions/send-from-new-client.ts';
 import { switchEntry } from '../branches/script.ts';
@@ -57,7 +57,7 @@ it.each(['order', 'controller'])(
         { nodes, parameters: { acknowledge: 'all', failover: mode } },
       );
     const blocked = await failOver(3, failover);
-    expect(captionOf(blocked.stop(), blocked.run())).toContain('a controller and 4 servers');
+    expect(captionOfStop(blocked.stop(), blocked.run())).toContain('a controller and 4 servers');
     expect((await failOver(4, 'controller')).run().operations.at(-1).outcome).toBe('ok');
   },
 );

@@ -1,12 +1,12 @@
 import { formatServers } from '../../kit/presentation/words.ts';
-import { linkGroupText, type Narrator, narration } from '../../narration/text.ts';
+import { type EventDescriber, eventNarrationOf, linkGroupText } from '../../narration/text.ts';
 import type { Narration } from '../../sim/protocol/descriptions.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { type EventRecord, isKeyEvent } from '../../sim/run/record.ts';
 import type { Records } from '../../sim/run/records.ts';
 
 /** Whether to emphasise an event: it is a key event, or a client operation failed. */
-export const isEmphasised = ({ isLossFinal }: Narrator, record: EventRecord): boolean => {
+export const isEmphasised = ({ isLossFinal }: EventDescriber, record: EventRecord): boolean => {
   if (record.kind !== 'intervention') {
     return isKeyEvent(record, isLossFinal) || record.effects.some(isUnserved);
   }
@@ -26,7 +26,7 @@ export const momentNarration = (
 ): Narration | null => {
   const record = records.at(moment.event);
   if (record === undefined) return null;
-  const told = narration(protocol, record);
+  const told = eventNarrationOf(protocol, record);
   const last = Math.min(moment.lastEvent, eventCount - 1);
   if (told === null || last === moment.event) return told;
   const group = [...records.between(moment.event, last + 1)];

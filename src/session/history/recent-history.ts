@@ -1,4 +1,4 @@
-import { quietCutsOf } from '../../narration/cluster.ts';
+import { hiddenSetupCutsOf } from '../../narration/cluster.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { sceneryOf } from '../../sim/scenario/link-condition.ts';
 import { readWithinBudget } from '../playback/advance.ts';
@@ -40,7 +40,7 @@ const recentOf = (run: Run): Recent | null => {
   const history = new RunHistory(
     run.protocol,
     run.scenario.clients,
-    quietCutsOf(run.scenario),
+    hiddenSetupCutsOf(run.scenario),
     sceneryOf(run.scenario),
   );
   history.startAt(start);

@@ -1,5 +1,10 @@
-import { type Cuts, linkKey, quietCutsOf, statusAfter } from '../../narration/cluster.ts';
-import { narration } from '../../narration/text.ts';
+import {
+  type CutLinks,
+  hiddenSetupCutsOf,
+  linkKey,
+  nodeStatusAfterEvent,
+} from '../../narration/cluster.ts';
+import { eventNarrationOf } from '../../narration/text.ts';
 import { isServerId, type MessageId, type NodeId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -54,7 +59,7 @@ export class RunHistory implements EventIndex {
    * is sent.
    */
   readonly lateLosses: number[] = [];
-  readonly #quietCuts: Cuts;
+  readonly #quietCuts: CutLinks;
   readonly #scenery: LinkChanges;
   readonly #moments: number[] = [];
   readonly #keyMoments: NotableEvent[] = [];
@@ -71,7 +76,7 @@ export class RunHistory implements EventIndex {
   constructor(
     protocol: HistoryProtocol,
     clients: Scenario['clients'] = [],
-    quietCuts: Cuts = new Set(),
+    quietCuts: CutLinks = new Set(),
     scenery: LinkChanges = [],
   ) {
     this.#scenery = scenery;
@@ -180,7 +185,7 @@ export class RunHistory implements EventIndex {
   }
 
   #takeMoment(record: EventRecord): void {
-    const told = narration(this.#protocol, record);
+    const told = eventNarrationOf(this.#protocol, record);
     if (told === null) return;
     const important = isEmphasised(this.#protocol, record);
     this.momentRecords.keep(record, important ? told.text : null);
@@ -251,7 +256,7 @@ export class RunHistory implements EventIndex {
       return;
     }
     if (latest === null) return;
-    const status = statusAfter(record, latest.status);
+    const status = nodeStatusAfterEvent(record, latest.status);
     if (record.after !== null && record.after !== record.before) {
       this.#setLook(record, node, {
         status,
@@ -337,7 +342,7 @@ const partedBy = (intervention: Intervention): readonly NodeId[] => {
 };
 
 const begin = ({ protocol, scenario }: IndexContext): RunHistory =>
-  new RunHistory(protocol, scenario.clients, quietCutsOf(scenario), sceneryOf(scenario));
+  new RunHistory(protocol, scenario.clients, hiddenSetupCutsOf(scenario), sceneryOf(scenario));
 
 /** Returns a run's history, as far as it has been indexed. */
 export const historyOf = (run: Run): RunHistory => readerOf(run).eventIndex(begin);

@@ -1,5 +1,5 @@
 import { overdueMicrosOf } from '../../check/metrics/service-events.ts';
-import { type LifelineStatus, statusAfter } from '../../narration/cluster.ts';
+import { type LifelineStatus, nodeStatusAfterEvent } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { EventRecord, NodeState } from '../../sim/run/record.ts';
@@ -115,7 +115,7 @@ export class RunSummaries {
       this.#nodes.set(id, { state: record.after, status: 'up', incarnation: record.incarnation });
     } else if (node !== undefined) {
       node.state = record.after ?? node.state;
-      node.status = statusAfter(record, node.status);
+      node.status = nodeStatusAfterEvent(record, node.status);
     }
   }
 

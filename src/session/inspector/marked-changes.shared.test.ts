@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { isInUse } from '../../narration/variables/values.ts';
-import { valueText, variablesView } from '../../narration/variables.ts';
+import { hasNonDefaultValue } from '../../narration/variables/values.ts';
+import { serverVariablesViewModel, valueText } from '../../narration/variables.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
@@ -64,11 +64,13 @@ export const tests: SharedTests = (protocol) => {
               ({ name, value }) =>
                 before &&
                 after.get(name) === now.get(name) &&
-                (before.has(name) ? before.get(name) !== now.get(name) : isInUse(value)),
+                (before.has(name) ? before.get(name) !== now.get(name) : hasNonDefaultValue(value)),
             );
-            const marked = variablesView(reader, node, statesAround(run, step)).boxes.flatMap(
-              ({ rows }) => rows.filter(({ isChanged }) => isChanged),
-            );
+            const marked = serverVariablesViewModel(
+              reader,
+              node,
+              statesAround(run, step),
+            ).boxes.flatMap(({ rows }) => rows.filter(({ isChanged }) => isChanged));
             expect(marked.map(({ name }) => name).sort(), where).toEqual(
               differing.map(({ name }) => name).sort(),
             );

@@ -1,4 +1,4 @@
-import { membersOf } from '../../narration/cluster.ts';
+import { clusterMembersOf } from '../../narration/cluster.ts';
 import type { Run } from '../../sim/run/run.ts';
 import {
   parseServerNumbers,
@@ -9,7 +9,7 @@ import { pageSession } from '../store.ts';
 
 /** Partitions the typed servers, such as "4 5", from the rest. */
 const partitionTyped = (run: Run, typed: string): void => {
-  const { servers } = membersOf(run.world);
+  const { servers } = clusterMembersOf(run.world);
   const side = parseServerNumbers(typed, servers);
   if (side.length === 0 || side.length === servers.length) {
     pageSession.announce('Type the numbers of the servers on one side first, such as 4 5.');

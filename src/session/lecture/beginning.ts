@@ -1,4 +1,4 @@
-import { hasAccount } from '../../narration/index.ts';
+import { isNarratedAsWholeScript } from '../../narration/index.ts';
 import { isFreePlay, libraryIdOf } from '../../protocols/free-play.ts';
 import { sameData } from '../../scenario/schema/same-data.ts';
 import type { Micros } from '../../sim/data/time.ts';
@@ -22,7 +22,7 @@ export const beginningOf = (
   openedAtMicros: Micros,
 ): Micros | null => {
   if (isStory(scenario)) return firstStopMicros(scenario);
-  if (hasAccount({ scenario })) return 0;
+  if (isNarratedAsWholeScript({ scenario })) return 0;
   const actionMicros = scenario.script.find(({ atMicros }) => atMicros > 0)?.atMicros;
   // In the user's own cluster, the actions at time 0 are only the setup.
   if (isFreePlay(scenario) || libraryIdOf(protocol, scenario) !== undefined)

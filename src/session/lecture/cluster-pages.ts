@@ -1,9 +1,9 @@
 import { loadNarrator } from '../../narration/index.ts';
 import {
-  type ActionRow,
-  compareActions,
-  listActions,
+  buildPairActionTable,
+  listActionsWithResults,
   nameClusters,
+  type PairActionRow,
 } from '../../narration/pairs.ts';
 import type { SecondCluster } from '../../scenario/links/second-cluster-link.ts';
 import type { View } from '../../scenario/links/view.ts';
@@ -27,7 +27,7 @@ interface PairPage {
   readonly atMicros: RunMoment['atMicros'];
   readonly sides: readonly StillSide[];
   readonly runs: readonly Run[];
-  readonly rows: readonly ActionRow[];
+  readonly rows: readonly PairActionRow[];
 }
 
 const NO_CAPTION = { caption: '', subject: undefined };
@@ -82,7 +82,7 @@ export const loadPairPages = async (
   ]);
   return toPages(clusters).map((sides) => {
     const runs = sides.map((side) => side.view.playback.theRun());
-    const rows = compareActions(runs.map((run) => listActions(run)));
+    const rows = buildPairActionTable(runs.map((run) => listActionsWithResults(run)));
     return { atMicros: runs[0]?.nowMicros ?? 0, sides, runs, rows };
   });
 };

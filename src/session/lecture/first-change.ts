@@ -1,10 +1,10 @@
 import {
-  followsPhases,
+  isSteppedByPhase,
   loadNarrator,
   type NarrationStop,
   stopsInOrder,
 } from '../../narration/index.ts';
-import { differencesOf } from '../../narration/setup.ts';
+import { settingDifferencesOf } from '../../narration/setup.ts';
 import { isFreePlay } from '../../protocols/free-play.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -35,11 +35,11 @@ export const findFirstChange = async (
   const isChanged =
     [scenario, shown.scenario].every((each) => isFreePlay(each) && each.protocol === protocol.id) &&
     scenario.seed === shown.scenario.seed &&
-    differencesOf(protocol, scenario, shown.scenario).length > 0;
+    settingDifferencesOf(protocol, scenario, shown.scenario).length > 0;
   if (!isChanged || run.eventCount > MAX_REPLAYED_EVENTS) return undefined;
   await loadNarrator(protocol);
   const earlier = Run.start(protocol, shown.scenario);
-  if (!followsPhases(run) || !earlier.advanceSome(shown.endMicros, MAX_REPLAYED_EVENTS))
+  if (!isSteppedByPhase(run) || !earlier.advanceSome(shown.endMicros, MAX_REPLAYED_EVENTS))
     return undefined;
   const [old, fresh] = [listLessons(earlier), listLessons(run)];
   const index = fresh.findIndex(({ text }, each) => text !== old[each]?.text);

@@ -1,11 +1,11 @@
 import { CourseError } from '../../course/course.ts';
 import {
-  type ActionRow,
-  isFinished,
+  isTourFinished,
   loadPair,
   nameClusters,
-  tourOf,
-  withRepair,
+  type PairActionRow,
+  preparedPairTourOf,
+  withTourRepair,
 } from '../../narration/pairs.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readPairedView } from '../../scenario/links/paired-view.ts';
@@ -34,9 +34,9 @@ export interface LastClusters {
   /** The captions between the item's last question and its last caption. */
   readonly steps: readonly string[];
   /** The rows of a pair's table of results. */
-  readonly rows: readonly ActionRow[];
+  readonly rows: readonly PairActionRow[];
   /** The row of the request whose waiting times are shown, if any. */
-  readonly waitRow?: ActionRow | undefined;
+  readonly waitRow?: PairActionRow | undefined;
 }
 
 /** Plays a pair to the saved end of its lecture item or, without one, through its repair to its conclusion. */
@@ -46,10 +46,10 @@ export const loadLastPair = async (address: string, signal: AbortSignal): Promis
   const { position, protocol } = loaded;
   const { end: saved, tab } = readView(address);
   const end = saved && saved.atMicros <= loaded.scenario.untilMicros ? saved : undefined;
-  const secondCluster = end ? loaded.secondCluster : withRepair(loaded.secondCluster);
+  const secondCluster = end ? loaded.secondCluster : withTourRepair(loaded.secondCluster);
   const last = end ?? (await listPairMoments(protocol, secondCluster, position)).at(-1) ?? position;
-  const tour = tourOf(secondCluster);
-  const written = isFinished(tour, last.atMicros)
+  const tour = preparedPairTourOf(secondCluster);
+  const written = isTourFinished(tour, last.atMicros)
     ? tour?.conclusion
     : writtenCaption(tour, last.atMicros, false);
   const { questions, rest } = divideSteps(

@@ -1,11 +1,11 @@
 import {
-  followsPhases,
-  hasAccount,
   hasHappened,
-  momentOf,
-  outcomesOf,
+  isNarratedAsWholeScript,
+  isSteppedByPhase,
+  narratedOutcomesOf,
+  positionOfStop,
   stopsSoFar,
-  withQuestion,
+  stopTextWithQuestion,
 } from '../../narration/index.ts';
 import { headlineOf } from '../../narration/results.ts';
 import type { StopSubject } from '../../scenario/stories/subject.ts';
@@ -26,20 +26,20 @@ export interface RunStep extends RunMoment {
  */
 export function* runStepsBackwards({ playback, store }: Session): Generator<RunStep, void> {
   const run = playback.theRun();
-  const first = hasAccount(run)
+  const first = isNarratedAsWholeScript(run)
     ? undefined
     : run.interventions.find(({ atMicros }) => atMicros > 0);
-  const stops = followsPhases(run)
+  const stops = isSteppedByPhase(run)
     ? stopsSoFar(run)
-    : outcomesOf(run)
+    : narratedOutcomesOf(run)
         .filter((stop) => !stop.isRoutine && hasHappened(stop, run))
         .toReversed();
   for (const stop of stops) {
     if (stop.event < (first?.index ?? 0)) continue;
     yield {
-      ...momentOf(run, stop),
+      ...positionOfStop(run, stop),
       text: addressViewer(
-        withQuestion({ ...stop, text: headlineOf(stop) }),
+        stopTextWithQuestion({ ...stop, text: headlineOf(stop) }),
         stop,
         store.getState(),
         true,

@@ -2,7 +2,7 @@ import { type NamedField, nameFields } from '../../kit/algorithm/fields.ts';
 import { executionOf, handlerOf } from '../../kit/algorithm/follow.ts';
 import type { Listing, PseudocodeBlock, PseudocodeLine } from '../../kit/algorithm/listing.ts';
 import { wordsOf } from '../../kit/presentation/words.ts';
-import { type Foresight, foreseeMessage } from '../../narration/text.ts';
+import { type PredictedMessageOutcome, predictMessageOutcome } from '../../narration/text.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -94,7 +94,7 @@ export const cardFieldsOf = (
  * Returns true if a story asks a question before the message arrives or is lost, so that describing its effect could
  * give away the answer.
  */
-const spoilsQuestion = (run: Run, { record }: Foresight): boolean => {
+const spoilsQuestion = (run: Run, { record }: PredictedMessageOutcome): boolean => {
   const position = storyPositionOf(run);
   if (position === null) return false;
   const endMicros = record?.atMicros ?? Number.POSITIVE_INFINITY;
@@ -115,7 +115,7 @@ export const explainMessage = (
   listing: Listing,
   sent: MessageInFlight,
 ): MessageExplanation => {
-  const foresight = foreseeMessage(run, messageIdOf(sent));
+  const foresight = predictMessageOutcome(run, messageIdOf(sent));
   const isSecret = spoilsQuestion(run, foresight);
   const step =
     !isSecret && foresight.record

@@ -1,12 +1,12 @@
 import {
-  advanceInSteps,
-  episodeAt,
+  advanceIncrementally,
+  computeEpisodeIncrementallyAt,
+  episodeOfLastActionAt,
   type InterruptibleTask,
   type NarrationStop,
-  prepareEpisodeAt,
 } from '../../narration/index.ts';
-import type { EditedRun } from '../../narration/moments.ts';
-import { setupOf } from '../../narration/setup.ts';
+import type { RunWithMovedAction } from '../../narration/moments.ts';
+import { scenarioWithoutActions } from '../../narration/setup.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -20,13 +20,16 @@ export interface EndedRun {
 /** Simulates an edited run up to its result, a little at a time. */
 export function* runToEnding(
   protocol: Protocol,
-  { scenario, violation }: EditedRun,
+  { scenario, violation }: RunWithMovedAction,
 ): InterruptibleTask<EndedRun> {
-  const run = Run.start(protocol, scenario, { ...runOptions, authored: setupOf(scenario).script });
-  yield* advanceInSteps(run, scenario.script.at(-1)?.atMicros ?? 0);
-  yield* prepareEpisodeAt(run);
-  const lastStop = episodeAt(run)?.stops.at(-1);
+  const run = Run.start(protocol, scenario, {
+    ...runOptions,
+    authored: scenarioWithoutActions(scenario).script,
+  });
+  yield* advanceIncrementally(run, scenario.script.at(-1)?.atMicros ?? 0);
+  yield* computeEpisodeIncrementallyAt(run);
+  const lastStop = episodeOfLastActionAt(run)?.stops.at(-1);
   const endMicros = Math.max(run.nowMicros, lastStop?.atMicros ?? 0, violation?.atMicros ?? 0);
-  yield* advanceInSteps(run, Math.min(endMicros, scenario.untilMicros));
+  yield* advanceIncrementally(run, Math.min(endMicros, scenario.untilMicros));
   return { run, lastStop };
 }

@@ -1,4 +1,4 @@
-import { type Ruler, suggestCell } from '../../narration/moments.ts';
+import { type ActionMomentRuler, suggestWorstOtherCell } from '../../narration/moments.ts';
 import { readClock } from '../../runtime/clock.ts';
 import { prefersReducedMotion } from '../page/reduced-motion.ts';
 
@@ -30,11 +30,11 @@ export const glideIndexAt = (fromIndex: number, toIndex: number, elapsedMillis: 
  * is no such range.
  */
 export const startGlide = (
-  ruler: Ruler,
+  ruler: ActionMomentRuler,
   onPass: (index: number) => void,
   onArrive: (index: number) => void,
 ): RulerHandleAnimation | null => {
-  const cell = suggestCell(ruler);
+  const cell = suggestWorstOtherCell(ruler);
   if (cell === null) return null;
   const toIndex = cell.firstIndex + Math.floor((cell.snapPoints.length - 1) / 2);
   const startMillis = readClock();

@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { fillRuler } from '../../narration/run-moments.ts';
+import { simulateActionAtEachMoment } from '../../narration/run-moments.ts';
 import { createQueue } from '../../workers/queue.ts';
 import { useCourseContext } from '../course/context.ts';
 import { NO_STRAIN } from '../playback/strain.ts';
@@ -14,7 +14,9 @@ const until = (test: () => unknown) => vi.waitUntil(test, { interval: 5 });
 const open = async (actions = [crash], prepare = (_: FreePlay) => {}) => {
   const play = await playAfterRequest('three-phase-commit', actions);
   prepare(play);
-  const call = vi.fn((_, request) => fillRuler(play.run().protocol, structuredClone(request)));
+  const call = vi.fn((_, request) =>
+    simulateActionAtEachMoment(play.run().protocol, structuredClone(request)),
+  );
   onTestFinished(
     followMovable(
       play.session,

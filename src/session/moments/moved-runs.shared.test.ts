@@ -1,15 +1,19 @@
 import { expect, vi } from 'vitest';
-import { summarise } from '../../narration/endings/summary.ts';
-import { episodeAt } from '../../narration/index.ts';
-import type { ScriptAction } from '../../narration/moments/actions.ts';
+import { summariseEnding } from '../../narration/endings/summary.ts';
+import { episodeOfLastActionAt } from '../../narration/index.ts';
+import type { ScriptEntryGroup } from '../../narration/moments/actions.ts';
 import {
-  type BandCell,
-  bandOf,
   type JudgedSnapPoint,
-  listMovable,
+  listMovableActions,
+  type MomentBandCell,
+  momentBandOf,
 } from '../../narration/moments.ts';
-import { allowedIn, fatesAt, toRow } from '../../narration/results.ts';
-import { fillRuler } from '../../narration/run-moments.ts';
+import {
+  allowedViolationsIn,
+  requestFatesAtEnding,
+  toRequestResultRow,
+} from '../../narration/results.ts';
+import { simulateActionAtEachMoment } from '../../narration/run-moments.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
@@ -41,7 +45,7 @@ const playHastily = async (protocol: Protocol, seed: number, pick: Pick): Promis
 };
 
 /** Whether a request is still queued behind an earlier one of its client, and so has no result and no row. */
-const isQueued = ({ operations }: Run, { atMicros, entries }: ScriptAction): boolean =>
+const isQueued = ({ operations }: Run, { atMicros, entries }: ScriptEntryGroup): boolean =>
   entries.some(({ intervention: { client } }) =>
     operations.some(
       (each) =>
@@ -52,21 +56,24 @@ const isQueued = ({ operations }: Run, { atMicros, entries }: ScriptAction): boo
 /** Checks a cell against the ending and the rows of its run, with only what a link holds. */
 const checkCell = (
   shown: Run,
-  cell: BandCell,
+  cell: MomentBandCell,
   snapPoint: JudgedSnapPoint,
-  request: ScriptAction,
+  request: ScriptEntryGroup,
 ): void => {
   const { nowMicros: atMicros, protocol, scenario } = shown;
   const link = decodeLink(encodeLink({ scenario, atMicros, eventCount: null }, []).hash);
   const run = Run.start(protocol, link.scenario);
   run.advanceTo(atMicros);
   expect(run.fingerprint()).toBe(shown.fingerprint());
-  const stop = episodeAt(run).stops.at(-1);
-  const fates = fatesAt(stop)
+  const stop = episodeOfLastActionAt(run).stops.at(-1);
+  const fates = requestFatesAtEnding(stop)
     .filter(({ request }) => snapPoint.requests.includes(request.id))
     .map((fate) => ({
       ...fate,
-      result: { ...fate.result, label: toRow(protocol, fate, allowedIn(run)).label },
+      result: {
+        ...fate.result,
+        label: toRequestResultRow(protocol, fate, allowedViolationsIn(run)).label,
+      },
     }));
   const sentCount = isQueued(run, request) ? 0 : 1;
   expect(fates.length).toBeGreaterThanOrEqual(sentCount);
@@ -75,7 +82,11 @@ const checkCell = (
   if (cell.label === 'Violated') expect(cell.detail).toContain(snapPoint.violation.title);
   else
     expect(cell.label, snapPoint.when).toBe(
-      summarise({ allows: allowedIn(run), fates, condition: stop.ending.allClaims.at(-1) }).label,
+      summariseEnding({
+        allows: allowedViolationsIn(run),
+        fates,
+        condition: stop.ending.allClaims.at(-1),
+      }).label,
     );
   expect(selectHeldRows(historyEntriesOf(run), snapPoint).length).toBeGreaterThanOrEqual(
     1 + sentCount,
@@ -91,10 +102,10 @@ export const tests: SharedTests = (protocol) => {
         const pick = createPick(streamKey(seed, protocol.id));
         const { run, session, settle } = await playHastily(protocol, seed, pick);
         const { scenario } = run();
-        const action = pick(listMovable(protocol, scenario));
+        const action = pick(listMovableActions(protocol, scenario));
         if (action === undefined) continue;
         const fingerprint = run().fingerprint();
-        const filling = fillRuler(
+        const filling = simulateActionAtEachMoment(
           protocol,
           structuredClone({ scenario, actionIndex: action.index }),
         );
@@ -102,7 +113,7 @@ export const tests: SharedTests = (protocol) => {
         const ruler = await filling;
         const held = () => session.store.getState().held;
         const later = scenario.script.filter(({ atMicros }) => atMicros > action.atMicros);
-        for (const cell of bandOf(ruler)) {
+        for (const cell of momentBandOf(ruler)) {
           const snapPoint = pick(cell.snapPoints);
           held().moveTo(ruler.snapPoints.indexOf(snapPoint));
           await vi.waitUntil(() => held().shown?.snapPoint === snapPoint, { interval: 5 });

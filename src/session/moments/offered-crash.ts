@@ -1,8 +1,8 @@
 import {
-  bandOf,
+  type ActionMomentRuler,
   type MovableAction,
-  type Ruler,
-  suggestDirection,
+  momentBandOf,
+  suggestMoveDirection,
 } from '../../narration/moments.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { OfferedCrash } from './state.ts';
@@ -28,12 +28,12 @@ export const findLastCrash = (
  */
 export const judgeCrash = (
   action: MovableAction,
-  ruler: Ruler,
+  ruler: ActionMomentRuler,
   isExperiment: boolean,
 ): OfferedCrash | null => {
   // An experiment already crashes its server at the interesting moment. Moving that crash is worth offering only if
   // some moment does harm, such as blocking the participants.
-  if (isExperiment && !bandOf(ruler).some(({ isGrave }) => isGrave)) return null;
-  const direction = suggestDirection(ruler);
+  if (isExperiment && !momentBandOf(ruler).some(({ isGrave }) => isGrave)) return null;
+  const direction = suggestMoveDirection(ruler);
   return direction && { action, direction };
 };

@@ -1,12 +1,17 @@
 /** Views that agree can all be wrong, so this test restarts a crashed server to see what it really has. */
 
 import { expect, it } from 'vitest';
-import { holdingsOf, requestCopies } from '../../narration/cluster.ts';
-import { finalStateOf } from '../../narration/endings/final-state.ts';
-import { loadedPhases } from '../../narration/index.ts';
-import { type JudgedSnapPoint, listMovable } from '../../narration/moments.ts';
-import { type FateClaim, hasTakenEffect, isCopyOf, toRow } from '../../narration/results.ts';
-import { fillRuler } from '../../narration/run-moments.ts';
+import { copiesWrittenByRequest, storedCopiesOf } from '../../narration/cluster.ts';
+import { finalClaimsOf } from '../../narration/endings/final-state.ts';
+import { loadedPhasesOf } from '../../narration/index.ts';
+import { type JudgedSnapPoint, listMovableActions } from '../../narration/moments.ts';
+import {
+  hasTakenEffect,
+  isCopyFromRequest,
+  type RequestFateClaim,
+  toRequestResultRow,
+} from '../../narration/results.ts';
+import { simulateActionAtEachMoment } from '../../narration/run-moments.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
@@ -24,15 +29,19 @@ import { holderStateOf } from '../view/request-rows.ts';
 
 const DOWNTIME_MICROS = milliseconds(500);
 
-const hasCopy = ({ protocol, world }: Run, node: NodeId, { request }: FateClaim): boolean => {
-  const copies = requestCopies(protocol, request.operation);
-  return holdingsOf(protocol, world.node(node).state).copies.some((copy) =>
-    isCopyOf({ copies, request }, copy),
+const hasCopy = (
+  { protocol, world }: Run,
+  node: NodeId,
+  { request }: RequestFateClaim,
+): boolean => {
+  const copies = copiesWrittenByRequest(protocol, request.operation);
+  return storedCopiesOf(protocol, world.node(node).state).copies.some((copy) =>
+    isCopyFromRequest({ copies, request }, copy),
   );
 };
 
-const presentFateOf = (run: Run): FateClaim | undefined =>
-  finalStateOf(run, { ...loadedPhases(run.protocol), horizonMicros: 1 }).fates.at(-1);
+const presentFateOf = (run: Run): RequestFateClaim | undefined =>
+  finalClaimsOf(run, { ...loadedPhasesOf(run.protocol), horizonMicros: 1 }).fates.at(-1);
 
 /** Whether a server came to hold the request in a step whose disk write never finished. */
 const holdsByUnsavedStep = ({ protocol, records, scenario }: Run, node: NodeId): boolean => {
@@ -50,7 +59,7 @@ const holdsByUnsavedStep = ({ protocol, records, scenario }: Run, node: NodeId):
 
 /** Restarts the victim of one snap point, and lists what was said about it that proves false. */
 const findFalseClaims = (protocol: Protocol, snapPoint: JudgedSnapPoint): readonly string[] => {
-  const phases = loadedPhases(protocol);
+  const phases = loadedPhasesOf(protocol);
   const run = Run.start(protocol, snapPoint.scenario, { monitors: false });
   run.advanceTo(snapPoint.atMicros + DOWNTIME_MICROS);
   const node = run.world.nodeIds.find((id) => run.world.node(id).status === 'down');
@@ -61,7 +70,7 @@ const findFalseClaims = (protocol: Protocol, snapPoint: JudgedSnapPoint): readon
   const isMarkedLost =
     holderStateOf(
       run,
-      toRow(protocol, said, () => false),
+      toRequestResultRow(protocol, said, () => false),
       node,
     ) === 'lost' && !holdsByUnsavedStep(run, node);
   run.intervene({ kind: 'restart', node });
@@ -76,7 +85,7 @@ const findFalseClaims = (protocol: Protocol, snapPoint: JudgedSnapPoint): readon
   const isCommitted =
     hasTakenEffect(said.result) || /\bcommitted/i.test(`${snapPoint.label} ${snapPoint.detail}`);
   if (said.request.operation.kind === 'transaction' && isCommitted) {
-    const { result, text } = finalStateOf(run, phases).fates.at(-1);
+    const { result, text } = finalClaimsOf(run, phases).fates.at(-1);
     if (!hasTakenEffect(result)) faults.push(text);
   }
   return faults.map((fault) => `${snapPoint.when}: "${said.text}" But: ${fault}`);
@@ -88,9 +97,12 @@ const checkBand = async (play: FreePlay, crash: () => void): Promise<void> => {
   crash();
   play.settle();
   const { protocol, scenario } = play.run();
-  const [action] = listMovable(protocol, scenario);
+  const [action] = listMovableActions(protocol, scenario);
   if (action === undefined) return;
-  const { snapPoints } = await fillRuler(protocol, { scenario, actionIndex: action.index });
+  const { snapPoints } = await simulateActionAtEachMoment(protocol, {
+    scenario,
+    actionIndex: action.index,
+  });
   expect(snapPoints.flatMap((snapPoint) => findFalseClaims(protocol, snapPoint))).toEqual([]);
 };
 

@@ -1,4 +1,8 @@
-import type { MovableAction, Ruler, RulerApi } from '../../narration/moments.ts';
+import type {
+  ActionMomentRuler,
+  MomentRulerWorkerApi,
+  MovableAction,
+} from '../../narration/moments.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Queue } from '../../workers/queue.ts';
 
@@ -8,13 +12,16 @@ export interface Rulers {
    * Returns an action's ruler, which is computed only once. With the priority `requested`, it goes ahead of the queue's
    * other work.
    */
-  readonly load: (action: MovableAction, priority: 'requested' | 'idle') => Promise<Ruler>;
+  readonly load: (
+    action: MovableAction,
+    priority: 'requested' | 'idle',
+  ) => Promise<ActionMomentRuler>;
   /** Stops the work. Promises that are still open never settle. */
   readonly cancel: () => void;
 }
 
 interface Entry {
-  readonly ruler: Promise<Ruler>;
+  readonly ruler: Promise<ActionMomentRuler>;
   /** Raises the work's priority to `requested`, unless it has already begun. */
   readonly hurry: () => void;
   readonly cancel: () => void;
@@ -26,17 +33,21 @@ export const createRulers = (queue: Queue, scenario: Scenario): Rulers => {
   const createEntry = (actionIndex: number): Entry => {
     let attempt = new AbortController();
     let hasBegun = false;
-    let settle: (result: Promise<Ruler>) => void;
-    const ruler = new Promise<Ruler>((resolve) => {
+    let settle: (result: Promise<ActionMomentRuler>) => void;
+    const ruler = new Promise<ActionMomentRuler>((resolve) => {
       settle = resolve;
     });
     const enqueue = (priority: 'requested' | 'idle'): void => {
       attempt.abort();
       attempt = new AbortController();
-      const result = queue.add<RulerApi, Ruler>(priority, attempt.signal, (worker) => {
-        hasBegun = true;
-        return worker.call('fillRuler', { scenario, actionIndex });
-      });
+      const result = queue.add<MomentRulerWorkerApi, ActionMomentRuler>(
+        priority,
+        attempt.signal,
+        (worker) => {
+          hasBegun = true;
+          return worker.call('fillRuler', { scenario, actionIndex });
+        },
+      );
       // After a failure, the next request tries again.
       void result.catch(() => entries.delete(actionIndex)).then(() => settle(result));
     };

@@ -1,4 +1,4 @@
-import { complete, type InterruptibleTask } from '../../narration/index.ts';
+import { type InterruptibleTask, runToCompletion } from '../../narration/index.ts';
 import { runWithin } from '../playback/run-within.ts';
 
 /**
@@ -20,5 +20,5 @@ export const runInSlices = (steps: InterruptibleTask<void>): SlicedTask => {
     if (!runWithin(steps, SLICE_MILLIS).done) timer = setTimeout(runSlice);
   };
   let timer = setTimeout(runSlice, SLICE_MILLIS);
-  return { finish: () => complete(steps), cancel: () => clearTimeout(timer) };
+  return { finish: () => runToCompletion(steps), cancel: () => clearTimeout(timer) };
 };

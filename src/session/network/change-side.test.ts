@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { connectedComponents, cutsOf, membersOf } from '../../narration/cluster.ts';
-import { currentOutcome } from '../../narration/index.ts';
+import { clusterMembersOf, connectedComponents, cutLinksOf } from '../../narration/cluster.ts';
+import { currentCaptionStop } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { changeSide, type PartitionSideTarget, sideChanges } from './change-side.ts';
@@ -16,8 +16,8 @@ const openSplit = async () => {
   });
   const move = (node: string, to: PartitionSideTarget): string => {
     session.interveneAll(changeSide(run(), node, to));
-    const members = membersOf(run().world);
-    return connectedComponents(members, cutsOf(run().world, members))
+    const members = clusterMembersOf(run().world);
+    return connectedComponents(members, cutLinksOf(run().world, members))
       .map(({ servers, clients }) => [...servers, ...clients.filter((id) => id === 'c1')].join(' '))
       .join(' | ');
   };
@@ -41,7 +41,7 @@ it('keeps other cut links, and heals the partition when a side loses its last se
   session.intervene({ kind: 'cut', from: 'n1', to: 'n2' });
   expect(move('n4', 0)).toBe('n1 n2 n3 n4 | n5 c1');
   expect(move('n5', 0)).toBe('n1 n2 n3 n4 n5 c1');
-  expect([...cutsOf(run().world, membersOf(run().world))]).toEqual(['n1>n2']);
+  expect([...cutLinksOf(run().world, clusterMembersOf(run().world))]).toEqual(['n1>n2']);
   expect(sideChanges(run(), 'n5')).toEqual([]);
 });
 
@@ -49,6 +49,6 @@ it('tells only the last of several partitions made while paused', async () => {
   const { run, move } = await openSplit();
   move('n3', 1);
   move('n2', 1);
-  expect(currentOutcome(run())?.text.match(/A partition/g)).toHaveLength(1);
-  expect(currentOutcome(run())?.text).toContain('n1 cannot elect');
+  expect(currentCaptionStop(run())?.text.match(/A partition/g)).toHaveLength(1);
+  expect(currentCaptionStop(run())?.text).toContain('n1 cannot elect');
 });

@@ -1,17 +1,17 @@
 import {
   type ClusterMembers,
-  type Cuts,
-  cachedLinks,
+  type CutLinks,
+  cachedTopologyLinks,
+  clusterMembersOf,
   connectedComponents,
-  cutsOf,
+  cutLinksOf,
   linkKey,
-  linksAcross,
-  linksOf,
-  membersOf,
+  linksBetweenComponents,
   type NetworkComponent,
   planLinkChanges,
-  withLinks,
-  withoutLinks,
+  undirectedLinksOf,
+  withLinksCut,
+  withLinksHealed,
 } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -23,7 +23,7 @@ export type PartitionSideTarget = 0 | 1 | 'both';
 /** Lists the clients that reach every side of a partition. */
 export const bridgingClients = (
   { clients }: ClusterMembers,
-  cuts: Cuts,
+  cuts: CutLinks,
   parts: readonly NetworkComponent[],
 ): readonly NodeId[] =>
   clients.filter((client) =>
@@ -35,9 +35,9 @@ export const bridgingClients = (
 const nodesOf = ({ servers, clients }: NetworkComponent): NodeId[] => [...servers, ...clients];
 
 const networkOf = (run: Run) => {
-  const members = membersOf(run.world);
-  const cuts = cutsOf(run.world, members);
-  const parts = connectedComponents(members, cuts, cachedLinks(run, members.servers));
+  const members = clusterMembersOf(run.world);
+  const cuts = cutLinksOf(run.world, members);
+  const parts = connectedComponents(members, cuts, cachedTopologyLinks(run, members.servers));
   return { members, cuts, parts };
 };
 
@@ -59,13 +59,17 @@ export const changeSide = (
     return { servers: members.servers.filter(has), clients: members.clients.filter(has) };
   };
   const sides = [moved(first, 0), moved(second, 1)] as const;
-  const others = withoutLinks(cuts, [
-    ...linksAcross(members, first, second),
-    ...linksOf({ ...members, clients: members.clients.filter((id) => id === node) }, []),
+  const others = withLinksHealed(cuts, [
+    ...linksBetweenComponents(members, first, second),
+    ...undirectedLinksOf({ ...members, clients: members.clients.filter((id) => id === node) }, []),
   ]);
   if (sides.some(({ servers }) => servers.length === 0))
     return planLinkChanges(members, cuts, others);
-  const changes = planLinkChanges(members, cuts, withLinks(others, linksAcross(members, ...sides)));
+  const changes = planLinkChanges(
+    members,
+    cuts,
+    withLinksCut(others, linksBetweenComponents(members, ...sides)),
+  );
   // A single `partition` action cannot connect a client to both sides, because it does not change the links of a client
   // that it does not name.
   return to !== 'both' && others.size === 0
@@ -79,11 +83,11 @@ export const joinSide = (
   added: NodeId,
   neighbour: NodeId,
 ): readonly Intervention[] => {
-  const { clients, servers } = membersOf(world);
+  const { clients, servers } = clusterMembersOf(world);
   const others = servers.filter((id) => id !== added);
   const members = { servers: [...others, added], clients };
-  const cuts = cutsOf(world, members);
-  const wanted = new Set(cutsOf(world, { servers: others, clients }));
+  const cuts = cutLinksOf(world, members);
+  const wanted = new Set(cutLinksOf(world, { servers: others, clients }));
   for (const id of [...others, ...clients]) {
     if (cuts.has(linkKey(neighbour, id))) wanted.add(linkKey(added, id));
     if (cuts.has(linkKey(id, neighbour))) wanted.add(linkKey(id, added));

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
-import { currentLeader, membersOf, namedOperationsOf } from '../../narration/cluster.ts';
-import { captionOf, episodeAt } from '../../narration/index.ts';
+import { clusterMembersOf, currentLeader, namedOperationsOf } from '../../narration/cluster.ts';
+import { captionOfStop, episodeOfLastActionAt } from '../../narration/index.ts';
 import { firstSentenceOf } from '../../narration/model/claim.ts';
-import { harmOf } from '../../narration/results.ts';
+import { harmOfClaim } from '../../narration/results.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
@@ -24,15 +24,15 @@ const MAX_PRESSES = 4;
 /** Applies a first strength, sends a request, follows the main button to its remedy, and sends another. */
 const walk = async (protocol, settings, axis, scope) => {
   const { run, session, settle } = await openFreePlay(protocol, undefined, settings);
-  const { servers } = membersOf(run().world);
+  const { servers } = clusterMembersOf(run().world);
   const told = [`seed ${settings.seed}`];
   const finish = () => {
     settle();
     session.skipToEnding();
     settle();
     expect(session.store.getState().actionError, told.join('\n')).toBeNull();
-    const stop = episodeAt(run()).stops.at(-1);
-    told.push(captionOf(stop, run()));
+    const stop = episodeOfLastActionAt(run()).stops.at(-1);
+    told.push(captionOfStop(stop, run()));
     return stop.ending;
   };
   const take = (step) => {
@@ -72,9 +72,9 @@ const walk = async (protocol, settings, axis, scope) => {
   }
   const last = run().operations.at(-1);
   const fate = claims.find(({ request }) => request?.id === last.id);
-  const isServed = last.outcome === 'ok' && !(fate && harmOf(fate) === 'damage');
+  const isServed = last.outcome === 'ok' && !(fate && harmOfClaim(fate) === 'damage');
   // Heal cannot undo what the network has already done, but the caption must then name that.
-  const obstacle = claims.find((each) => !each.request && harmOf(each));
+  const obstacle = claims.find((each) => !each.request && harmOfClaim(each));
   const isExplained =
     step.kind === 'repair' &&
     obstacle !== undefined &&

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
 import { findSafeguard } from '../../hunt/safeguards/search.ts';
 import { currentLeader } from '../../narration/cluster.ts';
-import { findSufficientScale } from '../../narration/dial/longer-timeouts.ts';
+import { findSufficientTimeoutScale } from '../../narration/dial/longer-timeouts.ts';
 import {
-  bandRequestOf,
-  firstStrengthOf,
-  markOf,
-  strengthOf,
-  turnActions,
+  actionsToSetDial,
+  currentDialStrengthOf,
+  dialTimeoutMarkOf,
+  dialTrialsRequestOf,
+  initialDialStrengthOf,
 } from '../../narration/dial.ts';
-import { listHistory } from '../../narration/results.ts';
-import { fitTimeouts } from '../../narration/setup/change-placement.ts';
-import { formatHarm, harmAt } from '../../narration/violations.ts';
+import { listWhatHappened } from '../../narration/results.ts';
+import { scaleTimeoutsToDistances } from '../../narration/setup/change-placement.ts';
+import { formatViolationLabel, violationToMarkAt } from '../../narration/violations.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { shortTimeoutsOf } from '../../scenario/timeout-notices.ts';
@@ -40,7 +40,7 @@ const open = async (id: string, settings = {}) => {
     settle();
   };
   const turn = (dial, strength) => {
-    session.interveneAll(turnActions(run(), dial, strength));
+    session.interveneAll(actionsToSetDial(run(), dial, strength));
     finish();
   };
   const take = (step) => {
@@ -71,8 +71,14 @@ it.each([
   'takes the first strengths and the mark of %s from its timeout',
   async (id, micros, loss, snapPoint, words) => {
     const { run } = await open(id);
-    expect([DELAY, LOSS].map(({ axis }) => firstStrengthOf(run(), axis))).toEqual([micros, loss]);
-    expect(markOf(run(), DELAY)).toMatchObject({ snapPoint, text: `From here, ${words}` });
+    expect([DELAY, LOSS].map(({ axis }) => initialDialStrengthOf(run(), axis))).toEqual([
+      micros,
+      loss,
+    ]);
+    expect(dialTimeoutMarkOf(run(), DELAY)).toMatchObject({
+      snapPoint,
+      text: `From here, ${words}`,
+    });
   },
 );
 
@@ -91,22 +97,22 @@ it.each([
   async (ends, text, title) => {
     const { finish, run, session, turn } = await open('abd');
     const dial = { ...DELAY, ends };
-    const [usual, band] = [run().world.linkSettings('n2', 'n1'), bandRequestOf(run(), dial)];
+    const [usual, band] = [run().world.linkSettings('n2', 'n1'), dialTrialsRequestOf(run(), dial)];
     startDial(session, dial);
     finish();
     turn(dial, 300_000);
     expect(networkTagOf(run(), true)).toMatchObject({ dial, text });
     const detail = `${ends.length > 0 ? '' : 'up to '}300 ms slower`;
     expect(listNetworkFaults(run())).toEqual([`${ends[0] ? title : 'All links'}: ${detail}`]);
-    expect(listHistory(run(), [])).toMatchObject([{ title, detail }]);
-    expect(bandRequestOf(run(), dial)).toEqual(band);
+    expect(listWhatHappened(run(), [])).toMatchObject([{ title, detail }]);
+    expect(dialTrialsRequestOf(run(), dial)).toEqual(band);
     expect(offeredAction(run()).kind).toBe('request');
     turn(dial, 0);
     expect(run().world.linkSettings('n2', 'n1')).toEqual(usual);
     expect(session.store.getState().dial.dial).toBe(dial);
     session.undo();
     finish();
-    expect(strengthOf(run(), dial)).toBe(300_000);
+    expect(currentDialStrengthOf(run(), dial)).toBe(300_000);
     healAll(session);
     expect(session.store.getState().dial).toBeNull();
   },
@@ -116,16 +122,16 @@ it('tries a band with the other faults, but not with a cut or a student’s code
   const { run, session, turn } = await open('abd');
   turn(LOSS, 0.1);
   session.intervene({ kind: 'kill', node: 'n2' });
-  expect(bandRequestOf(run(), DELAY)).toMatchObject({
+  expect(dialTrialsRequestOf(run(), DELAY)).toMatchObject({
     down: ['n2'],
     otherChanges: [{ betweenServers: { loss: 0.1 } }],
   });
   const { protocol, scenario, world } = run();
   expect(
-    bandRequestOf({ scenario, world, protocol: { ...protocol, submission: {} } }, DELAY),
+    dialTrialsRequestOf({ scenario, world, protocol: { ...protocol, submission: {} } }, DELAY),
   ).toBeNull();
   session.intervene({ kind: 'cut', from: 'n1', to: 'n3' });
-  expect(bandRequestOf(run(), DELAY)).toBeNull();
+  expect(dialTrialsRequestOf(run(), DELAY)).toBeNull();
 });
 
 it.each([
@@ -148,7 +154,7 @@ it.each([
 
 it('offers no longer timeouts beyond their maximum, or to a client that had its reply', async () => {
   const raft = await loadProtocol('raft');
-  expect(findSufficientScale(raft, freePlayOf(raft).scenario, 1e10)).toBeUndefined();
+  expect(findSufficientTimeoutScale(raft, freePlayOf(raft).scenario, 1e10)).toBeUndefined();
   const { run, take, turn } = await open('abd');
   turn(DELAY, 200_000);
   take(requestStep(run()));
@@ -158,7 +164,7 @@ it('offers no longer timeouts beyond their maximum, or to a client that had its 
 it('warns of an advisory timeout, but keeps the user’s value in a new placement', async () => {
   const dynamo = await loadProtocol('dynamo');
   const before = { ...freePlayOf(dynamo).scenario, parameters: { answerWithin: 70_000 } };
-  const after = fitTimeouts(dynamo, before, {
+  const after = scaleTimeoutsToDistances(dynamo, before, {
     ...before,
     network: { latencyMicros: [90_000, 99_000] },
   });
@@ -186,8 +192,10 @@ it('marks a disobeyed order as expected but red, and gives it no shield', async 
   const { run, take, turn } = await open('byzantine-generals');
   turn(DELAY, 200_000);
   take(requestStep(run()));
-  expect(harmAt(run()).isMild).toBe(false);
-  expect(formatHarm(harmAt(run()))).toBe('Loyal commander’s order not followed (expected)');
+  expect(violationToMarkAt(run()).isMild).toBe(false);
+  expect(formatViolationLabel(violationToMarkAt(run()))).toBe(
+    'Loyal commander’s order not followed (expected)',
+  );
   expect(await findSafeguard(run().protocol, run().scenario)).toBeNull();
 });
 
@@ -209,8 +217,8 @@ it.each(['raft', 'primary-backup', 'zab', 'multi-paxos'])(
       const expectSameBand = () => {
         const reopened = Run.start(run().protocol, JSON.parse(JSON.stringify(run().scenario)));
         reopened.seekTo(run().nowMicros);
-        expect(bandRequestOf(reopened, dial)).toEqual(bandRequestOf(run(), dial));
-        return bandRequestOf(reopened, dial);
+        expect(dialTrialsRequestOf(reopened, dial)).toEqual(dialTrialsRequestOf(run(), dial));
+        return dialTrialsRequestOf(reopened, dial);
       };
       turn(dial, 500_000);
       session.playback.travel((each) => each.advanceTo(each.nowMicros + 1_500_000));

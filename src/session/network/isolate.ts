@@ -1,9 +1,9 @@
 import {
-  cutsOf,
-  linksOf,
-  membersOf,
+  clusterMembersOf,
+  cutLinksOf,
   planLinkChanges,
-  withoutLinks,
+  undirectedLinksOf,
+  withLinksHealed,
 } from '../../narration/cluster.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { WorldView } from '../../sim/protocol/world-view.ts';
@@ -15,7 +15,7 @@ const isCutOffFrom = (world: WorldView, node: NodeId, servers: readonly NodeId[]
 
 /** Whether a node has no link to any other server. */
 export const isIsolated = (world: WorldView, node: NodeId): boolean =>
-  isCutOffFrom(world, node, membersOf(world).servers);
+  isCutOffFrom(world, node, clusterMembersOf(world).servers);
 
 /** Cuts a node off from the other servers. A server's clients are cut off with it, as in the toolbar's partitions. */
 export const isolate = (node: NodeId, session: Session): boolean =>
@@ -24,14 +24,14 @@ export const isolate = (node: NodeId, session: Session): boolean =>
 /** Heals a node's links, and those of the clients that reach only it. */
 export const rejoin = (node: NodeId, session: Session): boolean => {
   const { world } = session.playback.theRun();
-  const members = membersOf(world);
+  const members = clusterMembersOf(world);
   const others = members.servers.filter((id) => id !== node);
   const clients = members.clients.filter(
     (id) => isServerId(node) && !world.isCut(id, node) && isCutOffFrom(world, id, others),
   );
-  const links = linksOf(members).filter((ends) =>
+  const links = undirectedLinksOf(members).filter((ends) =>
     ends.some((id) => id === node || clients.includes(id)),
   );
-  const cuts = cutsOf(world, members);
-  return session.interveneAll(planLinkChanges(members, cuts, withoutLinks(cuts, links)));
+  const cuts = cutLinksOf(world, members);
+  return session.interveneAll(planLinkChanges(members, cuts, withLinksHealed(cuts, links)));
 };

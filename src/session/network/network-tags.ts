@@ -1,4 +1,8 @@
-import { type Dial, listLocalTurns, nameLinks } from '../../narration/dial.ts';
+import {
+  listServerAndLinkDialSettings,
+  type NetworkFaultDial,
+  nameDialLinks,
+} from '../../narration/dial.ts';
 import {
   abbreviateDegradation,
   describeDegradation,
@@ -10,7 +14,7 @@ import { listLinkFaults, networkFaultOf } from './link-faults.ts';
 
 /** The tag that says what is wrong with the network, and the dial that it opens. */
 interface Tag {
-  readonly dial: Dial;
+  readonly dial: NetworkFaultDial;
   readonly text: string;
   readonly tip: string;
 }
@@ -23,9 +27,9 @@ export const listNetworkFaults = (run: Run): readonly string[] => {
   const common = networkFaultOf(run);
   return [
     ...(common ? [`All links: ${formatDegradation(common)}`] : []),
-    ...listLocalTurns(run).map(
+    ...listServerAndLinkDialSettings(run).map(
       (turn) =>
-        `${nameLinks(turn)}: ${formatDegradation({ [turn.axis]: turn.strength }, areDelaysExact(run))}`,
+        `${nameDialLinks(turn)}: ${formatDegradation({ [turn.axis]: turn.strength }, areDelaysExact(run))}`,
     ),
   ];
 };
@@ -35,12 +39,12 @@ export const listNetworkFaults = (run: Run): readonly string[] => {
  * else that of a server or link. Any further faults are counted in its text, and named in its tooltip.
  */
 export const networkTagOf = (run: Run, isWide: boolean): Tag | null => {
-  const tags = listLocalTurns(run).map(({ strength, ...dial }): Tag => {
+  const tags = listServerAndLinkDialSettings(run).map(({ strength, ...dial }): Tag => {
     const fault = { [dial.axis]: strength };
     return {
       dial,
-      text: `${isWide ? nameLinks(dial) : dial.ends.join('–')}: ${abbreviateDegradation(fault)}`,
-      tip: `${nameLinks(dial)}: ${formatDegradation(fault, areDelaysExact(run))}.`,
+      text: `${isWide ? nameDialLinks(dial) : dial.ends.join('–')}: ${abbreviateDegradation(fault)}`,
+      tip: `${nameDialLinks(dial)}: ${formatDegradation(fault, areDelaysExact(run))}.`,
     };
   });
   const common = networkFaultOf(run);

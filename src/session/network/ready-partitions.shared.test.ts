@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { membersOf } from '../../narration/cluster.ts';
+import { clusterMembersOf } from '../../narration/cluster.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { partitionServers, withTheirClients } from './create-partition.ts';
 import { readyPartitions } from './sides.ts';
@@ -7,7 +7,7 @@ import { readyPartitions } from './sides.ts';
 export const tests = (protocol) => {
   it('gives each side of a ready partition a client, and a second partition strands none', async () => {
     const { run, session } = await openFreePlay(protocol);
-    const { clients, servers } = membersOf(run().world);
+    const { clients, servers } = clusterMembersOf(run().world);
     const reaching = (group) =>
       clients.filter((client) => group.some((id) => !run().world.isCut(client, id)));
     const inRegions = run().scenario.regions?.names.flatMap(({ nodes }) => nodes) ?? [];

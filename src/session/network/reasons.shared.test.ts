@@ -1,7 +1,12 @@
 import { expect, it } from 'vitest';
-import { namedOperationsOf, operationFor } from '../../narration/cluster.ts';
-import { parseActions } from '../../narration/experiments/experiment.ts';
-import { episodeAt, listRunStops, loadNarrator, stopsOf } from '../../narration/index.ts';
+import { namedOperationsOf, operationForButton } from '../../narration/cluster.ts';
+import { parseStoryActions } from '../../narration/experiments/experiment.ts';
+import {
+  episodeOfLastActionAt,
+  listRunStops,
+  loadNarrator,
+  stopsAroundPosition,
+} from '../../narration/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
@@ -28,16 +33,20 @@ export const tests: SharedTests = (protocol) => {
     await loadNarrator(protocol);
     const run = Run.start(protocol, { ...usual, ...settings });
     run.advanceTo(atMicros);
-    for (const action of actions ? parseActions(run, actions) : []) run.intervene(action);
+    for (const action of actions ? parseStoryActions(run, actions) : []) run.intervene(action);
     run.advanceTo(seconds(3));
     if (named)
-      run.intervene({ kind: 'operation', client: 'c1', operation: operationFor(run, named, null) });
+      run.intervene({
+        kind: 'operation',
+        client: 'c1',
+        operation: operationForButton(run, named, null),
+      });
     return run;
   };
 
   const reasonOf = (run: Run) => {
-    run.advanceTo(episodeAt(run).stops.at(-1).atMicros);
-    const stop = stopsOf(run).find(({ ending }) => ending);
+    run.advanceTo(episodeOfLastActionAt(run).stops.at(-1).atMicros);
+    const stop = stopsAroundPosition(run).find(({ ending }) => ending);
     expect(stop.ending.messageFault, stop.text).toBeDefined();
     checkReason(stop, run);
     const { kind, recollection } = stop.ending.messageFault;

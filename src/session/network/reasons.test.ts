@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { listGestures } from '../../narration/cluster/gestures.ts';
-import { listRunStops, loadNarrator, outcomesOf } from '../../narration/index.ts';
+import { groupByUserAction } from '../../narration/cluster/gestures.ts';
+import { listRunStops, loadNarrator, narratedOutcomesOf } from '../../narration/index.ts';
 import { headlineOf } from '../../narration/results.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readRunnableFile } from '../../scenario/files/read-file.ts';
@@ -159,10 +159,10 @@ it.each([
     each.advanceTo(atMicros + 1);
     const entries = each.scenario.script.filter((entry) => entry.atMicros === atMicros);
     expect(entries.length).toBeGreaterThan(1);
-    expect(listGestures(each.scenario, entries, (entry) => entry.intervention)).toMatchObject([
+    expect(groupByUserAction(each.scenario, entries, (entry) => entry.intervention)).toMatchObject([
       { kind: 'heal' },
     ]);
-    expect(outcomesOf(each).filter((stop) => stop.atMicros === atMicros)).toMatchObject([
+    expect(narratedOutcomesOf(each).filter((stop) => stop.atMicros === atMicros)).toMatchObject([
       { kind: 'repair' },
     ]);
     expect(

@@ -1,4 +1,4 @@
-import { membersOf } from '../../narration/cluster.ts';
+import { clusterMembersOf } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
@@ -23,7 +23,7 @@ const groupByRegion = ({ scenario: { regions } }: Run, ids: readonly NodeId[]) =
  * Returns a menu item for each region that still has a link to another. It cuts off that region's servers and clients.
  */
 export const regionPartitions = (run: Run, session: Session): readonly RegionFault[] => {
-  const { clients, servers } = membersOf(run.world);
+  const { clients, servers } = clusterMembersOf(run.world);
   return groupByRegion(run, [...servers, ...clients])
     .filter(({ nodes }) =>
       servers.some((to) => !nodes.includes(to) && nodes.some((from) => !run.world.isCut(from, to))),
@@ -39,7 +39,7 @@ export const regionPartitions = (run: Run, session: Session): readonly RegionFau
 export const regionCrashes = (run: Run, session: Session): readonly RegionFault[] =>
   groupByRegion(
     run,
-    membersOf(run.world).servers.filter((id) => !isDown(run.world, id)),
+    clusterMembersOf(run.world).servers.filter((id) => !isDown(run.world, id)),
   ).map(({ name, nodes }) => ({
     label: `Crash ${name}`,
     detail: nodes.join(', '),
@@ -53,7 +53,7 @@ export const regionCrashes = (run: Run, session: Session): readonly RegionFault[
 export const regionDestructions = (run: Run, session: Session): readonly RegionFault[] =>
   groupByRegion(
     run,
-    membersOf(run.world).servers.filter((id) => !run.world.node(id).isDestroyed),
+    clusterMembersOf(run.world).servers.filter((id) => !run.world.node(id).isDestroyed),
   ).map(({ name, nodes }) => ({
     label: `Destroy ${name}`,
     detail: nodes.join(', '),

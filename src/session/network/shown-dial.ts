@@ -1,5 +1,5 @@
 import type { StoreApi } from 'zustand';
-import type { Dial } from '../../narration/dial.ts';
+import type { NetworkFaultDial } from '../../narration/dial.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { linkChangesInForce } from '../../sim/scenario/degradation.ts';
 import { isScenery } from '../../sim/scenario/link-condition.ts';
@@ -30,7 +30,7 @@ export const parseDial = (name = ''): ShownDial | null => {
  * Returns true if a dial still applies to a run: the run has the dial's nodes, and a link fault either now or at the
  * end of its script. A fault that has been turned down to 0 counts.
  */
-const canTurn = ({ scenario, world }: Run, { ends }: Dial): boolean =>
+const canTurn = ({ scenario, world }: Run, { ends }: NetworkFaultDial): boolean =>
   ends.every((id) => world.nodeIds.includes(id)) &&
   [
     ...linkChangesInForce(scenario.script.map((each) => each.intervention)),

@@ -1,9 +1,9 @@
 import {
-  cachedLinks,
+  cachedTopologyLinks,
+  clusterMembersOf,
   connectedComponents,
   currentLeader,
-  cutsOf,
-  membersOf,
+  cutLinksOf,
 } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -19,9 +19,9 @@ export interface RequestSide {
 /** Lists the sides of the current partition that have a running server. A cluster without a partition has one side. */
 export const requestSides = (run: Run): readonly RequestSide[] => {
   const { world, protocol } = run;
-  const members = membersOf(world);
-  const links = cachedLinks(run, members.servers);
-  return connectedComponents(members, cutsOf(world, members), links).flatMap(({ servers }) => {
+  const members = clusterMembersOf(world);
+  const links = cachedTopologyLinks(run, members.servers);
+  return connectedComponents(members, cutLinksOf(world, members), links).flatMap(({ servers }) => {
     const running = servers.filter((id) => world.node(id).status === 'up');
     const target = currentLeader({ world, protocol }, running)?.id ?? running[0];
     return target === undefined ? [] : [{ servers, target }];
@@ -46,14 +46,14 @@ const minorityFrom = (servers: readonly NodeId[], index: number): readonly NodeI
 
 /** Returns a largest minority of servers that includes the leader. It is empty if there is no leader. */
 export const leaderMinority = (run: Run): readonly NodeId[] => {
-  const { servers } = membersOf(run.world);
+  const { servers } = clusterMembersOf(run.world);
   const leader = currentLeader(run);
   return leader === null ? [] : minorityFrom(servers, servers.indexOf(leader.id));
 };
 
 /** Lists the instructive ways to partition the cluster, each once, given the selected server if any. */
 export const readyPartitions = (run: Run, selected: NodeId | null): readonly ReadyPartition[] => {
-  const { servers } = membersOf(run.world);
+  const { servers } = clusterMembersOf(run.world);
   const leader = currentLeader(run);
   const role = leader?.role.toLowerCase();
   const followers = servers.filter((id) => id !== leader?.id);

@@ -1,10 +1,16 @@
-import { type Dial, firstStrengthOf, strengthOf, turnActions } from '../../narration/dial.ts';
+import {
+  actionsToSetDial,
+  currentDialStrengthOf,
+  initialDialStrengthOf,
+  type NetworkFaultDial,
+} from '../../narration/dial.ts';
 import type { Session } from '../store.ts';
 import { openDial } from './open-dial.ts';
 
 /** Opens a network dial (the slider for loss or delay). If it is at 0, this also turns it to its first step. */
-export const startDial = (session: Session, dial: Dial): void => {
+export const startDial = (session: Session, dial: NetworkFaultDial): void => {
   const run = session.playback.theRun();
-  const actions = turnActions(run, dial, firstStrengthOf(run, dial.axis));
-  if (strengthOf(run, dial) > 0 || session.interveneAll(actions)) openDial(session, dial);
+  const actions = actionsToSetDial(run, dial, initialDialStrengthOf(run, dial.axis));
+  if (currentDialStrengthOf(run, dial) > 0 || session.interveneAll(actions))
+    openDial(session, dial);
 };

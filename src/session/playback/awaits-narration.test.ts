@@ -1,5 +1,9 @@
 import { expect, it } from 'vitest';
-import { awaitsCaptions, isForecasting, loadCaptions } from '../../narration/index.ts';
+import {
+  isLookaheadPending,
+  isWaitingForCaptions,
+  loadBasicNarrator,
+} from '../../narration/index.ts';
 import { freePlayStartMicrosOf } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
@@ -32,12 +36,12 @@ const crashBeforeCaptions = async () => {
 
 it('holds the clock after an action until its captions have loaded', async () => {
   const { download, play, protocol, run } = await crashBeforeCaptions();
-  expect(awaitsCaptions(run())).toBe(true);
+  expect(isWaitingForCaptions(run())).toBe(true);
   expect(play(50)).toBe(0);
   download.resolve();
-  await loadCaptions(protocol);
+  await loadBasicNarrator(protocol);
   expect(play(50)).toBeGreaterThan(0);
-  expect(isForecasting(run())).toBe(false);
+  expect(isLookaheadPending(run())).toBe(false);
 });
 
 it('says that the captions could not be loaded, and lets Play and Next go on without them', async () => {
@@ -64,7 +68,7 @@ it.each([16, 100, 1_000])(
     const { nowMicros, world } = run();
     const request = world.messages().find(({ from }) => from === 'c1');
     let lastMicros = nowMicros;
-    for (; isForecasting(run()); session.frame(millis)) lastMicros = run().nowMicros;
+    for (; isLookaheadPending(run()); session.frame(millis)) lastMicros = run().nowMicros;
     expect(lastMicros).toBeGreaterThan(nowMicros);
     expect(lastMicros).toBeLessThan(request.arrivesAtMicros);
   },

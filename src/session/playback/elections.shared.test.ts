@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { currentLeader, membersOf } from '../../narration/cluster.ts';
-import { episodeAt, loadedPhases, playCaptionsSince } from '../../narration/index.ts';
-import { notesOf } from '../../narration/lookahead/notes.ts';
+import { clusterMembersOf, currentLeader } from '../../narration/cluster.ts';
+import { episodeOfLastActionAt, loadedPhasesOf, playCaptionsSince } from '../../narration/index.ts';
+import { notesOfEvent } from '../../narration/lookahead/notes.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
@@ -30,7 +30,7 @@ const cutLink = (from, to) => [
 const transcribe = async (protocol, title, act) => {
   const play = await openFreePlay(protocol, undefined, {}, 1_500_000);
   const leader = currentLeader(play.run()).id;
-  const other = membersOf(play.run().world).servers.find((id) => id !== leader);
+  const other = clusterMembersOf(play.run().world).servers.find((id) => id !== leader);
   play.session.play();
   act(play.session, leader, other);
   const lines = [`# ${title}`, ...watchToRest(play)];
@@ -44,10 +44,10 @@ const transcribe = async (protocol, title, act) => {
 /** Compares the rows of failed elections with the epochs that the servers opened and won. */
 const checkFailures = (run, fromEvent) => {
   const { protocol } = run;
-  const starts = Object.entries(loadedPhases(protocol).stops).flatMap(
+  const starts = Object.entries(loadedPhasesOf(protocol).stops).flatMap(
     ([id, { election, notes = [id] }]) => (election === 'start' ? notes : []),
   );
-  const notes = [...run.records.between(fromEvent, run.eventCount)].flatMap(notesOf);
+  const notes = [...run.records.between(fromEvent, run.eventCount)].flatMap(notesOfEvent);
   const epochsOf = (test) =>
     new Set(notes.filter(test).map(({ record }) => protocol.describeNode(record.after).epoch));
   const opened = epochsOf(({ id }) => starts.includes(id));
@@ -66,7 +66,7 @@ const checkWalk = async (protocol, seed) => {
   const setup = { ...(seed % 2 === 0 && drawSetup(protocol, pick)), seed };
   const play = await openFreePlay(protocol, undefined, setup, 2_000_000);
   const { run, session } = play;
-  const { servers } = membersOf(run().world);
+  const { servers } = clusterMembersOf(run().world);
   const leader = currentLeader(run())?.id ?? servers[0];
   const other = pick(servers.filter((id) => id !== leader));
   const { eventCount } = run();
@@ -80,7 +80,7 @@ const checkWalk = async (protocol, seed) => {
     ]),
   );
   if (needsRequest(protocol)) writeNow(undefined, session);
-  const { play: planned, stops } = episodeAt(run());
+  const { play: planned, stops } = episodeOfLastActionAt(run());
   const captions = new Set();
   for (let left = MAX_FRAMES; left > 0 && run().nowMicros <= stops.at(-1).atMicros; left--) {
     if (session.store.getState().mode === 'paused') session.play();

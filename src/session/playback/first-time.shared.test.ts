@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import {
-  episodeAt,
+  episodeOfLastActionAt,
   loadedExperiments,
-  loadedPhases,
+  loadedPhasesOf,
   playCaptionsSince,
 } from '../../narration/index.ts';
 import { headlineOf } from '../../narration/results.ts';
@@ -28,7 +28,7 @@ const SILENT = {
   'multi-master': { 'keep-siblings': 'Play announces siblings whenever they arise' },
 };
 
-const stepsOf = (run) => episodeAt(run).play?.steps ?? [];
+const stepsOf = (run) => episodeOfLastActionAt(run).play?.steps ?? [];
 const phasesOf = (stops) => [...new Set(stops.flatMap(({ phase }) => phase?.id ?? []))];
 const toldPhasesOf = (run) => phasesOf(stepsOf(run).map(({ stop }) => stop));
 
@@ -43,7 +43,7 @@ const send = ({ run, session }, server = null): boolean => {
 /** Plays the last action, and requires that no caption comes before a step whose stop precedes its own. */
 const watchInOrder = (play): void => {
   play.settle();
-  const { stops } = episodeAt(play.run());
+  const { stops } = episodeOfLastActionAt(play.run());
   const steps = stepsOf(play.run()).map(({ text }) => text);
   const captions = playToRest(play);
   const context = captions.join('\n');
@@ -64,7 +64,7 @@ const watchInOrder = (play): void => {
 export const tests: SharedTests = (protocol) => {
   it('keeps only housekeeping silent', async () => {
     await openFreePlay(protocol);
-    const { play, stops } = loadedPhases(protocol);
+    const { play, stops } = loadedPhasesOf(protocol);
     expect(Object.keys(stops)).toEqual(expect.arrayContaining(Object.keys(play)));
     expect(Object.keys(play).filter((id) => play[id] === 'skip')).toEqual(
       Object.keys(SILENT[protocol.id] ?? {}),
@@ -74,7 +74,7 @@ export const tests: SharedTests = (protocol) => {
   it('tells every phase of a first request in order, the decisive ones with their reasons, and none of them again', async () => {
     const play = await openFreePlay(protocol);
     const { run, session } = play;
-    const modes = loadedPhases(protocol).play;
+    const modes = loadedPhasesOf(protocol).play;
     session.play();
     const hasRequestSteps = send(play) && stepsOf(run()).length > 0;
     // A failure detector's query has no phases, and some protocols have no plain request.
@@ -85,7 +85,7 @@ export const tests: SharedTests = (protocol) => {
     }
     const [steps, told] = [stepsOf(run()), toldPhasesOf(run())];
     // A win and a loss are told as results.
-    const due = episodeAt(run()).stops.filter(({ kind, phase }) =>
+    const due = episodeOfLastActionAt(run()).stops.filter(({ kind, phase }) =>
       modes[phase?.id] ? modes[phase.id] !== 'skip' : !['elected', 'discarded'].includes(kind),
     );
     if (hasRequestSteps) expect(told).toEqual(phasesOf(due));

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { episodeAt, loadedExperiments } from '../../narration/index.ts';
+import { episodeOfLastActionAt, loadedExperiments } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { restartLastCrashed, toggleCrash } from '../actions/commands.ts';
 import { writeNow } from '../actions/instant-requests.ts';
@@ -48,7 +48,7 @@ it.each([
   writeNow(undefined, play.session);
   for (let left = 20; left > 0; left--) playFrame(play);
   act(play.session);
-  expect(episodeAt(play.run()).play.steps).toEqual([]);
+  expect(episodeOfLastActionAt(play.run()).play.steps).toEqual([]);
 });
 
 it('opens an experiment on its scene, before the forecast', async () => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import {
-  awaitsResults,
-  episodeAt,
-  isForecasting,
-  shownEpisode,
+  episodeComputedSoFar,
+  episodeOfLastActionAt,
+  isLookaheadPending,
+  isWaitingForResults,
 } from '../../narration/stops/narrator.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { tickClock } from '../../runtime/testing/test-clock.ts';
@@ -22,7 +22,8 @@ const openBoth = async (id: string) => {
   return both;
 };
 
-const listStops = ({ run }) => episodeAt(run()).stops.map(({ atMicros, text }) => [atMicros, text]);
+const listStops = ({ run }) =>
+  episodeOfLastActionAt(run()).stops.map(({ atMicros, text }) => [atMicros, text]);
 
 describe.each(['raft', 'two-phase-commit'])(
   'a forecast that is spread over frames, in %s',
@@ -37,9 +38,9 @@ describe.each(['raft', 'two-phase-commit'])(
       ]) {
         for (const { session } of [drawn, plain]) act(session);
         drawn.session.frame(16);
-        expect(isForecasting(drawn.run())).toBe(true);
+        expect(isLookaheadPending(drawn.run())).toBe(true);
         expect(drawn.look()).toBe(plain.look());
-        while (isForecasting(drawn.run())) drawn.session.frame(16);
+        while (isLookaheadPending(drawn.run())) drawn.session.frame(16);
         for (const { settle } of [drawn, plain]) settle();
         expect(drawn.run().nowMicros).toBe(plain.run().nowMicros);
         expect(listStops(drawn)).toEqual(listStops(plain));
@@ -55,7 +56,7 @@ describe.each(['raft', 'two-phase-commit'])(
       drawn.session.animate();
       drawn.session.open(protocol, scenario, nowMicros, { isPausePressed: true });
       drawn.settle();
-      expect(shownEpisode(drawn.run()).stops).toEqual([]);
+      expect(episodeComputedSoFar(drawn.run()).stops).toEqual([]);
       while (drawn.session.isBusy()) drawn.session.frame(16);
       expect(drawn.look()).toBe(ending);
     });
@@ -106,11 +107,11 @@ it.each([
   drawn.session.play();
   drawn.session.open(run.protocol, run.scenario, run.nowMicros, { isPausePressed: true });
   drawn.settle();
-  expect(awaitsResults(drawn.run())).toBe(true);
-  while (isForecasting(drawn.run())) drawn.session.frame(16);
+  expect(isWaitingForResults(drawn.run())).toBe(true);
+  while (isLookaheadPending(drawn.run())) drawn.session.frame(16);
   expect(describeScreen(drawn.run())).toEqual(describeScreen(run));
   writeNow(undefined, drawn.session);
-  expect(awaitsResults(drawn.run())).toBe(false);
+  expect(isWaitingForResults(drawn.run())).toBe(false);
 });
 
 it('shows the latest rows of a long run first, and then, while it plays, an old write that was lost', async () => {
@@ -126,7 +127,7 @@ it('shows the latest rows of a long run first, and then, while it plays, an old 
   const open = () => {
     drawn.session.open(run.protocol, run.scenario, run.nowMicros, { isPausePressed: true });
     while (drawn.session.store.getState().pendingSeek !== null) drawn.session.frame(16);
-    expect(awaitsResults(drawn.run())).toBe(true);
+    expect(isWaitingForResults(drawn.run())).toBe(true);
   };
   drawn.session.animate();
   open();
@@ -139,15 +140,15 @@ it('shows the latest rows of a long run first, and then, while it plays, an old 
   expect(describeRows(drawn.run()).at(-1)).toBe('x=v59 Lost');
   drawn.session.play();
   drawn.session.frame(16);
-  expect([awaitsResults(drawn.run()), drawn.session.shownMicros() > run.nowMicros]).toEqual([
+  expect([isWaitingForResults(drawn.run()), drawn.session.shownMicros() > run.nowMicros]).toEqual([
     true,
     true,
   ]);
-  while (awaitsResults(drawn.run())) drawn.session.frame(16);
+  while (isWaitingForResults(drawn.run())) drawn.session.frame(16);
   expect(describeRows(drawn.run())[0]).toBe('x=v0 Lost');
   expect(drawn.session.store.getState().playCaption).not.toBeNull();
   drawn.session.pause();
   drawn.session.seekTo(run.nowMicros);
-  while (awaitsResults(drawn.run())) drawn.session.frame(16);
+  while (isWaitingForResults(drawn.run())) drawn.session.frame(16);
   expect(describeRows(drawn.run())).toEqual(describeRows(run));
 });

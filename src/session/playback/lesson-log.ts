@@ -1,4 +1,8 @@
-import { type PlayCaption, setMissedLessons, shownEpisode } from '../../narration/index.ts';
+import {
+  episodeComputedSoFar,
+  type PlayCaption,
+  setPhasesSkippedByPlay,
+} from '../../narration/index.ts';
 import type { Run } from '../../sim/run/run.ts';
 
 /**
@@ -30,13 +34,13 @@ export const createLessonLog = (): LessonLog => {
     follow(run) {
       if (run.protocol !== protocol) for (const each of [shown, missed]) each.clear();
       protocol = run.protocol;
-      setMissedLessons(run, missed);
+      setPhasesSkippedByPlay(run, missed);
     },
     resume({ nowMicros }) {
       fromMicros = nowMicros;
     },
     record(run, caption) {
-      for (const { atMicros, lesson } of shownEpisode(run)?.play?.due ?? [])
+      for (const { atMicros, lesson } of episodeComputedSoFar(run)?.play?.due ?? [])
         if (fromMicros <= atMicros && atMicros <= run.nowMicros && !shown.has(lesson))
           missed.add(lesson);
       if (caption?.lesson === undefined) return;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { currentOutcome, pausedCaptionOf, playCaptionsSince } from '../../narration/index.ts';
-import { headlineOf, listHistory } from '../../narration/results.ts';
+import { currentCaptionStop, pausedCaptionOf, playCaptionsSince } from '../../narration/index.ts';
+import { headlineOf, listWhatHappened } from '../../narration/results.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
@@ -14,7 +14,7 @@ export const appliesTo = isRegistered;
 
 /** Requires that the caption of a pause at this moment, which a link also shows, is not about anything earlier than Play's. */
 const checkPause = (run, playCaption: string): void => {
-  const stop = currentOutcome(run);
+  const stop = currentCaptionStop(run);
   const paused = stop && pausedCaptionOf(stop, run);
   const all = playCaptionsSince(run, null);
   // A conflict is a state, and has no moment.
@@ -28,7 +28,7 @@ const checkPause = (run, playCaption: string): void => {
 };
 
 const checkRowOrder = (run): void => {
-  const times = listHistory(run, requestRowsOf(run))
+  const times = listWhatHappened(run, requestRowsOf(run))
     .filter(({ type }) => ['request', 'fault', 'repair', 'action'].includes(type))
     .map(({ beganAtMicros }) => beganAtMicros);
   expect(times).toEqual(times.toSorted((one, other) => one - other));
@@ -57,7 +57,7 @@ export const tests: SharedTests = (protocol) => {
     sendMainRequest(play);
     const captions = playToRest(play);
     const [request] = play.run().operations;
-    const stop = currentOutcome(play.run());
+    const stop = currentCaptionStop(play.run());
     const isWrite = ['put', 'transaction'].includes(request?.operation.kind);
     if (!isWrite || protocol.readsReturn === 'beliefs' || request.result?.kind !== 'done') return;
     const reply = new RegExp(`${request.answeredBy}[^.]* replied to ${request.client}`);

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { copiesInFlight, holdingsAt } from '../../narration/cluster.ts';
+import { copiesInFlight, storedCopiesAt } from '../../narration/cluster.ts';
 import {
-  isForecasting,
+  isLookaheadPending,
   listRunStops,
   loadedExperiments,
-  outcomesOf,
+  narratedOutcomesOf,
 } from '../../narration/index.ts';
 import { headlineOf, shortenHistory } from '../../narration/results.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
@@ -227,11 +227,11 @@ it('moves on during a slow forecast, and then tells the ending that it has passe
   session.play();
   session.intervene({ kind: 'kill', node: 'n1' });
   let lookaheadFrames = 0;
-  for (let frames = 0; frames < 20 || isForecasting(run()); frames++) {
+  for (let frames = 0; frames < 20 || isLookaheadPending(run()); frames++) {
     const before = session.shownMicros();
     session.frame(FRAME_MILLIS);
     expect(session.shownMicros()).toBeGreaterThan(before);
-    lookaheadFrames += Number(isForecasting(run()));
+    lookaheadFrames += Number(isLookaheadPending(run()));
   }
   expect(lookaheadFrames).toBeGreaterThan(2);
   expect(session.store.getState().playCaption).toMatch(/^n3 leads term 1/);
@@ -423,7 +423,7 @@ it('warns that the vote of a server that has crashed can still elect a leader', 
   const play = await open('raft');
   play.session.interveneAll(['n3', 'n1'].map((node) => ({ kind: 'kill', node })));
   play.follow();
-  const win = outcomesOf(play.run()).findLast(({ kind }) => kind === 'elected');
+  const win = narratedOutcomesOf(play.run()).findLast(({ kind }) => kind === 'elected');
   play.session.seekTo(win.atMicros - 1_000);
   play.settle();
   play.session.intervene({ kind: 'kill', node: win.node === 'n2' ? 'n4' : 'n2' });
@@ -527,7 +527,7 @@ it('names a duplicate after an early heal if, and only if, a retry has left one'
     play.settle();
     play.session.intervene({ kind: 'heal' });
     const captions = playToRest(play);
-    const { length } = holdingsAt(play.run(), 'n2').copies;
+    const { length } = storedCopiesAt(play.run(), 'n2').copies;
     counts.add(length);
     expect(captions.at(-1)).toContain('x=tea succeeded only after the heal');
     expect(captions.at(-1).includes('duplicate version')).toBe(length > 2);

@@ -1,5 +1,5 @@
 import type { StoreApi } from 'zustand';
-import { explainQuiet, findNextOutcome } from '../../narration/index.ts';
+import { explainNoOutcome, findNextOutcome } from '../../narration/index.ts';
 import { type Clock, readClock } from '../../runtime/clock.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -184,7 +184,7 @@ export const createSeeking = (
       (isFound) =>
         isFound
           ? announce(outcomeSentence(run))
-          : tell(explainQuiet(run, untilMicros >= scenario.untilMicros)),
+          : tell(explainNoOutcome(run, untilMicros >= scenario.untilMicros)),
     );
   };
 

@@ -1,5 +1,5 @@
 import { copiesInFlight } from '../../narration/cluster.ts';
-import { shownEpisode } from '../../narration/index.ts';
+import { episodeComputedSoFar } from '../../narration/index.ts';
 import type { MessageId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
@@ -22,7 +22,7 @@ const UNLIMITED = Number.POSITIVE_INFINITY;
  * futile attempt at the same request or carries no value.
  */
 const isPartOfWait = (run: Run, flight: MessageInFlight, hasValue: boolean): boolean =>
-  (shownEpisode(run)?.stops ?? []).some(
+  (episodeComputedSoFar(run)?.stops ?? []).some(
     ({ atMicros, retry }) =>
       retry && atMicros > flight.sentAtMicros && (!hasValue || flight.operation === retry.request),
   );
@@ -55,7 +55,7 @@ export class SpeedLimit {
     if (!this.#firstMicros.has(content)) this.#firstMicros.set(content, sentAtMicros);
     const isFirst = this.#firstMicros.get(content) === sentAtMicros;
     const id = messageIdOf(flight);
-    const isStep = shownEpisode(run)?.stops.some(({ subject }) =>
+    const isStep = episodeComputedSoFar(run)?.stops.some(({ subject }) =>
       subject.messages.some((each) => messageIdOf(each) === id),
     );
     if (!isStep && (!isFirst || isPartOfWait(run, flight, values.length > 0))) return UNLIMITED;

@@ -1,5 +1,5 @@
 import type { StoreApi } from 'zustand';
-import { harmLabelOf } from '../../narration/index.ts';
+import { violationLabelOf } from '../../narration/index.ts';
 import { formatViolation } from '../../narration/text.ts';
 import { readingMillis, type StoryStop } from '../../scenario/stories/story-stops.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -79,7 +79,7 @@ export const createStopping = (
     player.send({ type: 'moved', positionMicros: run.nowMicros });
     player.send({ type: 'pause' });
     const finding = run.broken.find(({ monitor }) => monitor.id === found.id);
-    const text = `${(finding && harmLabelOf(run, finding)) ?? 'Paused'}: ${formatViolation(found.title, found.sentence)}`;
+    const text = `${(finding && violationLabelOf(run, finding)) ?? 'Paused'}: ${formatViolation(found.title, found.sentence)}`;
     publishChange({ announcement: text, stoppedAt: { run, eventCount: run.eventCount, text } });
     return true;
   };

@@ -1,4 +1,4 @@
-import { currentOutcome, hasHappened, outcomeLogOf } from '../../narration/index.ts';
+import { currentCaptionStop, hasHappened, outcomeLogOf } from '../../narration/index.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { usePageLayout } from '../page/layout.ts';
@@ -13,7 +13,7 @@ const hasElectionEnded = (run: Run): boolean => {
   const [firstAction] = run.interventions;
   return (
     firstAction !== undefined &&
-    currentOutcome(run)?.ending !== undefined &&
+    currentCaptionStop(run)?.ending !== undefined &&
     outcomeLogOf(run).outcomes.some(
       (each) => each.kind === 'elected' && each.event > firstAction.index && hasHappened(each, run),
     )

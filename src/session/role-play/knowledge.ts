@@ -1,13 +1,13 @@
 import { type RolePlayQuestion, restartBefore } from '../../hunt/role-play/question.ts';
 import type { Listing } from '../../kit/algorithm/listing.ts';
 import { roleText } from '../../kit/presentation/words.ts';
-import { copiesInFlight, descriptionOf } from '../../narration/cluster.ts';
+import { copiesInFlight, nodeDescriptionOf } from '../../narration/cluster.ts';
 import {
-  drawCopy,
+  copyToDisplayPieces,
+  type ServerVariablesViewModel,
+  serverVariablesViewModel,
   type VariableReader,
   type VariableRow,
-  type VariablesView,
-  variablesView,
 } from '../../narration/variables.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { describeStep, type StepDescription } from '../inspector/describe-step.ts';
@@ -22,12 +22,15 @@ export interface Knowledge {
   /** The sender of the input, or null for a timer or a restart. */
   readonly sender: NodeId | null;
   readonly fields: readonly VariableRow[];
-  readonly variables: VariablesView;
+  readonly variables: ServerVariablesViewModel;
   /** The subset of `variables` that the decision needs, for a small screen or large type. */
-  readonly keyVariables: VariablesView;
+  readonly keyVariables: ServerVariablesViewModel;
 }
 
-const keepVariables = (view: VariablesView, names: readonly string[]): VariablesView => ({
+const keepVariables = (
+  view: ServerVariablesViewModel,
+  names: readonly string[],
+): ServerVariablesViewModel => ({
   ...view,
   boxes: view.boxes.flatMap((box) => {
     const rows = box.rows.filter(({ name }) => names.includes(name));
@@ -55,18 +58,21 @@ export const readKnowledge = (
   const rows = fields.flatMap((field): readonly VariableRow[] => {
     const details = rolePlay.fieldDetails?.[field.name]?.(field.value as never);
     if (details === undefined) return fieldRows(run.protocol, [field], copies);
-    const pieces = [...copies.map((copy) => drawCopy(run.protocol, copy)), ` ${details}`];
+    const pieces = [
+      ...copies.map((copy) => copyToDisplayPieces(run.protocol, copy)),
+      ` ${details}`,
+    ];
     return [{ name: field.name, kind: 'single', items: [{ pieces }] }];
   });
   const restart = decision.at[1] === 'restart' ? restartBefore(run, step) : null;
-  const view = variablesView(reader, node, null);
+  const view = serverVariablesViewModel(reader, node, null);
   const variables = {
     ...view,
     boxes: view.boxes.map((box) => ({ ...box, rows: unfold(box.rows) })),
   };
   return {
     server: node.id,
-    role: roleText(descriptionOf(run.protocol, node.state)),
+    role: roleText(nodeDescriptionOf(run.protocol, node.state)),
     input: describeStep(reader, restart ?? step).input,
     sender: sent?.from ?? null,
     fields: unfold(rows),

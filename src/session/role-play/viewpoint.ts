@@ -1,6 +1,6 @@
 import type { Consequence } from '../../hunt/role-play/consequence.ts';
-import { copiesAt, holdingsAt } from '../../narration/cluster.ts';
-import type { MarkedHarm } from '../../narration/violations.ts';
+import { copiesAtLocation, storedCopiesAt } from '../../narration/cluster.ts';
+import type { MarkedViolation } from '../../narration/violations.ts';
 import type { EvidencePlace } from '../../sim/protocol/monitor.ts';
 import type { DecisionOption } from '../../sim/protocol/role-play.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -14,7 +14,8 @@ export const hidesQuorums = ({ kind, property }: Consequence, option: DecisionOp
   (property !== undefined || kind === 'stuck') && !option.showsQuorums;
 
 const isNoOp = (run: Run, { node, place }: EvidencePlace): boolean =>
-  place?.kind === 'index' && copiesAt(holdingsAt(run, node), place)?.at(-1)?.isNoOp === true;
+  place?.kind === 'index' &&
+  copiesAtLocation(storedCopiesAt(run, node), place)?.at(-1)?.isNoOp === true;
 
 /**
  * Returns the places that show a violation, without no-op entries, which are drawn blank. Undefined if nothing else is
@@ -22,7 +23,7 @@ const isNoOp = (run: Run, { node, place }: EvidencePlace): boolean =>
  */
 export const legibleEvidence = (
   run: Run,
-  harm: MarkedHarm | null,
+  harm: MarkedViolation | null,
 ): readonly EvidencePlace[] | undefined => {
   const evidence = harm?.evidence?.filter((each) => !isNoOp(run, each));
   return evidence?.length ? evidence : undefined;

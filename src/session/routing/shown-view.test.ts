@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { placeScenario } from '../../narration/setup.ts';
+import { scenarioForRegionPlacement } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readView, withView } from '../../scenario/links/view.ts';
@@ -128,7 +128,7 @@ it('ignores an object that the protocol lacks', () => {
 it('keeps the protocol’s own question for a link to a placed store’s table that names none', async () => {
   const raft = (await loadProtocol('raft'))!;
   const placement = { n1: 'virginia', n2: 'dublin', n3: 'tokyo', c1: 'virginia' } as const;
-  const placed = placeScenario(raft, freePlayOf(raft).scenario, placement);
+  const placed = scenarioForRegionPlacement(raft, freePlayOf(raft).scenario, placement);
   const askedIn = (view: object) => {
     const session = createSession();
     session.open(raft, placed, 0, { view, remember: false, isPausePressed: true });

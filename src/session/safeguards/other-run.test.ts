@@ -1,8 +1,12 @@
 import { expect, it } from 'vitest';
 import { explore } from '../../hunt/explore/explore.ts';
-import { createShadow } from '../../narration/messages/shadow.ts';
-import { rebaseScenario, setRule, setupOf } from '../../narration/setup.ts';
-import { surroundingsOf } from '../../narration/text/why-not.ts';
+import { optionsToCompareWithOriginal } from '../../narration/messages/shadow.ts';
+import {
+  applySettingsToScenario,
+  ruleSwitchChange,
+  scenarioWithoutActions,
+} from '../../narration/setup.ts';
+import { peerReachabilityOf } from '../../narration/text/why-not.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { underRules } from '../../sim/protocol/under-rules.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -34,12 +38,12 @@ it.each([
   const run = Run.start(raft, scenario);
   run.advanceTo(micros);
   expect(underRules(raft, scenario, [], micros).describePart(2, 5).able).toBe(isOff);
-  expect(surroundingsOf(run, 'n1').rulesOff.includes('raft/majority')).toBe(isOff);
+  expect(peerReachabilityOf(run, 'n1').rulesOff.includes('raft/majority')).toBe(isOff);
 });
 
 it('finds steps that differ only after the switch, and none with all rules on', () => {
   const listTimes = (given) => {
-    const { options, steps } = createShadow(raft, given);
+    const { options, steps } = optionsToCompareWithOriginal(raft, given);
     Run.start(raft, given, options).advanceTo(given.untilMicros);
     return steps.map(({ taken }) => taken.atMicros);
   };
@@ -49,8 +53,8 @@ it('finds steps that differ only after the switch, and none with all rules on', 
 
 it('drops the time when the setup changes', () => {
   for (const each of [
-    setupOf(scenario),
-    rebaseScenario(scenario, setRule(scenario, 'raft/pre-vote', false)),
+    scenarioWithoutActions(scenario),
+    applySettingsToScenario(scenario, ruleSwitchChange(scenario, 'raft/pre-vote', false)),
   ])
     expect(each).not.toHaveProperty('rulesOffFromMicros');
 });

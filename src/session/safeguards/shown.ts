@@ -3,7 +3,7 @@ import {
   nextActionMicrosOf,
   type Safeguard,
 } from '../../hunt/safeguards/safeguard.ts';
-import { hasHappened, loadedExperiments, shownEpisode } from '../../narration/index.ts';
+import { episodeComputedSoFar, hasHappened, loadedExperiments } from '../../narration/index.ts';
 import { beganWith } from '../../scenario/experiment-id.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { itemQuestionStatus } from '../lecture/item-question.ts';
@@ -12,14 +12,14 @@ import type { ShownSafeguards } from '../state.ts';
 
 /** Whether the latest action has reached its ending, and no experiment asks for another. */
 export const hasEnded = (run: Run): boolean => {
-  const last = shownEpisode(run)?.stops.at(-1);
+  const last = episodeComputedSoFar(run)?.stops.at(-1);
   return last?.ending !== undefined && last.turn === undefined && hasHappened(last, run);
 };
 
 /** Returns true if the run may still be within its experiment, `actionCount` actions after a safeguard was found. */
 const isInExperiment = (run: Run, actionCount: number): boolean => {
   const experiment = loadedExperiments(run.protocol).find((each) => beganWith(run.scenario, each));
-  const episode = shownEpisode(run);
+  const episode = episodeComputedSoFar(run);
   const isClosed = episode?.question === null && episode.stops.length > 0 && actionCount > 0;
   return experiment !== undefined && actionCount <= (experiment.turns?.length ?? 0) && !isClosed;
 };

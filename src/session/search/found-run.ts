@@ -1,4 +1,4 @@
-import { hasAccount } from '../../narration/index.ts';
+import { isNarratedAsWholeScript } from '../../narration/index.ts';
 import { loadForRun } from '../playback/for-run.ts';
 import type { SessionState } from '../state.ts';
 import type { Session } from '../store.ts';
@@ -10,7 +10,7 @@ import type { Session } from '../store.ts';
 export const showsFoundRun = ({ ownCluster, run }: SessionState): boolean =>
   run !== null &&
   run.scenario.challenge === undefined &&
-  (ownCluster ? ownCluster.scenario.title !== run.scenario.title : hasAccount(run));
+  (ownCluster ? ownCluster.scenario.title !== run.scenario.title : isNarratedAsWholeScript(run));
 
 /** Returns to the user's cluster, as an undoable edit. */
 export const leaveFoundRun = (session: Session): void =>

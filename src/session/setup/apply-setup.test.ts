@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { parseActions } from '../../narration/experiments/set-up.ts';
-import { setManualTimeouts } from '../../narration/setup/timeouts.ts';
+import { parseStoryActions } from '../../narration/experiments/set-up.ts';
+import { manualTimeoutsChange } from '../../narration/setup/timeouts.ts';
 import { loadedExperiments } from '../../narration/stops/narrator.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readScenarioFile } from '../../scenario/files/read-file.ts';
@@ -126,10 +126,10 @@ describe('a change of setup', () => {
     const { change, follow, protocol, run, start } = await open('raft');
     start(0);
     const { scenario } = run();
-    change(setManualTimeouts(protocol, scenario, true));
-    change(setManualTimeouts(protocol, run().scenario, false));
+    change(manualTimeoutsChange(protocol, scenario, true));
+    change(manualTimeoutsChange(protocol, run().scenario, false));
     expect(run().scenario).toEqual(scenario);
-    change(setManualTimeouts(protocol, scenario, true));
+    change(manualTimeoutsChange(protocol, scenario, true));
     expect(run().scenario.script.map(({ intervention }) => intervention)).toMatchObject([
       { kind: 'fireTimer', node: 'n3' },
       { kind: 'kill', node: 'n3' },
@@ -142,7 +142,7 @@ describe('a change of setup', () => {
 
   it('leaves an election to the user under manual timeouts', async () => {
     const { change, follow, protocol, run, session } = await open('raft');
-    change(setManualTimeouts(protocol, run().scenario, true));
+    change(manualTimeoutsChange(protocol, run().scenario, true));
     serverActions(run(), 'n4')
       .find(({ label }) => label.startsWith('Fire election'))
       .perform(session);
@@ -151,8 +151,8 @@ describe('a change of setup', () => {
 
   it('lets Dynamo turn to fallback nodes when its manual timeout is fired', async () => {
     const { change, follow, protocol, run, session } = await open('dynamo');
-    change(setManualTimeouts(protocol, run().scenario, true));
-    session.interveneAll(parseActions(run(), 'crash n2, crash n3, c1 put x=1 to n1'));
+    change(manualTimeoutsChange(protocol, run().scenario, true));
+    session.interveneAll(parseStoryActions(run(), 'crash n2, crash n3, c1 put x=1 to n1'));
     follow();
     expect(run().operations[0].outcome).toBe('open');
     session.intervene({ kind: 'fireTimer', node: 'n1', timer: 'answersDue' });

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { canChange, variantsOf } from '../../narration/setup.ts';
+import { isSetupChangeValid, setupVariantsOf } from '../../narration/setup.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
@@ -27,10 +27,10 @@ export const tests: SharedTests = (protocol) => {
         }
         const { scenario } = run();
         const changes = [
-          ...variantsOf(protocol, scenario).map((each) => each.changes),
+          ...setupVariantsOf(protocol, scenario).map((each) => each.changes),
           { nodes: scenario.nodes - 1 },
           { seed: seed + 1 },
-        ].filter((each) => canChange(protocol, scenario, each));
+        ].filter((each) => isSetupChangeValid(protocol, scenario, each));
         expect(applySetup(session, pick(changes))).toBe(true);
         const change = session.store.getState().setupChange;
         const { after, atEnding } = describeChange(protocol, { ...change, gaps: [] });

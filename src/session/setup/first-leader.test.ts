@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import {
   firstLeaderOf,
   leaderRegionOf,
-  moveNode,
-  placementOf,
-  placeScenario,
-  setParameters,
+  moveNodeToRegion,
+  parametersChange,
+  regionPlacementOf,
+  scenarioForRegionPlacement,
 } from '../../narration/setup.ts';
 import { STORES } from '../../scenario/pairable.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
@@ -43,7 +43,7 @@ const open = async (id, settings = {}) => {
     place: choose(regionChoicesOf),
     leadIn: choose(leaderChoicesOf),
     move: (node, region, own) =>
-      change((...cluster) => placementChangesOf(moveNode(...cluster, node, region)), own),
+      change((...cluster) => placementChangesOf(moveNodeToRegion(...cluster, node, region)), own),
     leader: ({ protocol, scenario } = run()) => leaderRegionOf(protocol, scenario),
     write(client) {
       writeNow({ client, server: null }, pair.first);
@@ -100,7 +100,7 @@ it('names the map and the leader on the setup line, and says what a change did t
   expect(note()).toMatch(/takes 75 ms instead of 2 ms/);
   leadIn('Dublin');
   expect(note()).toMatch(/^Compared with the leader in Virginia, c1’s write x=1 takes/);
-  change((...cluster) => setParameters(...cluster, { preVote: true }));
+  change((...cluster) => parametersChange(...cluster, { preVote: true }));
   expect(line()).toContain('the first leader in Dublin');
   place('One region');
   expect(note()).toContain('The leader is now in Virginia.');
@@ -116,7 +116,7 @@ it('crashes the same region again when the leader moves', async () => {
   leadIn('Dublin');
   const { scenario } = run();
   expect(
-    scenario.script.map(({ intervention }) => placementOf(scenario)[intervention.node]),
+    scenario.script.map(({ intervention }) => regionPlacementOf(scenario)[intervention.node]),
   ).toEqual(['virginia', 'virginia', 'virginia']);
 });
 
@@ -129,7 +129,7 @@ it.each(['Two regions', 'Three regions'])('spreads every key of Dynamo over %s',
     for (const key of 'abcdefghijklmnopqrstuvwxyz') {
       const replicas = protocol.replicasOfKey(world.node('n1').state, key);
       expect(
-        new Set(replicas.map((id) => placementOf(scenario)[id])).size,
+        new Set(replicas.map((id) => regionPlacementOf(scenario)[id])).size,
         `${key} of ${nodes}`,
       ).toBeGreaterThan(1);
     }
@@ -151,10 +151,10 @@ it.each([
   expect(leaders()).toEqual(['dublin']);
   place('Three regions', second);
   const moved = serverIds(runs()[1].scenario).find(
-    (node) => placementOf(runs()[1].scenario)[node] === 'virginia',
+    (node) => regionPlacementOf(runs()[1].scenario)[node] === 'virginia',
   );
   move(moved, 'tokyo', second);
-  const [here, there] = runs().map(({ scenario }) => placementOf(scenario));
+  const [here, there] = runs().map(({ scenario }) => regionPlacementOf(scenario));
   expect(there[moved]).toBe('tokyo');
   expect(leaders()).toEqual(['dublin']);
   const { opposite } = secondClusterOf(first.treeNow());
@@ -182,7 +182,7 @@ it.each([0, 1, 2, 3, 4, 5, 6, 7])(
       if (isByHand) {
         pair.change(() => ({ nodes: 5 }));
         pair.change((...cluster) =>
-          placementChangesOf(placeScenario(...cluster, byHand, byHand.n4)),
+          placementChangesOf(scenarioForRegionPlacement(...cluster, byHand, byHand.n4)),
         );
       } else pair.place(choose(2, ['Two regions', 'Three regions', 'Around the world']));
       if (isPlacedFirst) await pair.compare(other);

@@ -1,11 +1,11 @@
 import {
-  advanceInSteps,
-  episodeAt,
+  advanceIncrementally,
+  computeEpisodeIncrementallyAt,
+  episodeOfLastActionAt,
   type InterruptibleTask,
   loadedNarrator,
-  prepareEpisodeAt,
 } from '../../narration/index.ts';
-import { withAllActions } from '../../narration/setup.ts';
+import { runPastAllActions } from '../../narration/setup.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { ShownEnding } from '../state.ts';
 
@@ -16,9 +16,9 @@ export const MAX_REPLAYED_EVENTS = 100_000;
 
 /** Returns the ending after a run's last action, with the violations up to then. */
 export function* lastEndingOf(run: Run): InterruptibleTask<ShownEnding | undefined> {
-  const whole = yield* withAllActions(run);
-  yield* prepareEpisodeAt(whole);
-  const shown = episodeAt(whole);
+  const whole = yield* runPastAllActions(run);
+  yield* computeEpisodeIncrementallyAt(whole);
+  const shown = episodeOfLastActionAt(whole);
   // A move in By hand mode shows no ending, but the narrator can still compute one, for when the cluster is at rest.
   const episode = shown?.isMove
     ? loadedNarrator(whole)?.episodeFrom(whole, shown.fromEvent)
@@ -27,7 +27,7 @@ export function* lastEndingOf(run: Run): InterruptibleTask<ShownEnding | undefin
   if (stop?.ending === undefined) return undefined;
   const judged =
     run.knownUntilMicros >= stop.atMicros ? run : Run.start(run.protocol, run.scenario);
-  if (judged !== run) yield* advanceInSteps(judged, stop.atMicros);
+  if (judged !== run) yield* advanceIncrementally(judged, stop.atMicros);
   return {
     atMicros: Math.min(stop.atMicros, shown?.stops.at(-1)?.atMicros ?? stop.atMicros),
     // In By hand mode, keep only the claims about requests. A claim about the cluster would mistake the waiting

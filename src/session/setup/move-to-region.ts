@@ -1,4 +1,8 @@
-import { moveNode, placementOf, supportsRegionPlacement } from '../../narration/setup.ts';
+import {
+  moveNodeToRegion,
+  regionPlacementOf,
+  supportsRegionPlacement,
+} from '../../narration/setup.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { WorldRegion } from '../../sim/scenario/world-regions.ts';
 import type { Session } from '../store.ts';
@@ -12,7 +16,7 @@ export const moveToRegion = (session: Session, id: NodeId, region: WorldRegion):
   const { protocol, scenario } = run;
   if (!supportsRegionPlacement(protocol, scenario))
     session.announce('Nodes can change regions only in free play.');
-  else if (!(id in placementOf(scenario)))
+  else if (!(id in regionPlacementOf(scenario)))
     session.announce(`${id} was added during the run, so it stays in its region.`);
-  else applySetup(session, placementChangesOf(moveNode(protocol, scenario, id, region)));
+  else applySetup(session, placementChangesOf(moveNodeToRegion(protocol, scenario, id, region)));
 };

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { changeSetup, placementOf } from '../../narration/setup.ts';
-import { DESIGNS } from '../../narration/waits/testing/arithmetic.ts';
-import { compareWithArithmetic } from '../../narration/waits/testing/measure-write.ts';
-import { traceWait } from '../../narration/waits/trace-wait.ts';
+import { changeSetup, regionPlacementOf } from '../../narration/setup.ts';
+import { DESIGNS_WITH_WAIT_FORMULA } from '../../narration/waits/testing/arithmetic.ts';
+import { compareWaitWithFormula } from '../../narration/waits/testing/measure-write.ts';
+import { traceRequestWait } from '../../narration/waits/trace-wait.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { roundTripMicros } from '../../sim/scenario/world-regions.ts';
@@ -12,7 +12,7 @@ import { sendOperation } from '../actions/commands.ts';
 import { drawPlacement } from '../testing/draw-placement.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 
-describe.each(DESIGNS)('$protocol $parameters', (design) => {
+describe.each(DESIGNS_WITH_WAIT_FORMULA)('$protocol $parameters', (design) => {
   it.each([1, 2, 3, 4])('waits as long as arithmetic says in placement %i', async (seed) => {
     const protocol = await loadProtocol(design.protocol);
     const changes = { diskMicros: [0, 0], nodes: 3 + seed, parameters: design.parameters ?? {} };
@@ -21,7 +21,7 @@ describe.each(DESIGNS)('$protocol $parameters', (design) => {
       seed,
       changeSetup(protocol, freePlayOf(protocol).scenario, changes),
     );
-    const placement = placementOf(setup);
+    const placement = regionPlacementOf(setup);
     const latency = (from, to) => roundTripMicros(placement[from], placement[to]) / 2;
     const { run, session, settle } = await openFreePlay(protocol, undefined, setup);
     const { named } = cardOperations(run())[0];
@@ -39,8 +39,8 @@ describe.each(DESIGNS)('$protocol $parameters', (design) => {
         );
       session.seekTo(run().nowMicros + 3_013_000);
       settle();
-      const wait = traceWait(run(), run().operations.at(-1).id);
-      const { expected, traced } = compareWithArithmetic(run(), wait, design, latency);
+      const wait = traceRequestWait(run(), run().operations.at(-1).id);
+      const { expected, traced } = compareWaitWithFormula(run(), wait, design, latency);
       expect(traced).toEqual(expected);
       if (index > 1) continue;
       const able = protocol.replicasOfKey?.(run().world.node('n1').state, 'x') ?? serverIds(setup);

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { currentLeader, operationFor } from '../../narration/cluster.ts';
+import { currentLeader, operationForButton } from '../../narration/cluster.ts';
 import { freePlayStartMicrosOf } from '../../narration/setup.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
@@ -18,7 +18,7 @@ const troubleIn = (protocol, setup) => {
   const leader = currentLeader(run)?.id;
   for (const { named } of cardOperations(run))
     for (const client of clientIds(setup)) {
-      run.intervene({ kind: 'operation', client, operation: operationFor(run, named, null) });
+      run.intervene({ kind: 'operation', client, operation: operationForButton(run, named, null) });
       run.advanceTo(run.nowMicros + 700_000 * Math.ceil(slownessOf(protocol, setup)));
       if (protocol.needsLeader && (!leader || currentLeader(run)?.id !== leader))
         trouble.add('new leader');

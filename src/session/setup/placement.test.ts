@@ -1,6 +1,11 @@
 import { expect, it } from 'vitest';
-import { compareForTags, currentLeader } from '../../narration/cluster.ts';
-import { differencesOf, moveNode, placementOf, timeoutScaleOf } from '../../narration/setup.ts';
+import { compareReplicasForTags, currentLeader } from '../../narration/cluster.ts';
+import {
+  moveNodeToRegion,
+  regionPlacementOf,
+  settingDifferencesOf,
+  timeoutScaleOf,
+} from '../../narration/setup.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
@@ -107,13 +112,13 @@ it('follows the size, and leaves no trace once the regions are gone', async () =
   const change = (changes) => {
     applySetup(session, changes);
     settle();
-    return Object.values(placementOf(run().scenario)).join(' ');
+    return Object.values(regionPlacementOf(run().scenario)).join(' ');
   };
-  change(placementChangesOf(moveNode(run().protocol, run().scenario, 'c2', 'sydney')));
+  change(placementChangesOf(moveNodeToRegion(run().protocol, run().scenario, 'c2', 'sydney')));
   expect(currentLeader(run())).not.toBeNull();
   expect(change({ nodes: 3 })).toMatch(/^(?=.*dublin)(\w+ ){3}virginia sydney$/);
   expect(change({ nodes: 11 })).toBe('');
-  expect(differencesOf(run().protocol, run().scenario).map(({ id }) => id)).toEqual([
+  expect(settingDifferencesOf(run().protocol, run().scenario).map(({ id }) => id)).toEqual([
     'nodes',
     'diskMicros',
   ]);
@@ -139,7 +144,7 @@ it.each([
   place(pair.first, 'Around the world');
   pair.settle();
   if (isPlacedFirst) await pair.compare(other);
-  const [first, second] = pair.runs().map(({ scenario }) => placementOf(scenario));
+  const [first, second] = pair.runs().map(({ scenario }) => regionPlacementOf(scenario));
   const { opposite } = secondClusterOf(pair.first.treeNow());
   expect([...opposite, 'c1', 'c2'].map((each) => second[each])).toEqual(Object.values(first));
   const scales = () =>
@@ -155,7 +160,7 @@ it.each([
   pair.settle();
   for (const { protocol, scenario } of pair.runs())
     expect(
-      differencesOf(protocol, scenario)
+      settingDifferencesOf(protocol, scenario)
         .map((each) => each.id)
         .join(),
     ).not.toMatch(/regions|Interval|Timeout/);
@@ -168,7 +173,7 @@ it('tags every replica that a partition leaves behind, and not only those that l
   settle();
   named(regionPartitions(run(), session), 'Cut off Virginia').onSelect();
   const servers = ['n1', 'n2', 'n3'].map((id) => run().world.node(id));
-  expect([...compareForTags(run(), servers).statuses.values()]).toEqual([
+  expect([...compareReplicasForTags(run(), servers).statuses.values()]).toEqual([
     'current',
     'behind',
     'behind',

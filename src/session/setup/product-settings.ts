@@ -1,4 +1,4 @@
-import { settingsOf } from '../../narration/setup.ts';
+import { describedSettingsOf } from '../../narration/setup.ts';
 import { findProductSetting } from '../../scenario/real-system-settings.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -44,7 +44,7 @@ export const withProductSettings = (
   shown.toSpliced(
     shown.findLastIndex(({ id }) => findProductSetting(scenario, id)?.isMain) + 1,
     0,
-    ...settingsOf(protocol, scenario)
+    ...describedSettingsOf(protocol, scenario)
       .filter(({ id }) => findProductSetting(scenario, id)?.isMain)
       .filter(({ id }) => shown.every((each) => each.id !== id))
       .map((setting) => ({ ...setting, difference: undefined })),

@@ -1,17 +1,17 @@
 import {
+  clusterSizeForThreeRegions,
   countReplicas,
   findLeaderRegion,
-  findReadyPlacement,
-  layOut,
+  findPresetPlacement,
   leaderRegionOf,
-  NO_REGIONS,
-  placeScenario,
-  READY_PLACEMENTS,
+  NO_REGIONS_SETTING,
+  PRESET_PLACEMENTS,
   type ScenarioChanges,
+  scenarioForRegionPlacement,
   serverRegionsOf,
-  sizeOnThreeRegions,
-  THREE_REGIONS,
-  withLeaderIn,
+  spreadNodesOverRegions,
+  THREE_REGION_PLACEMENT,
+  withLeaderInRegion,
 } from '../../narration/setup.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -28,7 +28,10 @@ export interface RegionChoice {
 }
 
 /** Returns the change that adopts a scenario's placement with its first leader. */
-export const placementChangesOf = ({ regions = NO_REGIONS, seed }: Scenario): ScenarioChanges => ({
+export const placementChangesOf = ({
+  regions = NO_REGIONS_SETTING,
+  seed,
+}: Scenario): ScenarioChanges => ({
   regions,
   seed,
 });
@@ -44,20 +47,27 @@ export const regionChoicesOf = (
   {
     label: 'No regions',
     isChosen: !scenario.regions,
-    findChanges: () => ({ regions: NO_REGIONS }),
+    findChanges: () => ({ regions: NO_REGIONS_SETTING }),
   },
-  ...READY_PLACEMENTS.map((ready) => {
-    const nodes = ready === THREE_REGIONS ? sizeOnThreeRegions(protocol, scenario) : scenario.nodes;
-    return { nodes, ready, placement: layOut(protocol, ready, { ...scenario, nodes }) };
+  ...PRESET_PLACEMENTS.map((ready) => {
+    const nodes =
+      ready === THREE_REGION_PLACEMENT
+        ? clusterSizeForThreeRegions(protocol, scenario)
+        : scenario.nodes;
+    return {
+      nodes,
+      ready,
+      placement: spreadNodesOverRegions(protocol, ready, { ...scenario, nodes }),
+    };
   })
     .filter(({ placement }, index, all) => !isSameValue(placement, all[index - 1]?.placement))
     .map(({ nodes, placement, ready }) => ({
       label: ready.label,
-      isChosen: ready === findReadyPlacement(scenario),
+      isChosen: ready === findPresetPlacement(scenario),
       findChanges: () => {
         const region = findLeaderRegion(placement, leaderRegionOf(protocol, scenario));
         return {
-          ...placementChangesOf(placeScenario(protocol, scenario, placement, region)),
+          ...placementChangesOf(scenarioForRegionPlacement(protocol, scenario, placement, region)),
           ...(nodes !== scenario.nodes && { nodes }),
         };
       },
@@ -75,5 +85,5 @@ export const leaderChoicesOf = (
   ).map((region) => ({
     label: formatRegion(region),
     isChosen: formatRegion(region) === chosen,
-    findChanges: () => placementChangesOf(withLeaderIn(protocol, scenario, region)),
+    findChanges: () => placementChangesOf(withLeaderInRegion(protocol, scenario, region)),
   }));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { setParameters } from '../../narration/setup/setup.ts';
+import { parametersChange } from '../../narration/setup/setup.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { tickClock } from '../../runtime/testing/test-clock.ts';
 import { writeNow } from '../actions/instant-requests.ts';
@@ -25,7 +25,7 @@ const dropRule =
 const set =
   (values) =>
   ({ run, session, state }) =>
-    applySetup(session, setParameters(run().protocol, wantedScenarioOf(state()), values));
+    applySetup(session, parametersChange(run().protocol, wantedScenarioOf(state()), values));
 
 describe.each([
   ['raft', [resize, dropRule(0)]],

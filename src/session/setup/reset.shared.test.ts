@@ -1,5 +1,10 @@
 import { expect } from 'vitest';
-import { setFormula, setRule, settingsOf, supportsRegionPlacement } from '../../narration/setup.ts';
+import {
+  describedSettingsOf,
+  formulaChange,
+  ruleSwitchChange,
+  supportsRegionPlacement,
+} from '../../narration/setup.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
@@ -21,8 +26,8 @@ export const tests: SharedTests = (protocol) => {
         optionsOf(protocol, scenario, each).map(({ changes }) => changes),
       ),
       supportsRegionPlacement(protocol, scenario) ? regionChoicesOf(protocol, scenario) : [],
-      protocol.rules.map(({ id }) => setRule(scenario, id, false)),
-      blanksOf(protocol).map((blank) => setFormula(scenario, blank, `(${blank.original})`)),
+      protocol.rules.map(({ id }) => ruleSwitchChange(scenario, id, false)),
+      blanksOf(protocol).map((blank) => formulaChange(scenario, blank, `(${blank.original})`)),
       [{ seed: 7 }, { network: { loss: 0.05 } }, { jitterMicros: [0, 500] }, { clients: [{}] }],
     ].filter((group) => group.length > 0);
 
@@ -34,7 +39,7 @@ export const tests: SharedTests = (protocol) => {
         const pick = createPick(streamKey(seed, protocol.id));
         const { run, session } = await openFreePlay(protocol);
         const read = () => ({
-          settings: settingsOf(protocol, run().scenario).map(({ id, data }) => [id, data]),
+          settings: describedSettingsOf(protocol, run().scenario).map(({ id, data }) => [id, data]),
           clients: run().scenario.clients,
         });
         const usual = read();

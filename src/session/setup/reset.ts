@@ -1,9 +1,9 @@
-import { findCommonSetup, secondClusterSetup } from '../../narration/pairs.ts';
+import { findSetupSharedByPair, secondClusterSetup } from '../../narration/pairs.ts';
 import {
-  changeKeepingLeader,
-  differencesOf,
+  changeSetupKeepingLeaderRegion,
+  describedSettingsOf,
   type ScenarioChanges,
-  settingsOf,
+  settingDifferencesOf,
 } from '../../narration/setup.ts';
 import type { SecondCluster } from '../../scenario/links/second-cluster-link.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
@@ -17,13 +17,13 @@ export const canReset = (
   protocol: Protocol,
   scenario: Scenario,
   base = defaultOf(protocol, scenario),
-): boolean => differencesOf(protocol, scenario, base).length > 0;
+): boolean => settingDifferencesOf(protocol, scenario, base).length > 0;
 
 const copySettings = (protocol: Protocol, from: Scenario, to: Scenario): ScenarioChanges => {
-  const present = settingsOf(protocol, to);
+  const present = describedSettingsOf(protocol, to);
   const changes: ScenarioChanges = {};
   // Skip the setting “timeouts”, which only summarises parameters that are copied one by one.
-  for (const [index, { copyTo, data, kind }] of settingsOf(protocol, from).entries())
+  for (const [index, { copyTo, data, kind }] of describedSettingsOf(protocol, from).entries())
     if (kind !== 'timeouts' && !isSameValue(data, present[index]?.data))
       Object.assign(changes, copyTo({ ...to, ...changes }));
   return changes;
@@ -38,7 +38,7 @@ export const listResets = (
   const first = copySettings(protocol, base, scenario);
   // A second pass is needed, because one change can cause another: removing the regions shortens the timeouts that were
   // just restored.
-  const after = changeKeepingLeader(protocol, scenario, first);
+  const after = changeSetupKeepingLeaderRegion(protocol, scenario, first);
   // Also restore each client's preferred server, which placing it in a region had set to the nearest.
   const clients = after.clients.map((client, index) => {
     const { prefers: _nearest, ...rest } = client;
@@ -56,7 +56,7 @@ const freshPairOf = (protocol: Protocol, secondCluster: SecondCluster): readonly
     scenario: defaultOf(secondCluster.protocol, secondCluster.scenario),
   };
   try {
-    const scenario = findCommonSetup(first, second);
+    const scenario = findSetupSharedByPair(first, second);
     return [scenario, secondClusterSetup({ protocol, scenario }, second)];
   } catch (error) {
     if (error instanceof ScenarioError) return [];

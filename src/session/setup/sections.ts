@@ -1,4 +1,4 @@
-import { mainModesOf, type Setting } from '../../narration/setup.ts';
+import { type DescribedSetting, mainModeParametersOf } from '../../narration/setup.ts';
 import { findProductSetting } from '../../scenario/real-system-settings.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -8,11 +8,11 @@ import type { SetupSection } from '../page/layout.ts';
 export const isMainSetting = (
   protocol: Protocol,
   scenario: Scenario,
-  { id, kind }: Setting,
+  { id, kind }: DescribedSetting,
 ): boolean =>
   kind === 'size' ||
   kind === 'timeouts' ||
-  mainModesOf(protocol).some(({ name }) => name === id) ||
+  mainModeParametersOf(protocol).some(({ name }) => name === id) ||
   findProductSetting(scenario, id)?.isMain === true;
 
 /** Lists the sections of Setup that have something to set in a protocol. */

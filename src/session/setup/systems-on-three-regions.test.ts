@@ -1,9 +1,13 @@
 import { expect, it } from 'vitest';
-import { listFailures, prepareFailureTrials, testFailure } from '../../narration/failures.ts';
-import { loadCaptions } from '../../narration/index.ts';
 import {
-  changeKeepingLeader,
-  explainThreeRegions,
+  listFailureCases,
+  prepareFailureTrials,
+  runFailureTrials,
+} from '../../narration/failures.ts';
+import { loadBasicNarrator } from '../../narration/index.ts';
+import {
+  changeSetupKeepingLeaderRegion,
+  explainThreeRegionAdjustment,
   serverRegionsOf,
 } from '../../narration/setup.ts';
 import { loadProtocol } from '../../protocols/index.ts';
@@ -51,7 +55,7 @@ const EXPECTED = {
 };
 
 const choose = (protocol, scenario, choicesOf, label) =>
-  changeKeepingLeader(
+  changeSetupKeepingLeaderRegion(
     protocol,
     scenario,
     choicesOf(protocol, scenario)
@@ -80,11 +84,11 @@ it.each(REAL_SYSTEMS.filter((each) => !systemNotesOf(each).withdrawn))(
     const [protocol, scenario] = await place(id);
     const trialSetup = prepareFailureTrials(
       protocol,
-      (await loadCaptions(protocol)).phases,
+      (await loadBasicNarrator(protocol)).phases,
       scenario,
     );
-    const rows = listFailures(trialSetup.setup, 'region').map((failure) =>
-      testFailure(trialSetup, failure),
+    const rows = listFailureCases(trialSetup.setup, 'region').map((failure) =>
+      runFailureTrials(trialSetup, failure),
     );
     const stale = rows.find(({ cells }) =>
       cells.some(({ harms }) => harms.some(({ kind }) => kind === 'stale')),
@@ -105,9 +109,9 @@ it.each(REAL_SYSTEMS.filter((each) => !systemNotesOf(each).withdrawn))(
 );
 
 it('gives a ring six servers and a controller a fourth site, which it keeps', async () => {
-  expect(explainThreeRegions(...(await place('cassandra')))).toContain('six servers, so');
+  expect(explainThreeRegionAdjustment(...(await place('cassandra')))).toContain('six servers, so');
   const [protocol, placed] = await place('kafka');
   const moved = choose(protocol, placed, leaderChoicesOf, 'Dublin');
   expect(serverRegionsOf(moved)).toEqual(['dublin', 'california', 'virginia', 'saopaulo']);
-  expect(explainThreeRegions(protocol, moved)).toContain('a fourth site');
+  expect(explainThreeRegionAdjustment(protocol, moved)).toContain('a fourth site');
 });

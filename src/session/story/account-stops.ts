@@ -1,4 +1,8 @@
-import { captionOf, episodeAt, hasAccount } from '../../narration/index.ts';
+import {
+  captionOfStop,
+  episodeOfLastActionAt,
+  isNarratedAsWholeScript,
+} from '../../narration/index.ts';
 import type { StoryStop } from '../../scenario/stories/story-stops.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { createStop } from './added-stops.ts';
@@ -8,11 +12,11 @@ import { createStop } from './added-stops.ts';
  * reading time, and pauses at a violation or the ending.
  */
 export const accountStopAfter = (run: Run, positionMicros: number): StoryStop | null => {
-  const stops = hasAccount(run) ? episodeAt(run)?.stops : undefined;
+  const stops = isNarratedAsWholeScript(run) ? episodeOfLastActionAt(run)?.stops : undefined;
   const next = stops?.find(({ atMicros }) => atMicros > positionMicros);
   if (next === undefined) return null;
   return {
-    ...createStop(next.atMicros, captionOf(next, run), next.subject),
+    ...createStop(next.atMicros, captionOfStop(next, run), next.subject),
     pausesPlay: next.type === 'ending' || next.kind === 'violated',
   };
 };

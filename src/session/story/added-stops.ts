@@ -1,4 +1,4 @@
-import { harmLabelOf } from '../../narration/index.ts';
+import { violationLabelOf } from '../../narration/index.ts';
 import { formatViolation } from '../../narration/text.ts';
 import { type StoryStop, stopsOf } from '../../scenario/stories/story-stops.ts';
 import { parseSubject } from '../../scenario/stories/subject.ts';
@@ -114,7 +114,7 @@ const violationStops = new WeakMap<MonitorFinding, StoryStop>();
 
 const stopOfViolation = (run: Run, finding: MonitorFinding): StoryStop => {
   const { atMicros, monitor, violation } = finding;
-  const label = harmLabelOf(run, finding);
+  const label = violationLabelOf(run, finding);
   const stop =
     violationStops.get(finding) ??
     createPause(

@@ -1,9 +1,9 @@
 import { hasWorkload, type InterruptibleTask, loadNarrator } from '../../narration/index.ts';
 import {
   type ComputedNarration,
-  findToldSteps,
-  isEditedRun,
+  findStepOfEachCaption,
   isSameRun,
+  isStoryMadeFromFreePlay,
 } from '../../narration/retelling.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -36,7 +36,7 @@ const listStops = (
   { captions = [] }: Scenario,
   narration: ComputedNarration,
 ): readonly ShownStop[] => {
-  const told = findToldSteps(narration, captions);
+  const told = findStepOfEachCaption(narration, captions);
   return stopsOf(captions).map((written) => {
     const { ask, atMicros, points } = written;
     // A stop with a question or a highlight borrows no step. The step would show the question's answer, or override the
@@ -59,7 +59,7 @@ const listStops = (
  */
 export const borrowSteps = (story: Scenario, narration: ComputedNarration): void => {
   narrations.set(story.script, narration);
-  if (isEditedRun(narration, story)) setStopsIn(story, listStops(story, narration));
+  if (isStoryMadeFromFreePlay(narration, story)) setStopsIn(story, listStops(story, narration));
 };
 
 /**

@@ -2,8 +2,8 @@ import { type InterruptibleTask, loadedExperiments } from '../../narration/index
 import {
   asFreePlay,
   type ComputedNarration,
-  isEditedRun,
-  narrate,
+  computeNarration,
+  isStoryMadeFromFreePlay,
 } from '../../narration/retelling.ts';
 import { findExperiment } from '../../narration/setup.ts';
 import { experimentId } from '../../scenario/experiment-id.ts';
@@ -27,9 +27,9 @@ export function* findNarration(
   protocol: Protocol,
   story: Scenario,
 ): InterruptibleTask<ComputedNarration> {
-  const plain = yield* narrate(protocol, story);
+  const plain = yield* computeNarration(protocol, story);
   const hasOnlyCopies = countMatches(plain, story) === 2 * (story.captions?.length ?? 0);
-  if (hasOnlyCopies || !isEditedRun(plain, story)) return plain;
+  if (hasOnlyCopies || !isStoryMadeFromFreePlay(plain, story)) return plain;
   // With an ID that names no experiment, the actions identify it.
   const unnamed = { protocol, scenario: { ...asFreePlay(story), freePlay: { experiment: '' } } };
   for (const each of loadedExperiments(protocol)) {
@@ -37,7 +37,7 @@ export function* findNarration(
     const found = findExperiment(unnamed, [each]);
     if (found === null) continue;
     const freePlay = { experiment: experimentId(each) };
-    const prepared = yield* narrate(protocol, { ...story, freePlay });
+    const prepared = yield* computeNarration(protocol, { ...story, freePlay });
     // A tie goes to the experiment only if it has several actions. A user can match one action by chance, but not the
     // exact microseconds of several.
     const winsTies = found.run.interventions.filter(({ atMicros }) => atMicros > 0).length > 1;

@@ -1,5 +1,5 @@
 import type { PropertyVerdict } from '../../check/run/property-verdict.ts';
-import { findRuleStep, tellSteps } from '../../narration/rules.ts';
+import { captionStepsToFailure, findDecidingStepWithoutRule } from '../../narration/rules.ts';
 import { type StoryStop, stopIndexAt, stopsOf } from '../../scenario/stories/story-stops.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Caption } from '../../sim/scenario/scenario.ts';
@@ -32,7 +32,8 @@ const loadCaptions = async (run: Run, property: string): Promise<readonly Captio
   const file = await files[`../../protocols/${protocol.id}/generated/counterexamples.json`]?.();
   const known = file?.[`${scenario.rulesOff}`];
   if (known?.fingerprint === world.fingerprint()) return known.captions;
-  const step = eventCount <= MAX_SEARCHED_EVENTS && findRuleStep(protocol, scenario, property);
+  const step =
+    eventCount <= MAX_SEARCHED_EVENTS && findDecidingStepWithoutRule(protocol, scenario, property);
   return step ? [step] : [];
 };
 
@@ -54,7 +55,7 @@ export const tellRuleAccount = async (
   const runFailure = { atMicros, nodes };
   const times = new Set([...written, ...captions].map(({ atMicros }) => atMicros));
   const steps = (
-    await tellSteps(
+    await captionStepsToFailure(
       run,
       runFailure,
       [...times],

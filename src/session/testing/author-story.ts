@@ -1,5 +1,5 @@
 import { onTestFinished, vi } from 'vitest';
-import { complete, toStory } from '../../narration/index.ts';
+import { runToCompletion, runToStory } from '../../narration/index.ts';
 import { playToEnding } from '../../narration/retelling.ts';
 import type { Caption } from '../../sim/scenario/scenario.ts';
 import { followOwnWords } from '../corrections/follow.ts';
@@ -13,7 +13,8 @@ export const authorStory = async (
   { run, session, settle }: FreePlay,
   change: (captions: readonly Caption[]) => readonly Caption[] = (captions) => captions,
 ) => {
-  const computeStory = () => toStory(complete(playToEnding(run().protocol, run().scenario)));
+  const computeStory = () =>
+    runToStory(runToCompletion(playToEnding(run().protocol, run().scenario)));
   const story = computeStory();
   session.rewrite({ ...story, captions: change(story.captions ?? []) });
   settle();

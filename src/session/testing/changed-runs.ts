@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
-import { type NarrationStop, stepOf } from '../../narration/index.ts';
-import { notesOf } from '../../narration/lookahead/notes.ts';
-import { fatesAt } from '../../narration/results.ts';
-import { waitsOf } from '../../narration/text.ts';
+import { lastStepOfStop, type NarrationStop } from '../../narration/index.ts';
+import { notesOfEvent } from '../../narration/lookahead/notes.ts';
+import { requestFatesAtEnding } from '../../narration/results.ts';
+import { explainNodeWaits } from '../../narration/text.ts';
 import { type Blank, blanksOf } from '../../sim/changes/blank.ts';
 import { decidingStepsOf } from '../../sim/changes/deciding-step.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
@@ -40,13 +40,13 @@ const expectNoReason = (text: string): void => {
 /** Checks that a stop of a changed run, its rows and its servers give no reason, and that its claims hold. */
 export const checkChangedStop = (stop: NarrationStop, run: Run): void => {
   const { protocol, records, world } = run;
-  const { claim, decidingEvent } = stepOf(stop);
+  const { claim, decidingEvent } = lastStepOfStop(stop);
   expect(stop.text).toMatch(/[.?]$/);
   expectNoReason(stop.text);
   if (claim) checkClaim(run, claim);
-  for (const { text } of fatesAt(stop)) expectNoReason(text);
+  for (const { text } of requestFatesAtEnding(stop)) expectNoReason(text);
   for (const id of world.nodeIds) {
-    for (const { answer } of waitsOf(run, id)) expectNoReason(answer);
+    for (const { answer } of explainNodeWaits(run, id)) expectNoReason(answer);
     if (isServerId(id)) expectNoReason(protocol.describeNode(world.node(id).state).belief);
   }
   if (decidingEvent === undefined) return;
@@ -90,7 +90,7 @@ const listEvidence = (protocol: Protocol, { after, effects }: EventRecord): stri
 
 /** Checks every note of a changed run, which the event log and the cards quote, against its step's messages and state. */
 export const checkFacts = ({ protocol, records }: Run): void => {
-  for (const { effect, record } of [...records].flatMap(notesOf)) {
+  for (const { effect, record } of [...records].flatMap(notesOfEvent)) {
     if (effect.text === '') continue;
     expectNoReason(`${effect.text}${effect.callout ?? ''}`);
     expect(protocol.narrate(record)?.citation).toBeUndefined();

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { tokensAt } from '../../narration/phases/tokens.ts';
+import { statechartTokensAt } from '../../narration/phases/tokens.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { charts } from '../../protocols/raft/teaching/charts.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
@@ -18,7 +18,7 @@ it('shows a Raft entry as stored until the leader’s own disk write completes i
   const states = [1_070_999, 1_071_000].map((atMicros) => {
     run.seekTo(atMicros);
     expect(run.world.node('n1').state.context.commitIndex).toBe(2);
-    return tokensAt(run, charts[0], '2 1 x=1')[0].value;
+    return statechartTokensAt(run, charts[0], '2 1 x=1')[0].value;
   });
   expect(states).toEqual(['stored', 'committed']);
 });

@@ -5,10 +5,10 @@
 import { expect } from 'vitest';
 import type { ReplicaClaim } from '../../check/replicas/comparison.ts';
 import type { ReplicaDifferencePosition } from '../../check/replicas/difference.ts';
-import { holdingsAt } from '../../narration/cluster/copies.ts';
+import { storedCopiesAt } from '../../narration/cluster/copies.ts';
 import type { CaptionClaim } from '../../narration/model/claim.ts';
-import type { Discard } from '../../narration/model/evidence.ts';
-import type { Proof } from '../../narration/model/proof.ts';
+import type { DiscardedWritesAtServers } from '../../narration/model/evidence.ts';
+import type { DecidingQuorumProof } from '../../narration/model/proof.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { messageIdOf, type NodeState } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -90,8 +90,9 @@ const conflictingIndices = (run: Run, name: string): number[] => {
 };
 
 const requestAt = (run: Run, id: NodeId, index: number): string | undefined =>
-  holdingsAt(run, id).copies.find(({ place }) => place.kind === 'index' && place.index === index)
-    ?.request;
+  storedCopiesAt(run, id).copies.find(
+    ({ place }) => place.kind === 'index' && place.index === index,
+  )?.request;
 
 const checkLogs = (run: Run, claim: ReplicaClaim): void => {
   if (claim.kind === 'equal') {
@@ -279,7 +280,7 @@ export const checkReplicas = (run: Run, claim: ReplicaClaim): void => {
   else checkLogs(run, claim);
 };
 
-const checkDiscard = (run: Run, { nodes, winner, writes }: Discard): void => {
+const checkDiscard = (run: Run, { nodes, winner, writes }: DiscardedWritesAtServers): void => {
   for (const { id, label, position, status } of writes) {
     const heldIn = (state: NodeState): string => {
       if (!('index' in position)) return itemsOf(run, state, position.name).join(' ');
@@ -355,7 +356,7 @@ export const checkClaim = (run: Run, { evidence }: CaptionClaim): void => {
 };
 
 /** Checks that a proof's meters are full, and that the node has received its message from each other member. */
-export const checkProof = (run: Run, { messages, meters, node }: Proof): void => {
+export const checkProof = (run: Run, { messages, meters, node }: DecidingQuorumProof): void => {
   const delivered = [...run.records.between(0, run.eventCount)].flatMap((record) =>
     record.kind === 'deliver' && record.node === node ? messageIdOf(record.message) : [],
   );

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { listRunStops } from '../../narration/index.ts';
-import { type NarrationStop, stepOf } from '../../narration/model/stop.ts';
-import { toStory } from '../../narration/stops/to-story.ts';
+import { lastStepOfStop, type NarrationStop } from '../../narration/model/stop.ts';
+import { runToStory } from '../../narration/stops/to-story.ts';
 import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { parseScenario } from '../../scenario/schema/schema.ts';
@@ -23,13 +23,15 @@ export const checkLink = async (run: Run, seen: readonly NarrationStop[]): Promi
       next?.atMicros !== stop.atMicros || !(next.text === stop.text || (stop.action && next.action))
     );
   });
-  expect(parseScenario(toStory(run))).toMatchObject({ kind: 'scenario' });
+  expect(parseScenario(runToStory(run))).toMatchObject({ kind: 'scenario' });
   const read: NarrationStop[] = [];
   const reader = await openFreePlay(
     run.protocol,
     // The author did not see the phases of an experiment's setup.
     (stop) =>
-      (read.length > 0 || !stepOf(stop).phase || (seen[0] && stepOf(seen[0]).phase)) &&
+      (read.length > 0 ||
+        !lastStepOfStop(stop).phase ||
+        (seen[0] && lastStepOfStop(seen[0]).phase)) &&
       read.push(stop),
     // A link without parameters has the protocol's defaults, not those of free play.
     { parameters: {}, ...decoded.scenario },

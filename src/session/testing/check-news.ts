@@ -1,8 +1,8 @@
 /** Checks Play's two rules from its sentences and the replicas, without the topics by which Play follows them. */
 import { expect } from 'vitest';
 import { comparedServers, compareReplicas } from '../../check/replicas/comparison.ts';
-import { holdingsAt } from '../../narration/cluster/copies.ts';
-import { delayOf } from '../../narration/cluster/delay.ts';
+import { storedCopiesAt } from '../../narration/cluster/copies.ts';
+import { usualMessageDelayOf } from '../../narration/cluster/delay.ts';
 import { type PlayCaption, playCaptionsSince } from '../../narration/index.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -24,7 +24,7 @@ const listDivergences = (run: Run): Record<keyof typeof WORDS, readonly string[]
   return {
     conflict: conflicts.map(({ position }) => `${position.kind} ${position.name}`),
     siblings: comparedServers(protocol, servers).flatMap(({ id }) => {
-      const keys = holdingsAt(run, id).copies.flatMap(({ isVariable, place, state }) =>
+      const keys = storedCopiesAt(run, id).copies.flatMap(({ isVariable, place, state }) =>
         place.kind === 'key' && state === 'applied' && !isVariable ? place.key : [],
       );
       return keys.flatMap((key, index) => {
@@ -71,7 +71,7 @@ const watchDivergences = (kind: keyof typeof WORDS): Check => {
     const implied = playCaption?.stop.kind === 'violated' ? /^(decisions|log) / : /^decisions /;
     if (isGraver) untold = untold.filter(({ name }) => !implied.test(name));
     const isDue = untold.some(
-      ({ atMicros }) => run.nowMicros > atMicros + 2 * delayOf(run.scenario),
+      ({ atMicros }) => run.nowMicros > atMicros + 2 * usualMessageDelayOf(run.scenario),
     );
     const mayWait =
       isGraver || (caption !== shown && (playCaption?.stop.action || playCaption?.holdings));

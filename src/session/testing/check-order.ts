@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import type { RecordedNote } from '../../narration/lookahead/notes.ts';
-import { type NarrationStop, stepOf } from '../../narration/model/stop.ts';
+import { lastStepOfStop, type NarrationStop } from '../../narration/model/stop.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
 
@@ -23,7 +23,7 @@ export const checkOrder = (
   phases: Phases<never>,
   startCounts: readonly number[],
 ): void => {
-  const stops = shown.map(stepOf).map((stop, index) => {
+  const stops = shown.map(lastStepOfStop).map((stop, index) => {
     const shift = events.countUntil(0) - (startCounts[index] ?? 0);
     return { ...stop, steps: stepsOf(stop, shift) };
   });

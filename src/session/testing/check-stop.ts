@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
 import { lostWritesOf } from '../../check/durability/run-lost-writes.ts';
-import { NOT_DURABLE } from '../../narration/endings/lost-writes.ts';
+import { NOT_DURABLE_FATE_KIND } from '../../narration/endings/lost-writes.ts';
 import type { RecordedNote } from '../../narration/lookahead/notes.ts';
 import type { CaptionClaim } from '../../narration/model/claim.ts';
-import { type NarrationStop, stepOf } from '../../narration/model/stop.ts';
+import { lastStepOfStop, type NarrationStop } from '../../narration/model/stop.ts';
 import { timeoutScaleOf } from '../../narration/setup.ts';
 import type { ClaimChecks, ShownClaim } from '../../protocols/testing/claim-checks.ts';
 import { operationsAfter } from '../../sim/clients/operations-log.ts';
@@ -82,7 +82,7 @@ export const shownClaim = (
 
 /** Checks that a step's servers are its subject, and that each of its messages starts or ends at one of them. */
 const checkSubject = (run: Run, stop: NarrationStop): void => {
-  const { phase, recovery, subject } = stepOf(stop);
+  const { phase, recovery, subject } = lastStepOfStop(stop);
   const actors = phase?.step.nodes ?? recovery?.nodes;
   if (actors === undefined) return;
   expect(subject.nodes).toEqual(expect.arrayContaining([...actors]));
@@ -114,13 +114,13 @@ export const checkStop = (
   checks: ClaimChecks<unknown> | FactChecks | undefined,
 ): void => {
   const { ending, proof, text } = stop;
-  const { claim, phase } = stepOf(stop);
+  const { claim, phase } = lastStepOfStop(stop);
   expect(text).toMatch(/[.?]$/);
   expect(text).not.toMatch(/undefined|NaN|\[object|\.\.(?!\w)| {2}| [,.]|^ /);
   checkSubject(run, stop);
   if (claim) checkClaim(run, claim);
-  checkRecoveryStop(run, stepOf(stop));
-  checkRetry(run, stepOf(stop));
+  checkRecoveryStop(run, lastStepOfStop(stop));
+  checkRetry(run, lastStepOfStop(stop));
   if (proof) checkProof(run, proof);
   const verify = (table: ClaimChecks<unknown>['stops'] | undefined, each: CaptionClaim): void => {
     const check = table?.[each.kind];
@@ -142,7 +142,7 @@ export const checkStop = (
       expect(operationsAfter(run.operations, run.eventCount)).toContainEqual(each.request);
     // The Durability verdict also finds a write that a merge has discarded, before its protocol names any server.
     const isMergedAway = each.kind === 'discarded' && each.request?.outcome === 'ok' && !each.nodes;
-    if (each.kind === NOT_DURABLE || isMergedAway) {
+    if (each.kind === NOT_DURABLE_FATE_KIND || isMergedAway) {
       expect(lostWritesOf(run).ids).toContain(each.request?.id);
       continue;
     }

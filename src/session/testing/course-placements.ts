@@ -1,14 +1,14 @@
 import { PROBLEMS } from '../../course/design/problems.ts';
 import { loadSlideRun } from '../../course/lecture/figures/slide-run.ts';
 import lecture from '../../course/lecture/texts/choosing-a-design.txt?raw';
-import { placementOf } from '../../narration/setup.ts';
+import { regionPlacementOf } from '../../narration/setup.ts';
 import type { RegionPlacement } from '../../sim/scenario/world-regions.ts';
 
 /** Loads the placement of each run in the lecture Choosing a design. */
 export const loadLecturePlacements = (): Promise<RegionPlacement[]> =>
   Promise.all(
     (lecture.match(/(?<=^- )[\w-]+\/(free-play|s\/)\S+/gm) ?? []).map(async (link) =>
-      placementOf((await loadSlideRun(link)).scenario),
+      regionPlacementOf((await loadSlideRun(link)).scenario),
     ),
   );
 

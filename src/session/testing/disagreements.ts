@@ -1,26 +1,29 @@
 /** Compares what the views say of each request. It reads only their words and colours, and not how they decide. */
 
 import { checkProperties } from '../../check/run/judge-run.ts';
-import { resultStyleOfSummary, type Summary } from '../../narration/endings/fate-summary.ts';
-import { type FinalState, finalStateOf } from '../../narration/endings/final-state.ts';
-import { episodeAt, loadedTags } from '../../narration/index.ts';
-import type { Tone } from '../../narration/model/result.ts';
-import { judgeMoment } from '../../narration/moments/judge.ts';
-import type { MomentResult } from '../../narration/moments/ruler.ts';
-import { requestCell } from '../../narration/pairs/cells.ts';
-import { type RequestRow, resultsOf } from '../../narration/results.ts';
-import { harmAt } from '../../narration/violations.ts';
-import { judgeEnding } from '../../narration/what-if/plots/judge.ts';
+import {
+  resultStyleOfSummary,
+  type ShortResultSummary,
+} from '../../narration/endings/fate-summary.ts';
+import { type FinalClaims, finalClaimsOf } from '../../narration/endings/final-state.ts';
+import { episodeOfLastActionAt, loadedReplyTags } from '../../narration/index.ts';
+import type { ResultTone } from '../../narration/model/result.ts';
+import { judgeRunWithMovedAction } from '../../narration/moments/judge.ts';
+import type { MovedActionResult } from '../../narration/moments/ruler.ts';
+import { pairCellForRequest } from '../../narration/pairs/cells.ts';
+import { type RequestResultRow, requestResultsOf } from '../../narration/results.ts';
+import { violationToMarkAt } from '../../narration/violations.ts';
+import { judgeCaseRun } from '../../narration/what-if/plots/judge.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';
 import { Run } from '../../sim/run/run.ts';
 import { requestRowsOf } from '../view/request-rows.ts';
 import { serversThatAre } from './hasty-run.ts';
 
 /** What one view shows. It has no tone if its colour is about something else. */
-type Shown = { readonly words: string; readonly tone?: Tone | undefined } | undefined;
+type Shown = { readonly words: string; readonly tone?: ResultTone | undefined } | undefined;
 
 interface Examined {
-  readonly rows: readonly RequestRow[];
+  readonly rows: readonly RequestResultRow[];
   readonly faults: readonly string[];
 }
 
@@ -30,12 +33,16 @@ const newsIn = (text: string): string =>
 
 const isGone = (text: string): boolean => /lost|discarded|reversed/i.test(text);
 
-const wordsOf = ({ detail, label }: Summary): string =>
+const wordsOf = ({ detail, label }: ShortResultSummary): string =>
   detail.startsWith('stale') ? 'stale' : label;
 
-const hasNews = ({ detail, label }: Summary): boolean => newsIn(`${label} ${detail}`) !== '';
+const hasNews = ({ detail, label }: ShortResultSummary): boolean =>
+  newsIn(`${label} ${detail}`) !== '';
 
-const shownInBand = (band: MomentResult, { request: { id, outcome } }: RequestRow): Shown => {
+const shownInBand = (
+  band: MovedActionResult,
+  { request: { id, outcome } }: RequestResultRow,
+): Shown => {
   // A cell may report the whole cluster instead of its request.
   const isOwnCell =
     band.requests.join() === id &&
@@ -47,11 +54,11 @@ const shownInBand = (band: MomentResult, { request: { id, outcome } }: RequestRo
   );
 };
 
-const shownInWhatIf = (state: FinalState | null, { label, request }: RequestRow): Shown => {
+const shownInWhatIf = (state: FinalClaims | null, { label, request }: RequestResultRow): Shown => {
   const fate = state?.fates.find((each) => each.request.id === request.id);
   if (!state || !fate || request.outcome !== 'ok') return undefined;
   const condition = { source: 'plain', kind: 'faults', text: '' } as const;
-  const cell = judgeEnding({
+  const cell = judgeCaseRun({
     ...state,
     fates: [fate],
     condition,
@@ -63,19 +70,23 @@ const shownInWhatIf = (state: FinalState | null, { label, request }: RequestRow)
   return { words: tense + wordsOf(cell), tone: resultStyleOfSummary(cell).tone };
 };
 
-const shownInPair = (run: Run, phases: Phases<never>, { request }: RequestRow): Shown => {
+const shownInPair = (run: Run, phases: Phases<never>, { request }: RequestResultRow): Shown => {
   if (request.outcome === 'open') return undefined;
-  const { detail, tone } = requestCell(run, request, resultsOf(run, phases).get(request.id));
+  const { detail, tone } = pairCellForRequest(
+    run,
+    request,
+    requestResultsOf(run, phases).get(request.id),
+  );
   // Without an acknowledgement, a pair's colour is about the reply.
   return { words: detail, tone: request.outcome === 'ok' ? tone : undefined };
 };
 
-const shownOnCard = (run: Run, { request }: RequestRow): Shown => {
-  const tag = loadedTags(run, [request]).get(request.id);
+const shownOnCard = (run: Run, { request }: RequestResultRow): Shown => {
+  const tag = loadedReplyTags(run, [request]).get(request.id);
   return request.outcome === 'ok' ? { words: tag?.label ?? '', tone: tag?.tone } : undefined;
 };
 
-const differs = ({ label, tone }: RequestRow, shown: Shown): boolean =>
+const differs = ({ label, tone }: RequestResultRow, shown: Shown): boolean =>
   shown !== undefined &&
   (newsIn(label) !== newsIn(shown.words) ||
     (newsIn(label) !== '' && (shown.tone ?? tone) !== tone));
@@ -89,12 +100,12 @@ const compareViews = (run: Run, phases: Phases<never>): Examined => {
   // The band's worker runs without monitors.
   const copy = Run.start(run.protocol, run.scenario, { monitors: false });
   copy.advanceTo(run.nowMicros);
-  const band = judgeMoment(copy, phases, [last.atMicros]);
-  const table = [band, ...band.others].some(hasNews) ? finalStateOf(run, phases) : null;
-  run.advanceTo(Math.max(run.nowMicros, episodeAt(run)?.stops.at(-1)?.atMicros ?? 0));
+  const band = judgeRunWithMovedAction(copy, phases, [last.atMicros]);
+  const table = [band, ...band.others].some(hasNews) ? finalClaimsOf(run, phases) : null;
+  run.advanceTo(Math.max(run.nowMicros, episodeOfLastActionAt(run)?.stops.at(-1)?.atMicros ?? 0));
   const rows = requestRowsOf(run);
   const results = checkProperties(run, { properties: ['no-lost-writes'] });
-  const callout = harmAt(run, { property: 'no-lost-writes', results });
+  const callout = violationToMarkAt(run, { property: 'no-lost-writes', results });
   const faults = rows.flatMap((row) => {
     const { label, name, request, text, tone } = row;
     const views: Record<string, Shown> = {
@@ -128,14 +139,18 @@ const compareViews = (run: Run, phases: Phases<never>): Examined => {
 const finalWordOf = ({
   label,
   tone,
-}: RequestRow): 'gone' | 'replaced' | 'decided' | 'kept' | null => {
+}: RequestResultRow): 'gone' | 'replaced' | 'decided' | 'kept' | null => {
   if (/lost|discarded|aborted|refused/i.test(label)) return 'gone';
   if (label === 'Overwritten') return 'replaced';
   if (/^(Committed|Chosen|Decided|Final)/.test(label)) return 'decided';
   return tone === 'good' ? 'kept' : null;
 };
 
-const isTakenBack = ({ scenario }: Run, row: RequestRow, later: RequestRow): boolean => {
+const isTakenBack = (
+  { scenario }: Run,
+  row: RequestResultRow,
+  later: RequestResultRow,
+): boolean => {
   const [was, now] = [row, later].map(finalWordOf);
   if (was === 'gone' || was === 'replaced') return now === 'kept' || now === 'decided';
   // Without a rule, a commit need not last.

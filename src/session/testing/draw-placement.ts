@@ -1,4 +1,4 @@
-import { changePlacedSetup, changeSetup } from '../../narration/setup.ts';
+import { changeSetup, changeSetupWithRegions } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -20,5 +20,5 @@ export const drawPlacement = (
       pick(draw(key, index), WORLD_REGIONS),
     ]),
   );
-  return changePlacedSetup(protocol, setup, { regions: regionsFor(placement) });
+  return changeSetupWithRegions(protocol, setup, { regions: regionsFor(placement) });
 };

@@ -1,6 +1,6 @@
 import { valuesStoredWith } from '../../check/durability/stored-values.ts';
 import { resultText } from '../../kit/presentation/words.ts';
-import { type NarrationStop, stepOf } from '../../narration/model/stop.ts';
+import { lastStepOfStop, type NarrationStop } from '../../narration/model/stop.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { ExperimentResult } from '../../sim/protocol/free-play.ts';
@@ -46,7 +46,7 @@ export const resultOf = (
   return {
     ...(answer && answered && { answer: answered.kind }),
     ...(stops && {
-      stops: stops.filter((id) => shown.some((stop) => stepOf(stop).phase?.id === id)),
+      stops: stops.filter((id) => shown.some((stop) => lastStepOfStop(stop).phase?.id === id)),
     }),
     ...(notes && { notes: notes.filter((id) => emitted.has(id)) }),
     ...(withoutNotes && { withoutNotes: withoutNotes.filter((id) => !emitted.has(id)) }),

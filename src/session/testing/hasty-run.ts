@@ -1,6 +1,10 @@
-import { nextRead, nextWrite } from '../../narration/cluster/next-operation.ts';
-import { MAX_FOLLOWED } from '../../narration/endings/fates.ts';
-import { applicableRulesOf, mainModesOf, variantsOf } from '../../narration/setup/modes.ts';
+import { nextDefaultRead, nextDefaultWrite } from '../../narration/cluster/next-operation.ts';
+import { MAX_TRACKED_REQUESTS } from '../../narration/endings/fates.ts';
+import {
+  applicableRulesOf,
+  mainModeParametersOf,
+  setupVariantsOf,
+} from '../../narration/setup/modes.ts';
 import { changeSetup } from '../../narration/setup/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
@@ -31,8 +35,10 @@ export const serversThatAre = ({ world }: Run, status: NodeView['status']): read
 const drawScenario = (protocol: Protocol, seed: number, pick: Pick): Scenario => {
   const setup = SETUPS[seed % SETUPS.length];
   const { scenario } = freePlayOf(protocol);
-  const variants = variantsOf(protocol, scenario);
-  const main = variants.filter(({ id }) => mainModesOf(protocol).some(({ name }) => name === id));
+  const variants = setupVariantsOf(protocol, scenario);
+  const main = variants.filter(({ id }) =>
+    mainModeParametersOf(protocol).some(({ name }) => name === id),
+  );
   const variant = setup === 'mode' && pick(pick([main, variants]));
   if (variant) return changeSetup(protocol, scenario, variant.changes);
   const rule = setup === 'rule off' && pick(applicableRulesOf(protocol, scenario));
@@ -46,7 +52,7 @@ const drawAction = (run: Run, pick: Pick): Intervention => {
   const node = pick([leader ?? up[0] ?? 'n1', pick(up)]);
   const requests = scenario.script.filter(({ intervention }) => intervention.kind === 'operation');
   const kind = pick([
-    ...(requests.length < MAX_FOLLOWED ? ['write', 'write', 'write', 'write', 'read'] : []),
+    ...(requests.length < MAX_TRACKED_REQUESTS ? ['write', 'write', 'write', 'write', 'read'] : []),
     ...(world.cutLinks().length > 0 ? ['heal'] : ['partition', 'partition', 'partition']),
     ...(up.length > 1 ? ['kill'] : []),
     ...(down.length > 0 ? ['restart'] : []),
@@ -61,7 +67,7 @@ const drawAction = (run: Run, pick: Pick): Intervention => {
   const client = pick(world.nodeIds.filter((id) => !isServerId(id)));
   const near = up.filter((id) => !world.isCut(client, id));
   const to = leader && near.includes(leader) ? leader : pick(near);
-  const operation = (kind === 'read' && nextRead(run)) || nextWrite(run);
+  const operation = (kind === 'read' && nextDefaultRead(run)) || nextDefaultWrite(run);
   if (!operation) throw new Error(`${protocol.id} has no write.`);
   return { kind: 'operation', client, operation, ...(to && { to }) };
 };

@@ -1,8 +1,8 @@
 /** Plays a long session of mixed actions, each followed by Result, as a user who tries things out. */
 
 import { currentLeader } from '../../narration/cluster.ts';
-import { firstStrengthOf, turnActions } from '../../narration/dial/strength.ts';
-import { nextRepair } from '../../narration/recovery/repair.ts';
+import { actionsToSetDial, initialDialStrengthOf } from '../../narration/dial/strength.ts';
+import { nextFaultRepair } from '../../narration/recovery/repair.ts';
 import { isRead } from '../../sim/clients/operation.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import { streamKey } from '../../sim/data/random.ts';
@@ -91,7 +91,9 @@ const ACTIONS = {
   },
   dial: ({ run, session }, pick) => {
     const axis = pick(['loss', 'extraDelayMicros'] as const);
-    session.interveneAll(turnActions(run(), { axis, ends: [] }, firstStrengthOf(run(), axis)));
+    session.interveneAll(
+      actionsToSetDial(run(), { axis, ends: [] }, initialDialStrengthOf(run(), axis)),
+    );
   },
   'slow disks': ({ run, session }, pick) => {
     const up = serversThatAre(run(), 'up');
@@ -162,7 +164,11 @@ export const playLongSession = async (
     if (take(kind, ACTIONS[kind])) [last, left] = [kind, left - 1];
   }
   if (slowServersOf(run()).length > 0) take('fast disks', ACTIONS['fast disks']);
-  for (let repair = nextRepair(run().world); repair !== null; repair = nextRepair(run().world)) {
+  for (
+    let repair = nextFaultRepair(run().world);
+    repair !== null;
+    repair = nextFaultRepair(run().world)
+  ) {
     const { actions, label } = repair;
     if (!take('repair', () => session.interveneAll(actions)))
       throw new Error(`“${label}” was refused.`);

@@ -1,4 +1,9 @@
-import { deliveryOf, listTimers, listWaiting, stopTime } from '../../narration/by-hand.ts';
+import {
+  actionsToStopTime,
+  deliveryActionOf,
+  listTimerMoves,
+  listWaitingMessages,
+} from '../../narration/by-hand.ts';
 import type { Draws } from '../../sim/data/draws.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -16,15 +21,15 @@ export const openByHand = async (
   settings: Partial<Scenario> = {},
 ): Promise<FreePlay> => {
   const play = await openFreePlay(protocol, undefined, settings);
-  play.session.interveneAll(stopTime(play.run()));
+  play.session.interveneAll(actionsToStopTime(play.run()));
   return play;
 };
 
 /** Does one of the things that a user can do on the stage while time stands still. */
 export const takeRandomMove = (play: FreePlay, draws: Draws): void => {
   const { run, session } = play;
-  const waiting = listWaiting(run()).map(({ message }) => message);
-  const timers = listTimers(run());
+  const waiting = listWaitingMessages(run()).map(({ message }) => message);
+  const timers = listTimerMoves(run());
   const act = (action: () => Intervention) => () => session.intervene(action());
   const onMessage = (kind: 'drop' | 'duplicate') =>
     act(() => ({ kind, message: messageIdOf(draws.oneOf(waiting)) }));
@@ -34,7 +39,7 @@ export const takeRandomMove = (play: FreePlay, draws: Draws): void => {
     .weighted<{ readonly weight: number; readonly take: () => unknown }>([
       { weight: 10, take: () => takeNextMove(session) },
       { weight: 4, take: () => sendMainRequest(play) },
-      { weight: ifWaiting(12), take: act(() => deliveryOf(draws.oneOf(waiting))) },
+      { weight: ifWaiting(12), take: act(() => deliveryActionOf(draws.oneOf(waiting))) },
       { weight: ifWaiting(2), take: act(() => ({ kind: 'deliverAll' })) },
       { weight: ifWaiting(1), take: onMessage('drop') },
       { weight: ifWaiting(1), take: onMessage('duplicate') },

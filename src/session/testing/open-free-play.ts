@@ -1,7 +1,7 @@
-import { currentOutcome, loadNarrator } from '../../narration/index.ts';
+import { currentCaptionStop, loadNarrator } from '../../narration/index.ts';
 import type { NarrationStop } from '../../narration/model/stop.ts';
 import { freePlayStartMicrosOf } from '../../narration/setup.ts';
-import { nextStopMicros } from '../../narration/stops/stops.ts';
+import { nextStopTimeMicros } from '../../narration/stops/stops.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -28,7 +28,7 @@ export const openFreePlay = async (
     while (session.store.getState().pendingSeek !== null || session.playback.isDriven())
       session.frame(100);
   };
-  const stop = (): NarrationStop | null => currentOutcome(run());
+  const stop = (): NarrationStop | null => currentCaptionStop(run());
   /** Reports the stop at the moment shown, and returns its caption. */
   const look = (): string => {
     const shown = stop();
@@ -55,7 +55,7 @@ export const openFreePlay = async (
     // A violation can follow the ending, and is then the last caption.
     const isOver = (): boolean =>
       stop()?.ending !== undefined ||
-      (stop()?.kind === 'violated' && nextStopMicros(run()) === null);
+      (stop()?.kind === 'violated' && nextStopTimeMicros(run()) === null);
     while (!isOver()) {
       if (texts.length > MAX_STOPS) throw new Error(`Next does not end:\n${texts.join('\n')}`);
       texts.push(next());

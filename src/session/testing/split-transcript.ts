@@ -1,5 +1,5 @@
-import { hasHappened, loadedTags, shownEpisode } from '../../narration/index.ts';
-import { clientCardOf, formatCard, formatRow } from '../../narration/results.ts';
+import { episodeComputedSoFar, hasHappened, loadedReplyTags } from '../../narration/index.ts';
+import { clientCardOf, formatClientCard, formatRequestResultRow } from '../../narration/results.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { cardOperations, sendFrom } from '../actions/client-requests.ts';
@@ -30,7 +30,7 @@ export const watchToRest = (play: FreePlay): readonly string[] => {
     if (millis > MAX_MILLIS) throw new Error(`Play does not rest:\n${captions.join('\n')}`);
     const { length } = captions;
     if (!readCaption(play, captions)) break;
-    const last = shownEpisode(play.run())?.stops.at(-1);
+    const last = episodeComputedSoFar(play.run())?.stops.at(-1);
     const hasEnded = last?.ending !== undefined && hasHappened(last, play.run());
     restMillis = hasEnded && captions.length === length ? restMillis + FRAME_MILLIS : 0;
     playFrame(play);
@@ -59,11 +59,12 @@ export const describeScreen = (run: Run): readonly string[] => [
   ...run.world.nodeIds.flatMap((id) => {
     const own = run.operations.filter(({ client }) => client === id);
     const card = clientCardOf(own, run.protocol);
-    const [tag] = loadedTags(run, own.slice(-1)).values();
-    return card ? `card ${id}: ${formatCard(card)}${tag ? ` [${tag.label}]` : ''}` : [];
+    const [tag] = loadedReplyTags(run, own.slice(-1)).values();
+    return card ? `card ${id}: ${formatClientCard(card)}${tag ? ` [${tag.label}]` : ''}` : [];
   }),
   ...historyEntriesOf(run).map((entry) => {
-    if (entry.type === 'request') return `row: ${formatRow(entry.row)} [${entry.row.tone}]`;
+    if (entry.type === 'request')
+      return `row: ${formatRequestResultRow(entry.row)} [${entry.row.tone}]`;
     return `row: ${entry.type === 'fold' ? entry.text : [entry.title, entry.detail].filter(Boolean).join(', ')}`;
   }),
 ];

@@ -1,9 +1,14 @@
 /** Checks what is said of a partition's writes against the clients' history and the servers' copies. */
 import { expect } from 'vitest';
-import { holdingsAt, membersOf } from '../../narration/cluster.ts';
-import { episodeAt, loadNarrator, playCaptionsSince } from '../../narration/index.ts';
+import { clusterMembersOf, storedCopiesAt } from '../../narration/cluster.ts';
+import { episodeOfLastActionAt, loadNarrator, playCaptionsSince } from '../../narration/index.ts';
 import { MAX_PAST_EVENTS } from '../../narration/lookahead/retained-events.ts';
-import { headlineOf, judge, listHistory, resultsOf } from '../../narration/results.ts';
+import {
+  headlineOf,
+  judgeRequestResult,
+  listWhatHappened,
+  requestResultsOf,
+} from '../../narration/results.ts';
 import type { Operation, OperationRecord } from '../../sim/clients/operation.ts';
 import { streamKey } from '../../sim/data/random.ts';
 import { seconds } from '../../sim/data/time.ts';
@@ -26,10 +31,10 @@ const returns = ({ result }: OperationRecord, write: OperationRecord): boolean =
   result?.kind === 'value' && (result.value ?? '').includes(wordOf(write));
 
 const isApplied = (run: Run, write: OperationRecord): boolean =>
-  membersOf(run.world).servers.some(
+  clusterMembersOf(run.world).servers.some(
     (id) =>
       run.world.node(id).status === 'up' &&
-      holdingsAt(run, id).copies.some(
+      storedCopiesAt(run, id).copies.some(
         ({ state, value }) => state === 'applied' && value === wordOf(write),
       ),
   );
@@ -46,7 +51,7 @@ const outwait = (run: Run): void => {
 
 /** Goes to the ending, and returns its captions: paused, and under Play. */
 const finish = (run: Run): readonly string[] => {
-  const stop = episodeAt(run)?.stops.at(-1);
+  const stop = episodeOfLastActionAt(run)?.stops.at(-1);
   if (stop === undefined) throw new Error('The action has no ending.');
   run.advanceTo(Math.max(run.nowMicros, stop.atMicros));
   return [
@@ -58,7 +63,7 @@ const finish = (run: Run): readonly string[] => {
 /** Takes an action to its ending, and checks that it adds its row below the others and moves none. */
 const actAndCheckRows = (run: Run, action: Intervention): readonly string[] => {
   const listRows = () =>
-    listHistory(run, requestRowsOf(run)).flatMap(({ event, type }) =>
+    listWhatHappened(run, requestRowsOf(run)).flatMap(({ event, type }) =>
       type.includes('election') ? [] : event,
     );
   const before = [...listRows(), run.eventCount];
@@ -123,14 +128,14 @@ export const checkSplitWalk = async (
   const run = Run.start(protocol, { ...drawSetup(protocol, pick), seed }, { monitors: false });
   lines.push(JSON.stringify([run.scenario.nodes, run.scenario.parameters]));
   run.advanceTo(seconds(1.5));
-  const { servers } = membersOf(run.world);
+  const { servers } = clusterMembersOf(run.world);
   const leader = servers.find((id) => protocol.describeNode(run.world.node(id).state).leads);
   const side = [...new Set([leader ?? pick(servers), pick(servers)])].slice(0, servers.length - 1);
   const sides = { c1: side, c2: servers.filter((id) => !side.includes(id)) };
   const wait = (): void => {
     run.advanceTo(run.nowMicros + pick(WAITS_MICROS));
-    for (const { fate } of resultsOf(run, phases).values())
-      if (['lost', 'discarded'].includes(judge(fate.result).status))
+    for (const { fate } of requestResultsOf(run, phases).values())
+      if (['lost', 'discarded'].includes(judgeRequestResult(fate.result).status))
         expect(isApplied(run, fate.request), fate.text).toBe(false);
   };
   const ask = (client: 'c1' | 'c2', operation: Operation): void => {
@@ -158,21 +163,21 @@ export const checkSplitWalk = async (
   ask('c1', READ);
   finish(run);
   const gone = requestRowsOf(run).filter(({ result }) =>
-    ['lost', 'discarded'].includes(judge(result).status),
+    ['lost', 'discarded'].includes(judgeRequestResult(result).status),
   );
   for (const caption of actAndCheckRows(run, { kind: 'kill', node: pick(servers) }))
     for (const { name } of gone)
       expect(caption, 'an old loss is retold').not.toContain(`write ${name}`);
 
   const listAnomalies = () =>
-    [...resultsOf(run, phases).values()].flatMap(({ fate: { request, result } }) =>
-      judge(result).tone === 'bad' ? request.id : [],
+    [...requestResultsOf(run, phases).values()].flatMap(({ fate: { request, result } }) =>
+      judgeRequestResult(result).tone === 'bad' ? request.id : [],
     );
   const anomalies = listAnomalies();
   if (seed % 4 === 1) outwait(run);
   expect(listAnomalies()).toEqual(expect.arrayContaining(anomalies));
 
-  for (const { changes, fate } of resultsOf(run, phases).values())
+  for (const { changes, fate } of requestResultsOf(run, phases).values())
     for (const read of run.operations.filter(
       (each) => wordOf(fate.request) && returns(each, fate.request),
     )) {
@@ -181,7 +186,9 @@ export const checkSplitWalk = async (
         ({ event }, index) => index >= first && event <= Number(read.completedByEvent),
       );
       expect(
-        during.some((each) => !['lost', 'discarded'].includes(judge(each.fate.result).status)),
+        during.some(
+          (each) => !['lost', 'discarded'].includes(judgeRequestResult(each.fate.result).status),
+        ),
         `${read.id} returns a lost write`,
       ).toBe(true);
     }
@@ -189,7 +196,7 @@ export const checkSplitWalk = async (
   const linked = Run.start(protocol, run.scenario, { monitors: false });
   linked.advanceTo(run.nowMicros);
   const listChanges = (each: Run) =>
-    [...resultsOf(each, phases).values()].map(({ changes }) =>
+    [...requestResultsOf(each, phases).values()].map(({ changes }) =>
       changes.map(({ atMicros, event, fate }) => [event, atMicros, fate.result]),
     );
   expect(listChanges(linked)).toEqual(listChanges(run));

@@ -1,8 +1,8 @@
-import { namedOperationsOf, operationFor } from '../../narration/cluster/named-operations.ts';
+import { namedOperationsOf, operationForButton } from '../../narration/cluster/named-operations.ts';
 import { loadNarrator } from '../../narration/index.ts';
-import { nextRepair } from '../../narration/recovery/repair.ts';
-import { sizesOf, variantsOf } from '../../narration/setup/modes.ts';
-import { canChange, changeSetup } from '../../narration/setup/setup.ts';
+import { nextFaultRepair } from '../../narration/recovery/repair.ts';
+import { setupVariantsOf, validClusterSizesOf } from '../../narration/setup/modes.ts';
+import { changeSetup, isSetupChangeValid } from '../../narration/setup/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { streamKey } from '../../sim/data/random.ts';
@@ -96,7 +96,7 @@ export const actAtRandom = ({ run, session }: FreePlay, pick: Pick): void => {
   const named = namedOperationsOf(protocol);
   if (named.length > 0 && up.length > 0 && pick([true, true, false, false, false])) {
     const server = pick([null, pick(up)]);
-    const operation = operationFor(run(), pick([...named.slice(0, 1), ...named]), server);
+    const operation = operationForButton(run(), pick([...named.slice(0, 1), ...named]), server);
     sendOperation(run(), operation, { client: null, server }, 'stage', session);
     return;
   }
@@ -120,13 +120,13 @@ export const actAtRandom = ({ run, session }: FreePlay, pick: Pick): void => {
 /** Draws a mode and a size, each of which may be the usual one. */
 export const drawSetup = (protocol: Protocol, pick: Pick): Scenario => {
   const { scenario: usual } = freePlayOf(protocol);
-  const variant = pick([undefined, ...variantsOf(protocol, usual)]);
+  const variant = pick([undefined, ...setupVariantsOf(protocol, usual)]);
   const scenario = changeSetup(protocol, usual, variant?.changes ?? {});
-  const sizes = sizesOf(protocol, scenario).filter(
+  const sizes = validClusterSizesOf(protocol, scenario).filter(
     (nodes) =>
       nodes > 1 &&
       Math.abs(nodes - usual.nodes) <= MAX_SIZE_CHANGE &&
-      canChange(protocol, scenario, { nodes }),
+      isSetupChangeValid(protocol, scenario, { nodes }),
   );
   return changeSetup(protocol, scenario, { nodes: pick(sizes) });
 };
@@ -144,7 +144,11 @@ const takeActions = (play: FreePlay, pick: Pick, count: number): void => {
 
 const repairFaults = ({ follow, look, run, session }: FreePlay): void => {
   follow();
-  for (let repair = nextRepair(run().world); repair !== null; repair = nextRepair(run().world)) {
+  for (
+    let repair = nextFaultRepair(run().world);
+    repair !== null;
+    repair = nextFaultRepair(run().world)
+  ) {
     if (!session.interveneAll(repair.actions)) throw new Error(`“${repair.label}” was refused.`);
     look();
     follow();

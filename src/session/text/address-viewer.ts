@@ -1,5 +1,5 @@
 import { hasLaterAction, type NarrationStop } from '../../narration/index.ts';
-import { quote } from '../../narration/text.ts';
+import { rewordForThirdParty } from '../../narration/text.ts';
 import { formatTurn } from '../../scenario/wording.ts';
 import { writtenBy } from '../../sim/clients/operation.ts';
 import { shownSlide } from '../lecture/slides.ts';
@@ -32,5 +32,5 @@ export const addressViewer = (
   const writes = (state.run?.scenario.script ?? []).flatMap(({ intervention }) =>
     intervention.kind === 'operation' ? writtenBy(intervention.operation) : [],
   );
-  return quote({ text: shown, writes });
+  return rewordForThirdParty({ text: shown, writes });
 };

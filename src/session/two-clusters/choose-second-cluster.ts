@@ -1,14 +1,14 @@
-import { complete, loadNarrator } from '../../narration/index.ts';
+import { loadNarrator, runToCompletion } from '../../narration/index.ts';
 import {
   type ComparableDesign,
   createSecondCluster,
-  describeCommonSetup,
-  findCommonSetup,
-  matchServers,
+  describeSetupChangedForPair,
+  findSetupSharedByPair,
+  matchCounterpartServers,
   type PairResultCell,
   setupOfDesign,
 } from '../../narration/pairs.ts';
-import { askAgainInSteps, setupOf } from '../../narration/setup.ts';
+import { replayInOtherSetupIncrementally, scenarioWithoutActions } from '../../narration/setup.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { withoutExperiment } from '../../scenario/free-play-label.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
@@ -56,15 +56,15 @@ const withProtocol = (
  */
 const pairWith = (kept: Run, protocol: Protocol, design: ComparableDesign) => {
   const other = setupOfDesign(kept, protocol, design);
-  const setup = findCommonSetup(kept, other);
-  const replay = isSameValue(setup, setupOf(kept.scenario))
+  const setup = findSetupSharedByPair(kept, other);
+  const replay = isSameValue(setup, scenarioWithoutActions(kept.scenario))
     ? null
-    : complete(askAgainInSteps(kept, setup));
+    : runToCompletion(replayInOtherSetupIncrementally(kept, setup));
   const scenario = withoutExperiment((replay?.run ?? kept).scenario);
   return {
     secondCluster: createSecondCluster({ protocol: kept.protocol, scenario }, other),
     replay,
-    notice: [...describeCommonSetup(kept, setup), ...(replay?.gaps ?? [])].join(' '),
+    notice: [...describeSetupChangedForPair(kept, setup), ...(replay?.gaps ?? [])].join(' '),
   };
 };
 
@@ -94,7 +94,7 @@ export const replaceFirst = (session: Session, design: ComparableDesign): Promis
     const secondCluster = {
       ...second,
       basis: first.scenario,
-      opposite: matchServers(first, second),
+      opposite: matchCounterpartServers(first, second),
     };
     session.replaceTree(
       protocol,

@@ -1,4 +1,4 @@
-import { isForecasting, nextStopMicros } from '../../narration/index.ts';
+import { isLookaheadPending, nextStopTimeMicros } from '../../narration/index.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { RunMoment } from '../state.ts';
 import type { Session } from '../store.ts';
@@ -58,6 +58,6 @@ export const followClock = (first: Session, { playback, store }: Session): void 
 
 /** Returns the runs that set a pair's pace: those that have a stop ahead or may have one, or both if neither does. */
 export const findPacesetters = (runs: readonly Run[]): readonly Run[] => {
-  const busy = runs.filter((run) => isForecasting(run) || nextStopMicros(run) !== null);
+  const busy = runs.filter((run) => isLookaheadPending(run) || nextStopTimeMicros(run) !== null);
   return busy.length > 0 ? busy : runs;
 };

@@ -1,4 +1,9 @@
-import { delayOf, membersOf, namedOperationsOf, operationFor } from '../../narration/cluster.ts';
+import {
+  clusterMembersOf,
+  namedOperationsOf,
+  operationForButton,
+  usualMessageDelayOf,
+} from '../../narration/cluster.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -18,7 +23,7 @@ const COMMIT_DELAYS = 12;
 /** Returns the entries that restart any crashed server, and then begin a transaction. */
 const planTransaction = (run: Run): readonly ScriptEntry[] => {
   const { nowMicros, protocol, scenario, world } = run;
-  const { clients, servers } = membersOf(world);
+  const { clients, servers } = clusterMembersOf(world);
   const named = namedOperationsOf(protocol).find(({ kind }) => kind === 'transaction');
   const isIdle = (id: string): boolean =>
     !run.operations.some(({ client, outcome }) => client === id && outcome === 'open');
@@ -30,11 +35,12 @@ const planTransaction = (run: Run): readonly ScriptEntry[] => {
       (node): ScriptEntry => ({ atMicros: nowMicros + 1, intervention: { kind: 'restart', node } }),
     ),
     {
-      atMicros: nowMicros + (crashed.length > 0 ? RECOVERY_DELAYS * delayOf(scenario) : 1),
+      atMicros:
+        nowMicros + (crashed.length > 0 ? RECOVERY_DELAYS * usualMessageDelayOf(scenario) : 1),
       intervention: {
         kind: 'operation',
         client,
-        operation: operationFor(run, named, COORDINATOR),
+        operation: operationForButton(run, named, COORDINATOR),
         to: COORDINATOR,
       },
     },
@@ -56,7 +62,7 @@ const interruptTransaction = (
   if (secondCluster === undefined) return;
   const planned = planTransaction(run);
   const startMicros = planned.at(-1)?.atMicros ?? run.nowMicros;
-  const endMicros = startMicros + COMMIT_DELAYS * delayOf(run.scenario);
+  const endMicros = startMicros + COMMIT_DELAYS * usualMessageDelayOf(run.scenario);
   const extend = (scenario: Scenario, ...later: readonly ScriptEntry[]): Scenario => ({
     ...scenario,
     script: [
@@ -99,7 +105,7 @@ export const crashAfterVotes = (session: Session): void =>
 
 /** Partitions the network so that a new transaction's PRE-COMMIT reaches only some participants. */
 export const partitionDuringPreCommit = (session: Session): void => {
-  const { clients, servers } = membersOf(session.playback.theRun().world);
+  const { clients, servers } = clusterMembersOf(session.playback.theRun().world);
   const size = Math.ceil(servers.length / 2);
   interruptTransaction(
     session,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { currentLeader } from '../../narration/cluster.ts';
-import { compareVerdicts } from '../../narration/pairs.ts';
+import { comparePairVerdicts } from '../../narration/pairs.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { restartLastCrashed, toggleCrash } from '../actions/commands.ts';
 import { readNow, writeNow } from '../actions/instant-requests.ts';
@@ -198,7 +198,7 @@ test('the suggestions block two-phase commit, and then make three-phase commit d
   expect(caption()).toContain(
     'Three-phase commit has committed it at some servers and aborted it at others.',
   );
-  expect(compareVerdicts(runs())).toMatchObject([
+  expect(comparePairVerdicts(runs())).toMatchObject([
     { title: 'Atomicity', cells: [{ text: 'Yes' }, { text: 'No (allowed)' }] },
   ]);
   expect(follow()).toBe('Heal the network');

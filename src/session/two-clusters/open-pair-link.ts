@@ -1,5 +1,5 @@
 import { loadNarrator } from '../../narration/index.ts';
-import { loadPair, withRepair } from '../../narration/pairs.ts';
+import { loadPair, withTourRepair } from '../../narration/pairs.ts';
 import type { LinkProblem } from '../../scenario/links/link-problem.ts';
 import type { SecondCluster } from '../../scenario/links/second-cluster-link.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -49,7 +49,9 @@ export const openPairLink = async (
     const entry = await entryOf(protocol, { ...position, scenario: loaded.scenario }, hash, signal);
     const isReturning = shownSlide() !== undefined && useCourseContext.getState().isReturning;
     const opensAtEnding = isReturning && !shownSpan(loaded.scenario)?.end;
-    const secondCluster = opensAtEnding ? withRepair(loaded.secondCluster) : loaded.secondCluster;
+    const secondCluster = opensAtEnding
+      ? withTourRepair(loaded.secondCluster)
+      : loaded.secondCluster;
     const scenario = secondCluster.basis;
     const start = opensAtEnding ? position : entry;
     const [run, second] = await Promise.all([

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { holdingsAt } from '../../narration/cluster.ts';
-import { compareTotals, type PairResultCell } from '../../narration/pairs.ts';
+import { storedCopiesAt } from '../../narration/cluster.ts';
+import { comparePairTotals, type PairResultCell } from '../../narration/pairs.ts';
 import { STORES } from '../../scenario/pairable.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
@@ -29,7 +29,7 @@ const checkCell = (run: Run, cell: PairResultCell): void => {
   if (operation.kind !== 'put') return;
   expect(cell.text === 'Saved', where).toBe(outcome === 'ok');
   const holders = serverIds(run.scenario).filter((id) =>
-    holdingsAt(run, id).copies.some(({ value }) => value === operation.value),
+    storedCopiesAt(run, id).copies.some(({ value }) => value === operation.value),
   );
   for (const id of cell.detail.match(/n\d+/g) ?? []) expect(holders, where).toContain(id);
   if (!isCalledLost(cell)) return;
@@ -43,7 +43,7 @@ const checkCell = (run: Run, cell: PairResultCell): void => {
 
 const check = ({ rows, runs }: TestPair): void => {
   const table = rows();
-  const totals = compareTotals(runs());
+  const totals = comparePairTotals(runs());
   for (const [side, run] of runs().entries()) {
     const cells = table.flatMap((row) => row.cells[side] ?? []);
     for (const cell of cells) checkCell(run, cell);

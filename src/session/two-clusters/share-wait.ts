@@ -1,4 +1,8 @@
-import { type ActionRow, compareActions, listActions } from '../../narration/pairs.ts';
+import {
+  buildPairActionTable,
+  listActionsWithResults,
+  type PairActionRow,
+} from '../../narration/pairs.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { secondClusterOf } from '../branches/branches.ts';
 import type { SideView } from '../state.ts';
@@ -7,11 +11,11 @@ import { isWaitTab, requestOfTab, waitTab } from '../view/wait-tab.ts';
 
 /** Returns the table row of the request whose wait is shown in one cluster's side view. */
 export const findWaitRow = (
-  rows: readonly ActionRow[],
+  rows: readonly PairActionRow[],
   run: Run,
   side: number,
   view: SideView,
-): ActionRow | undefined => {
+): PairActionRow | undefined => {
   const id = requestOfTab(run, view);
   return id === undefined ? undefined : rows.find(({ cells }) => cells[side]?.request?.id === id);
 };
@@ -20,7 +24,7 @@ export const findWaitRow = (
  * Returns the side view's tab that shows a cluster's wait for a row's request, or the figure if the cluster has no such
  * request.
  */
-export const viewOfRow = (row: ActionRow | undefined, side: number): SideView => {
+export const viewOfRow = (row: PairActionRow | undefined, side: number): SideView => {
   const request = row?.cells[side]?.request;
   return request ? waitTab(request.id) : 'figure';
 };
@@ -45,7 +49,7 @@ export const shareWait = (first: Session, second: Session): (() => void) => {
     )
       return;
     const row = findWaitRow(
-      compareActions(runs.map((each) => listActions(each))),
+      buildPairActionTable(runs.map((each) => listActionsWithResults(each))),
       run,
       sessions.indexOf(source),
       sideView,

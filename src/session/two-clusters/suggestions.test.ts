@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type ComparableDesign, listDesigns } from '../../narration/pairs.ts';
+import { type ComparableDesign, listComparableDesigns } from '../../narration/pairs.ts';
 import { STORES } from '../../scenario/pairable.ts';
 import { secondClusterOf } from '../branches/branches.ts';
 import { openForPair, type TestPair } from './testing/open-pair.ts';
@@ -12,7 +12,7 @@ const open = async (
   parameters?: ComparableDesign['parameters'],
 ): Promise<TestPair> => {
   const pair = await openForPair(id);
-  const { stores, suggested } = listDesigns(pair.first.playback.theRun());
+  const { stores, suggested } = listComparableDesigns(pair.first.playback.theRun());
   await pair.compare(
     other,
     parameters ?? [...stores, ...suggested].find(({ protocol }) => protocol === other)?.parameters,
@@ -23,7 +23,9 @@ const open = async (
 test.each([...STORES, 'two-phase-commit', 'three-phase-commit', 'paxos-commit'])(
   'the suggested actions tell %s from each suggested partner',
   async (id) => {
-    const { stores, suggested } = listDesigns((await openForPair(id)).first.playback.theRun());
+    const { stores, suggested } = listComparableDesigns(
+      (await openForPair(id)).first.playback.theRun(),
+    );
     const titles = [...suggested, ...stores].map(({ title }) => title);
     expect(new Set(titles).size).toBe(titles.length);
     expect(suggested.length).toBeGreaterThan(1);

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { compareTotals } from '../../narration/pairs/totals.ts';
+import { comparePairTotals } from '../../narration/pairs/totals.ts';
 import { openForPair } from './testing/open-pair.ts';
 
 const lostWritesOf = ({ runs }) =>
-  compareTotals(runs())
+  comparePairTotals(runs())
     .find(({ title }) => title.startsWith('Acknowledged writes'))
     .cells.map(({ text }) => text);
 
@@ -62,5 +62,5 @@ it('leaves the totals on data out of an election’s pair', async () => {
   const pair = await openForPair('leader-election');
   await pair.compare('leader-election');
   pair.follow();
-  expect(compareTotals(pair.runs()).map(({ title }) => title)).toEqual(['Requests served']);
+  expect(comparePairTotals(pair.runs()).map(({ title }) => title)).toEqual(['Requests served']);
 });

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { counterpartOf, loadPair, toServerMaps } from '../../narration/pairs.ts';
+import { counterpartNodeOf, loadPair, toCounterpartServerMaps } from '../../narration/pairs.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { STORES } from '../../scenario/pairable.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
@@ -22,8 +22,8 @@ const requestsOf = ({ scenario }: Run) =>
 
 const checkFairness = ({ first, runs }: TestPair): void => {
   const [one, other] = runs();
-  const [map] = toServerMaps(secondClusterOf(first.treeNow())?.opposite ?? []);
-  const opposite = (id: string): string => counterpartOf(map, id);
+  const [map] = toCounterpartServerMaps(secondClusterOf(first.treeNow())?.opposite ?? []);
+  const opposite = (id: string): string => counterpartNodeOf(map, id);
   expect(other.nowMicros).toBe(one.nowMicros);
   expect(
     other.world

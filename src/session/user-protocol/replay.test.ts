@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { complete } from '../../narration/index.ts';
+import { runToCompletion } from '../../narration/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadSource } from '../../sandbox/protocol/register.ts';
 import { FAILOVER } from '../../sandbox/protocol/testing/failover.ts';
@@ -24,7 +24,7 @@ const play = async (source: string, setup = {}) => {
 };
 
 const replay = async (shown: Run, source: string) =>
-  complete(replayOn(await loadSource(source), shown));
+  runToCompletion(replayOn(await loadSource(source), shown));
 const kindsOf = ({ scenario }: Run) => scenario.script.map(({ intervention }) => intervention.kind);
 
 it('replays the actions and the user’s setup on new code', async () => {

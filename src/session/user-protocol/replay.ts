@@ -1,12 +1,12 @@
 /* Carries a run's setup and actions over to another version of its code. */
-import { advanceInSteps, type InterruptibleTask } from '../../narration/index.ts';
+import { advanceIncrementally, type InterruptibleTask } from '../../narration/index.ts';
 import {
-  askAgainInSteps,
-  differencesOf,
   findSetupProblem,
-  isSetupEntry,
+  isSetupScriptEntry,
   type ReplayInOtherSetup,
-  setupOf,
+  replayInOtherSetupIncrementally,
+  scenarioWithoutActions,
+  settingDifferencesOf,
 } from '../../narration/setup.ts';
 import { freePlayOf, isFreePlay, libraryIdOf } from '../../protocols/free-play.ts';
 import { runOptions } from '../../scenario/run-options.ts';
@@ -31,11 +31,11 @@ export const startAfresh = (
  * the new code's default is used.
  */
 const carrySetup = (protocol: Protocol, shown: Run) => {
-  const own = { ...setupOf(shown.scenario), protocol: protocol.id };
+  const own = { ...scenarioWithoutActions(shown.scenario), protocol: protocol.id };
   const usual = freePlayOf(protocol).scenario;
   const isChanged =
     !isFreePlay(own) ||
-    differencesOf(shown.protocol, own, freePlayOf(shown.protocol).scenario).length > 0;
+    settingDifferencesOf(shown.protocol, own, freePlayOf(shown.protocol).scenario).length > 0;
   const problem = isChanged ? findSetupProblem(protocol, own) : null;
   return {
     setup: isChanged && problem === null ? own : usual,
@@ -49,12 +49,12 @@ function* replayByTime(
   shown: Run,
   setup: Scenario,
 ): InterruptibleTask<CodeReplay> {
-  const actions = shown.scenario.script.filter((entry) => !isSetupEntry(entry));
+  const actions = shown.scenario.script.filter((entry) => !isSetupScriptEntry(entry));
   const wanted = { ...setup, script: [...setup.script, ...actions] };
   const stale = yield* findStaleInSteps(protocol, wanted);
   const script = wanted.script.filter((entry) => !stale.includes(entry));
   const run = Run.start(protocol, { ...wanted, script }, runOptions);
-  yield* advanceInSteps(run, Math.min(shown.nowMicros, script.at(-1)?.atMicros ?? 0));
+  yield* advanceIncrementally(run, Math.min(shown.nowMicros, script.at(-1)?.atMicros ?? 0));
   return { run, atMicros: run.nowMicros, gaps: stale.length > 0 ? [switchedOffText(stale)] : [] };
 }
 
@@ -63,10 +63,10 @@ function* replayActions(
   shown: Run,
   setup: Scenario,
 ): InterruptibleTask<CodeReplay> {
-  if (shown.scenario.script.every(isSetupEntry)) return startAfresh(protocol, setup);
+  if (shown.scenario.script.every(isSetupScriptEntry)) return startAfresh(protocol, setup);
   try {
     if (isFreePlay(shown.scenario) && shown.records.length <= MAX_REPLAYED_EVENTS)
-      return yield* askAgainInSteps(shown, setup, protocol);
+      return yield* replayInOtherSetupIncrementally(shown, setup, protocol);
   } catch (error) {
     // Fall back to a replay by time. A replay by phase also runs the old code, which may have the very error that is
     // being fixed.

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { complete } from '../../narration/index.ts';
+import { runToCompletion } from '../../narration/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadSource } from '../../sandbox/protocol/register.ts';
 import { machineFile } from '../../sandbox/protocol/testing/machine-file.ts';
@@ -26,5 +26,7 @@ it('gives code that cannot start a run with its error, whose actions the correct
   expect(shown.protocol.code).toBe(broken.code);
   expect(error.message).toMatch(/your code:5.*cannot change/);
   expect(() => shown.advanceTo(seconds(2))).toThrow(error.message);
-  expect(complete(replayOn(await loadSource(source), shown)).run.scenario.script).toEqual(script);
+  expect(runToCompletion(replayOn(await loadSource(source), shown)).run.scenario.script).toEqual(
+    script,
+  );
 });

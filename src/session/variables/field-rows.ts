@@ -1,4 +1,4 @@
-import { drawCopy, type VariableRow } from '../../narration/variables.ts';
+import { copyToDisplayPieces, type VariableRow } from '../../narration/variables.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { formatField, isRecord } from '../messages/format-field.ts';
@@ -57,7 +57,7 @@ export const fieldRows = (
   copies: readonly Copy[] = [],
 ): readonly VariableRow[] => {
   const entries = copies.filter(({ place }) => place.kind === 'index');
-  const itemOf = (copy: Copy) => ({ pieces: [drawCopy(protocol, copy)] });
+  const itemOf = (copy: Copy) => ({ pieces: [copyToDisplayPieces(protocol, copy)] });
   const copyOf = (source: string, value: unknown): Copy | undefined => {
     if (source === VALUE_FIELD && typeof value === 'string')
       return copies.find((copy) => copy.value === value);
@@ -77,7 +77,7 @@ export const fieldRows = (
     }
     const proposed = isProposal(value) && copyOf(VALUE_FIELD, value.value);
     if (proposed) {
-      const pieces = [`(${value.number}, `, drawCopy(protocol, proposed), ')'];
+      const pieces = [`(${value.number}, `, copyToDisplayPieces(protocol, proposed), ')'];
       return { name, kind: 'single', items: [{ pieces }] };
     }
     const copy = copyOf(source, value);

@@ -1,12 +1,12 @@
 import { ReplicaHistory } from '../../check/replicas/replica-history.ts';
-import { cachedLinks } from '../../narration/cluster.ts';
+import { cachedTopologyLinks } from '../../narration/cluster.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
 import { type IndexContext, readerOf } from '../history/run-reader.ts';
 
 const begin = ({ protocol, scenario }: IndexContext): ReplicaHistory =>
   new ReplicaHistory(protocol, serverIds(scenario), (servers) =>
-    cachedLinks({ protocol, scenario }, servers),
+    cachedTopologyLinks({ protocol, scenario }, servers),
   );
 
 /** Returns the history of replica states, as far as the run has been indexed. */

@@ -1,4 +1,4 @@
-import { currentOutcome, haltAfter } from '../../narration/index.ts';
+import { currentCaptionStop, describeErrorAfterEnding } from '../../narration/index.ts';
 import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
 import type { SessionState } from '../state.ts';
 
@@ -15,5 +15,5 @@ export const runErrorOf = ({
     failedAt?.run === run &&
     failedAt.scenario === run.scenario &&
     failedAt.eventCount === run.eventCount;
-  return isThere ? failedAt.text : haltAfter(currentOutcome(run));
+  return isThere ? failedAt.text : describeErrorAfterEnding(currentCaptionStop(run));
 };

@@ -2,14 +2,19 @@
 import { describe, expect, it } from 'vitest';
 import { figureInput } from '../../kit/figures/input.ts';
 import { defineProtocol, done, found, ms } from '../../kit/index.ts';
-import { fatesOf } from '../../narration/endings/fates.ts';
-import { finalStateOf } from '../../narration/endings/final-state.ts';
-import { clusterOf } from '../../narration/failures/findings.ts';
-import { episodeAt, loadedPhases, loadedTags, loadNarrator } from '../../narration/index.ts';
-import { judgeMoment } from '../../narration/moments/judge.ts';
-import { compareTotals } from '../../narration/pairs/totals.ts';
-import { harmAt } from '../../narration/violations.ts';
-import { judgeEnding } from '../../narration/what-if/plots/judge.ts';
+import { requestFatesOf } from '../../narration/endings/fates.ts';
+import { finalClaimsOf } from '../../narration/endings/final-state.ts';
+import { clusterViewWithRequests } from '../../narration/failures/findings.ts';
+import {
+  episodeOfLastActionAt,
+  loadedPhasesOf,
+  loadedReplyTags,
+  loadNarrator,
+} from '../../narration/index.ts';
+import { judgeRunWithMovedAction } from '../../narration/moments/judge.ts';
+import { comparePairTotals } from '../../narration/pairs/totals.ts';
+import { violationToMarkAt } from '../../narration/violations.ts';
+import { judgeCaseRun } from '../../narration/what-if/plots/judge.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -39,7 +44,7 @@ const play = async (source, actions, settings = {}): Promise<Run> => {
 
 /** Requires that the views agree, and returns one request's row before and after the repair. */
 const agreedRowsOf = (run: Run, name: string): readonly string[] => {
-  const { faults, rows } = examineViews(run, loadedPhases(run.protocol));
+  const { faults, rows } = examineViews(run, loadedPhasesOf(run.protocol));
   expect(faults).toEqual([]);
   return rows.flatMap((row) => (row.name === name ? `${row.label}, ${row.tone}` : []));
 };
@@ -67,7 +72,11 @@ describe('a commit record that a crash kept from the disk', () => {
 
   it('does not count for the judge of designs', async () => {
     const run = await crashWhileLogging();
-    const [fate] = fatesOf(run.protocol, loadedPhases(run.protocol), clusterOf(run));
+    const [fate] = requestFatesOf(
+      run.protocol,
+      loadedPhasesOf(run.protocol),
+      clusterViewWithRequests(run),
+    );
     expect(fate.result.effect).toBe('pending');
   });
 });
@@ -78,7 +87,7 @@ it('draws an allowed loss in solid amber, while What if still ranks it as bad', 
     { 2000000: split('n1', 'c1'), 2100000: put('c1', '1', 'n1'), 3000000: kill('n1') },
     { parameters: { acknowledge: 'none' } },
   );
-  expect(judgeEnding(finalStateOf(run, loadedPhases(run.protocol)))).toMatchObject({
+  expect(judgeCaseRun(finalClaimsOf(run, loadedPhasesOf(run.protocol)))).toMatchObject({
     label: 'Lost',
     tone: 'bad',
     resultStyle: { tone: 'caution', isGrave: true },
@@ -110,8 +119,8 @@ it('uses that word in a story’s caption, callout and card too', async () => {
   expect(scenario.captions.find(({ atMicros }) => atMicros === 580_000).text).toMatch(
     /is discarded/,
   );
-  expect(harmAt(run).label).toMatch(/is discarded$/);
-  expect([...loadedTags(run, run.operations).values()].map(({ label }) => label)).toContain(
+  expect(violationToMarkAt(run).label).toMatch(/is discarded$/);
+  expect([...loadedReplyTags(run, run.operations).values()].map(({ label }) => label)).toContain(
     'discarded',
   );
 });
@@ -159,7 +168,7 @@ it('never puts a loss back into the future', async () => {
   run.intervene({ kind: 'heal' });
   const labels: string[] = [];
   while (run.nowMicros < 4_300_000 && run.stepForward())
-    labels.push(harmAt(run, { property: 'no-lost-writes' }).label);
+    labels.push(violationToMarkAt(run, { property: 'no-lost-writes' }).label);
   expect(labels.filter((label, index) => label !== labels[index - 1])).toEqual([
     'milk will be lost',
     'milk is lost',
@@ -174,7 +183,7 @@ it('does not say that Dynamo’s replicas agree while only fallbacks hold a writ
   });
   const agreementAt = (micros: number) => {
     run.advanceTo(micros);
-    return compareTotals([run]).find(({ title }) => title === 'Replicas agree').cells[0];
+    return comparePairTotals([run]).find(({ title }) => title === 'Replicas agree').cells[0];
   };
   expect(agreementAt(5_000_000)).toMatchObject({ text: 'No, x=2 missing', tone: 'caution' });
   run.intervene({ kind: 'heal' });
@@ -213,7 +222,7 @@ describe('a user’s store, in which n2 overwrites the others’ data', () => {
       2000000: put('c1', 'milk', 'n1'),
       3000000: { kind: 'heal' },
     });
-    const { text } = episodeAt(run).stops.at(-1);
+    const { text } = episodeOfLastActionAt(run).stops.at(-1);
     expect(text).toContain('x=milk was acknowledged, but is lost');
     expect(text).not.toContain('No server is down');
     expect(agreedRowsOf(run, 'x=milk')).toEqual(['Lost, caution']);
@@ -230,7 +239,9 @@ describe('a user’s store, in which n2 overwrites the others’ data', () => {
         1010000: put('c1', 'milk', 'n2'),
         1080000: kill('n2'),
       });
-      expect(judgeMoment(run, loadedPhases(mirror), [1_010_000]).tone).toBe('caution');
+      expect(judgeRunWithMovedAction(run, loadedPhasesOf(mirror), [1_010_000]).tone).toBe(
+        'caution',
+      );
     },
   );
 });

@@ -1,11 +1,11 @@
 import { indexPlace } from '../../kit/copies/copy.ts';
 import { SNAPSHOT } from '../../kit/copies/holdings.ts';
-import { copiesAt, logOf, placeName } from '../../narration/cluster.ts';
+import { copiesAtLocation, serverLogOf, storageLocationName } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Copy, Holdings, Place } from '../../sim/protocol/copies.ts';
 import type { EvidencePlace } from '../../sim/protocol/monitor.ts';
 
-export { copiesAt, logOf, placeName };
+export { copiesAtLocation, serverLogOf, storageLocationName };
 
 /** A server's stored data (`holdings`), and the values that it has discarded in the current step. */
 export interface Holder {
@@ -78,7 +78,7 @@ export const hasWrite = ({ id, contains }: Copy, write: string): boolean =>
  */
 export const isSameWrite = (one: Copy, other: Copy): boolean => {
   if (one.request && other.request && one.request !== other.request) return false;
-  const isSamePlace = placeName(one.place) === placeName(other.place);
+  const isSamePlace = storageLocationName(one.place) === storageLocationName(other.place);
   // Entries that write nothing, such as no-ops, can be identified only by their place.
   if ([one, other].every(({ key, value }) => key === undefined && value === null) && !isSamePlace)
     return false;
@@ -104,17 +104,17 @@ const isConflict = (contents: readonly string[]): boolean =>
   new Set(contents.filter((content) => content !== '' && content !== SNAPSHOT)).size > 1;
 
 const cellsAt = (holders: readonly Holder[], place: Place): StorageColumn['cells'] => {
-  const name = placeName(place);
+  const name = storageLocationName(place);
   // A server with nothing in a slot that other servers have filled gets an empty cell, so that the rows stay aligned.
   const isShared =
     place.kind === 'slot' &&
-    !holders.some(({ holdings }) => copiesAt(holdings, place)?.some((it) => it.isVariable));
+    !holders.some(({ holdings }) => copiesAtLocation(holdings, place)?.some((it) => it.isVariable));
   const cells = new Map<NodeId, StorageCell>();
   for (const { id, holdings, discarded: all } of holders) {
-    const discarded = all.filter((copy) => placeName(copy.place) === name);
+    const discarded = all.filter((copy) => storageLocationName(copy.place) === name);
     const hasGap =
       discarded.length > 0 || (isShared && (holdings.ownsEverySlot || holdings.logs?.length));
-    const copies = copiesAt(holdings, place) ?? (hasGap ? [] : undefined);
+    const copies = copiesAtLocation(holdings, place) ?? (hasGap ? [] : undefined);
     if (copies) cells.set(id, { copies, discarded, content: contentOf(copies) });
   }
   return cells;
@@ -151,7 +151,7 @@ const logCandidates = (
   );
   const contentsAt = (index: number): readonly string[] =>
     holders.flatMap(({ holdings }) => {
-      const copies = copiesAt(holdings, indexPlace(index, name));
+      const copies = copiesAtLocation(holdings, indexPlace(index, name));
       return copies ? contentOf(copies) : [];
     });
   const differing = [...listed].filter((index) => new Set(contentsAt(index)).size > 1);
@@ -161,7 +161,7 @@ const logCandidates = (
   // After a fork, a server's row omits the other branch's indices, so add each server's last index to keep a short log
   // visible.
   const ends = Number.isFinite(fork)
-    ? holders.flatMap(({ holdings }) => logOf(holdings, name)?.length ?? [])
+    ? holders.flatMap(({ holdings }) => serverLogOf(holdings, name)?.length ?? [])
     : [];
   const indices = new Set([
     ...Array.from({ length: MAX_SLOTS }, (_, age) => last - age),
@@ -248,7 +248,7 @@ export const rankColumns = (
   const waiting = candidatesOf(holders, priorities)
     .flatMap(({ place, age, startsConflict, isLastWrite = false }, order) => {
       const framedAt = evidence.flatMap((at) =>
-        at.place && placeName(at.place) === placeName(place) ? at.node : [],
+        at.place && storageLocationName(at.place) === storageLocationName(place) ? at.node : [],
       );
       const isSubject =
         framedAt.length > 0 ||
@@ -282,7 +282,7 @@ export const rankColumns = (
   // After the best column, prefer columns that distinguish servers which still look alike in the columns chosen so far.
   const chosen = waiting.splice(0, 1);
   // Logs of different lengths already look different, because each row shows a count of its other entries.
-  const lengths = new Map(holders.map(({ id, holdings }) => [id, logOf(holdings)?.length]));
+  const lengths = new Map(holders.map(({ id, holdings }) => [id, serverLogOf(holdings)?.length]));
   const look = (id: NodeId): string =>
     [lengths.get(id), ...chosen.map(({ column }) => column.cells.get(id)?.content)].join('\t');
   while (chosen.length < MAX_SLOTS && waiting.length > 0) {

@@ -1,12 +1,12 @@
 import { SNAPSHOT } from '../../kit/copies/holdings.ts';
-import { holdingsOf } from '../../narration/cluster.ts';
+import { storedCopiesOf } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Copy, Holdings } from '../../sim/protocol/copies.ts';
 import type { EvidencePlace } from '../../sim/protocol/monitor.ts';
 import type { NodeState } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { copiesAt, type Holder, hasWrite } from './columns.ts';
+import { copiesAtLocation, type Holder, hasWrite } from './columns.ts';
 
 /** The maximum number of events that are read back to find what changed in the current step. */
 const MAX_STEP_EVENTS = 200;
@@ -43,10 +43,10 @@ export const discardedCopies = (
     const { id, place } = copy;
     const isSame = (other: Copy): boolean => hasWrite(other, id);
     if (copy.isVariable || id === SNAPSHOT) return false;
-    const successors = copiesAt(now, place) ?? [];
+    const successors = copiesAtLocation(now, place) ?? [];
     if (successors.some((other) => isSame(other) || other.id === SNAPSHOT)) return false;
     const hasMoved = now.copies.some(
-      (other) => isSame(other) && !copiesAt(before, other.place)?.some(isSame),
+      (other) => isSame(other) && !copiesAtLocation(before, other.place)?.some(isSame),
     );
     if (hasMoved || (place.kind !== 'index' && now.copies.some(isSame))) return false;
     if (isDown && successors.length === 0) return true;
@@ -72,7 +72,9 @@ export const replacedEvidence = (
     const record = records.at(index);
     if (record === undefined || record.atMicros < sinceMicros) break;
     if (record.node !== id || record.before === null) continue;
-    const gone = copiesAt(holdingsOf(protocol, record.before), only.place)?.filter(isGone);
+    const gone = copiesAtLocation(storedCopiesOf(protocol, record.before), only.place)?.filter(
+      isGone,
+    );
     if (gone?.length) return gone;
   }
   return [];

@@ -1,6 +1,6 @@
 import { indexPlace } from '../../kit/copies/copy.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
-import { copiesAt, type Holder, isSameWrite } from './columns.ts';
+import { copiesAtLocation, type Holder, isSameWrite } from './columns.ts';
 import type { FigureSubject } from './hovered-copy.ts';
 
 /** Returns the copies that a box of a figure shows. */
@@ -12,7 +12,7 @@ export const copiesInBox = (
     .filter(({ id }) => nodes.includes(id))
     .flatMap(
       ({ holdings }) =>
-        (entry === undefined ? undefined : copiesAt(holdings, indexPlace(entry))) ??
+        (entry === undefined ? undefined : copiesAtLocation(holdings, indexPlace(entry))) ??
         holdings.copies.filter(({ label, value }) => text === label || text === value),
     );
 

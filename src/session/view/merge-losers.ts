@@ -1,9 +1,9 @@
-import { holdingsOf } from '../../narration/cluster.ts';
+import { storedCopiesOf } from '../../narration/cluster.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
 import type { NodeState } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { copiesAt } from './columns.ts';
+import { copiesAtLocation } from './columns.ts';
 
 type MergedRun = Pick<Run, 'protocol' | 'operations' | 'records' | 'eventCount'>;
 
@@ -29,7 +29,7 @@ const stateOfWriter = (
   const end = Math.min(run.eventCount, request.invokedByEvent + MAX_EVENTS_TO_WRITE);
   for (const { after, node } of run.records.between(request.invokedByEvent, end)) {
     if (after === null || node === null || !isServerId(node)) continue;
-    const copies = copiesAt(holdingsOf(run.protocol, after), place);
+    const copies = copiesAtLocation(storedCopiesOf(run.protocol, after), place);
     if (copies?.some((it) => it.id === id && it.version === version && it.state === 'applied'))
       return after;
   }
@@ -38,10 +38,12 @@ const stateOfWriter = (
 
 /** Returns the values that a server has replaced with a concurrent write, as under last-writer-wins. */
 export const mergeLosers = (run: MergedRun, before: NodeState, now: NodeState): readonly Copy[] =>
-  holdingsOf(run.protocol, before).copies.filter(({ id, isVariable, place, state }) => {
+  storedCopiesOf(run.protocol, before).copies.filter(({ id, isVariable, place, state }) => {
     if (place.kind !== 'key' || state !== 'applied' || isVariable) return false;
     const [winner, ...others] =
-      copiesAt(holdingsOf(run.protocol, now), place)?.filter((it) => it.state === 'applied') ?? [];
+      copiesAtLocation(storedCopiesOf(run.protocol, now), place)?.filter(
+        (it) => it.state === 'applied',
+      ) ?? [];
     if (winner === undefined || winner.id === id || others.length > 0) return false;
     const [version, ...siblings] = storeOf(run, before)?.versions.get(place.key) ?? [];
     if (version === undefined || siblings.length > 0) return false;

@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
 import { judgeRun } from '../../check/run/judge-run.ts';
-import { descriptionOf, storedValue } from '../../narration/cluster/descriptions.ts';
-import { holdingsAt, namedOperationsOf, operationFor } from '../../narration/cluster.ts';
+import { nodeDescriptionOf, storedValue } from '../../narration/cluster/descriptions.ts';
+import { namedOperationsOf, operationForButton, storedCopiesAt } from '../../narration/cluster.ts';
 import { playCaptionsSince } from '../../narration/index.ts';
-import { formatRow, headlineOf } from '../../narration/results.ts';
-import { quoteEnding } from '../../narration/text.ts';
+import { formatRequestResultRow, headlineOf } from '../../narration/results.ts';
+import { summariseRunByEnding } from '../../narration/text.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { scriptedWrites } from '../../scenario/scripted-writes.ts';
@@ -60,7 +60,7 @@ const describeRows = (run) =>
     .flatMap((entry) => [entry, ...(entry.entries ?? [])])
     .map(
       ({ detail, row, text, title }) =>
-        `Row: ${row ? `${formatRow(row)} ${row.text}` : (text ?? `${title} ${detail}`)}`,
+        `Row: ${row ? `${formatRequestResultRow(row)} ${row.text}` : (text ?? `${title} ${detail}`)}`,
     );
 
 /** Writes on both sides of a partition, heals it and crashes servers. A third of the runs repeat a value and destroy the servers. Returns all that the user is told. */
@@ -72,14 +72,14 @@ const tell = async (protocol, seed, values) => {
     if (!stop.ending) return;
     lines.push(
       `Headline: ${headlineOf(stop)}`,
-      `Quoted: ${quoteEnding(stop)}`,
+      `Quoted: ${summariseRunByEnding(stop)}`,
       ...playCaptionsSince(run, null).map(({ text }) => `Play: ${text}`),
       ...describeRows(run),
       ...scriptedWrites(run.scenario).map(
         ({ key }) =>
-          `Stored: ${storedValue(descriptionOf(protocol, run.world.node('n2').state), key)}`,
+          `Stored: ${storedValue(nodeDescriptionOf(protocol, run.world.node('n2').state), key)}`,
       ),
-      ...holdingsAt(run, 'n1').copies.map(({ label, state }) => `Chip: ${label} ${state}`),
+      ...storedCopiesAt(run, 'n1').copies.map(({ label, state }) => `Chip: ${label} ${state}`),
     );
   };
   const { follow, look, run, session } = await openFreePlay(
@@ -98,7 +98,7 @@ const tell = async (protocol, seed, values) => {
     const repeats = isHarsh && used.length === 3;
     const [value] = repeats ? used : unused.splice(pick([...unused.keys()]), 1);
     used.push(value);
-    const operation = withValue(operationFor(run(), named, server), value);
+    const operation = withValue(operationForButton(run(), named, server), value);
     sendOperation(run(), operation, { client: null, server }, 'stage', session);
   };
   const read = (server) => () => readNow({ client: null, server }, session);

@@ -1,5 +1,5 @@
 import { useCallback, useSyncExternalStore } from 'react';
-import { formatWait, waitMicrosOf } from '../../narration/results.ts';
+import { formatWaitDuration, waitMicrosOf } from '../../narration/results.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { findStandstill } from '../../sim/run/by-hand.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -45,7 +45,7 @@ export const useWaitTime = (request: OperationRecord): string | null => {
     const { run } = session.store.getState();
     if (run && isTimedByHand(run, request)) return null;
     const micros = run ? waitMicrosOf(run, request) : 0;
-    return isOpen && micros < 1_000 ? null : formatWait(micros);
+    return isOpen && micros < 1_000 ? null : formatWaitDuration(micros);
   };
   const time = useSyncExternalStore(subscribe, read, read);
   return useIsNearQuestion() ? null : time;

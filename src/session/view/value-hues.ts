@@ -1,4 +1,4 @@
-import { copiesInFlight, holdingsOf, requestCopies } from '../../narration/cluster.ts';
+import { copiesInFlight, copiesWrittenByRequest, storedCopiesOf } from '../../narration/cluster.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
@@ -56,7 +56,7 @@ class ValueHues {
       if (invokedByEvent >= eventCount) break;
       this.#searchUpTo(invokedByEvent);
       this.#requests++;
-      for (const copy of requestCopies(protocol, operation))
+      for (const copy of copiesWrittenByRequest(protocol, operation))
         this.#assign(copy, invokedByEvent, [client, `key ${copy.key}`]);
     }
     this.#searchUpTo(eventCount);
@@ -75,7 +75,7 @@ class ValueHues {
     for (const record of records.between(this.#events, Math.min(end, MAX_SEARCHED_EVENTS))) {
       const { after, index, kind, node, sent } = record;
       if (!after || !node || !isServerId(node)) continue;
-      const { copies } = holdingsOf(protocol, after);
+      const { copies } = storedCopiesOf(protocol, after);
       this.#held.set(node, copies.slice(-MAX_HELD));
       for (const copy of [...copies, ...sent.flatMap((each) => copiesInFlight(this.#run, each))]) {
         const value = colouredValue(copy);

@@ -1,6 +1,6 @@
-import { currentOutcome, shownEpisode } from '../../narration/index.ts';
-import { formatWait, worstClaim } from '../../narration/results.ts';
-import { describeLatency, describeWait, summarizeWait } from '../../narration/waits.ts';
+import { currentCaptionStop, episodeComputedSoFar } from '../../narration/index.ts';
+import { formatWaitDuration, worstClaim } from '../../narration/results.ts';
+import { describeClientWait, describeLatency, summarizeWait } from '../../narration/waits.ts';
 import { hasStopAfter } from '../page/run-edges.ts';
 import type { SessionState } from '../state.ts';
 import { shownWaitOf } from './shown-wait.ts';
@@ -15,11 +15,12 @@ export const withWaitCaption = (caption: string, state: SessionState, isLast = f
   const { playCaption, run } = state;
   const wait = playCaption === null ? shownWaitOf(state) : null;
   if (!run || !wait || wait.status === 'waiting') return caption;
-  const { ending, question } = currentOutcome(run) ?? {};
-  const isOwn = wait.request.invokedAtMicros >= (shownEpisode(run)?.firstAction?.atMicros ?? 0);
+  const { ending, question } = currentCaptionStop(run) ?? {};
+  const isOwn =
+    wait.request.invokedAtMicros >= (episodeComputedSoFar(run)?.firstAction?.atMicros ?? 0);
   const isDue = isLast || (ending && isOwn) || (state.mode === 'paused' && !hasStopAfter(run));
-  if (!isDue || caption.includes(` ${formatWait(wait.micros)}`)) return caption;
-  if (wait.status !== 'answered') return `${caption} ${describeWait(wait).title}.`;
+  if (!isDue || caption.includes(` ${formatWaitDuration(wait.micros)}`)) return caption;
+  if (wait.status !== 'answered') return `${caption} ${describeClientWait(wait).title}.`;
   const isPlain = isOwn && !question && worstClaim(ending?.claims ?? []) === null;
   return isPlain ? summarizeWait(wait) : `${caption} ${describeLatency(wait)}`;
 };

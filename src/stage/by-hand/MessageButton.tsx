@@ -1,6 +1,6 @@
 import { ArrowRight, X } from 'lucide-react';
 import type { CSSProperties } from 'react';
-import { deliveryOf } from '../../narration/by-hand.ts';
+import { deliveryActionOf } from '../../narration/by-hand.ts';
 import { useContextSession } from '../../session/store.ts';
 import { formatAriaShortcut } from '../../text/shortcut.ts';
 import { REMOVE } from '../../text/standard-shortcuts.ts';
@@ -95,7 +95,7 @@ export const MessageButton = ({ drawn, onMenu, onPoint }: MessageButtonProps) =>
           // list.
           if (detail > 1) return;
           if (isCrowd) openList(currentTarget);
-          else session.intervene(deliveryOf(principal.message));
+          else session.intervene(deliveryActionOf(principal.message));
         }}
         onFocus={() => onPoint(true)}
         onBlur={() => onPoint(false)}

@@ -1,4 +1,4 @@
-import { listTimers } from '../../narration/by-hand.ts';
+import { listTimerMoves } from '../../narration/by-hand.ts';
 import type { MessageId, NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { type Box, boxAround, distanceToBox } from '../layout/geometry.ts';
@@ -18,7 +18,7 @@ export interface DrawnMark extends MessageMark {
 export interface DrawnStopwatch {
   readonly node: NodeId;
   readonly box: Box;
-  readonly timers: ReturnType<typeof listTimers>;
+  readonly timers: ReturnType<typeof listTimerMoves>;
 }
 
 /** The buttons that By hand mode adds to the stage. */
@@ -43,7 +43,7 @@ export const layoutByHandButtons = (
   const centres = [...points].flatMap(([id, point]) => (clients.has(id) ? [] : point));
   // Leave out the discs' own boxes. They include the room for the ring, on which a stopwatch sits.
   const words = reserved.filter((box) => centres.every((centre) => distanceToBox(centre, box) > 0));
-  const timers = listTimers(run);
+  const timers = listTimerMoves(run);
   const stopwatches = [...points.keys()]
     .map((node) => ({ node, timers: timers.filter((each) => each.node === node) }))
     .filter((each) => each.timers.length > 0)

@@ -1,6 +1,10 @@
 import { uniqBy } from 'es-toolkit/array';
 import { messageColour } from '../../kit/figures/colours.ts';
-import { listMessagesShown, type MessageShown, nextMoveOf } from '../../narration/by-hand.ts';
+import {
+  type ByHandMessage,
+  listByHandMessages,
+  nextByHandMoveOf,
+} from '../../narration/by-hand.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { cssColour } from '../../ui/epoch.ts';
@@ -20,9 +24,9 @@ const MAX_MARKS = 40;
 /** A mark in By hand mode: the button for one message, or for several waiting ones, which opens a list of them. */
 export interface MessageMark extends MarkRequest {
   /** The mark's messages, oldest first. */
-  readonly members: readonly MessageShown[];
+  readonly members: readonly ByHandMessage[];
   /** The member whose label, colour and state the mark shows. */
-  readonly principal: MessageShown;
+  readonly principal: ByHandMessage;
   readonly colour: string;
 }
 
@@ -32,19 +36,19 @@ export const listMarks = (
   { palette }: StageView,
   layout: StageLayout,
 ): readonly MessageMark[] => {
-  const move = nextMoveOf(run)?.action;
-  const isNext = ({ message }: MessageShown): boolean =>
+  const move = nextByHandMoveOf(run)?.action;
+  const isNext = ({ message }: ByHandMessage): boolean =>
     move?.kind === 'deliverNow' && move.message === messageIdOf(message);
-  const isMinor = ({ message, state }: MessageShown): boolean => {
+  const isMinor = ({ message, state }: ByHandMessage): boolean => {
     const { family, isRoutine = family === 'heartbeat' } = run.protocol.describeMessage(
       message.message,
     );
     return isRoutine || state !== 'waiting';
   };
-  const messages = listMessagesShown(run).filter(
+  const messages = listByHandMessages(run).filter(
     ({ message: { from, to } }) => layout.points.has(from) && layout.points.has(to),
   );
-  const descriptionOf = ({ message }: MessageShown) =>
+  const descriptionOf = ({ message }: ByHandMessage) =>
     run.protocol.describeMessage(message.message);
   const labels = uniqBy(
     messages.filter(({ state }) => state !== 'delivered').map(descriptionOf),

@@ -1,4 +1,4 @@
-import { deliveryOf, type MessageShown } from '../../narration/by-hand.ts';
+import { type ByHandMessage, deliveryActionOf } from '../../narration/by-hand.ts';
 import type { Session } from '../../session/store.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
@@ -6,26 +6,26 @@ import { REMOVE } from '../../text/standard-shortcuts.ts';
 import type { MenuGroups, MenuItem } from '../../ui/Menu.tsx';
 
 /** Returns the action that drops a waiting message, or sends a copy of it. */
-export const actionOn = (kind: 'drop' | 'duplicate', { message }: MessageShown): Intervention => ({
+export const actionOn = (kind: 'drop' | 'duplicate', { message }: ByHandMessage): Intervention => ({
   kind,
   message: messageIdOf(message),
 });
 
 /** Names a message with its ends: `COMMIT from n1 to n2`. */
-export const nameMessage = ({ label, message: { from, to } }: MessageShown): string =>
+export const nameMessage = ({ label, message: { from, to } }: ByHandMessage): string =>
   `${label} from ${from} to ${to}`;
 
 /** Names a button that represents several messages: `4 messages from n2: ACCEPTED (1, A) to n1, n3, n4, n5`. */
-export const nameCrowd = (members: readonly MessageShown[]): string => {
-  const list = (pick: (each: MessageShown) => string): string =>
+export const nameCrowd = (members: readonly ByHandMessage[]): string => {
+  const list = (pick: (each: ByHandMessage) => string): string =>
     [...new Set(members.map(pick))].join(', ');
   return `${members.length} messages from ${list(({ message }) => message.from)}: ${list(({ label }) => label)} to ${list(({ message }) => message.to)}`;
 };
 
 /** Returns the menu of one waiting message. */
-export const messageMenu = (session: Session, shown: MessageShown): MenuGroups => [
+export const messageMenu = (session: Session, shown: ByHandMessage): MenuGroups => [
   [
-    { label: 'Deliver', onSelect: () => session.intervene(deliveryOf(shown.message)) },
+    { label: 'Deliver', onSelect: () => session.intervene(deliveryActionOf(shown.message)) },
     {
       label: 'Drop',
       shortcut: REMOVE,
@@ -38,9 +38,9 @@ export const messageMenu = (session: Session, shown: MessageShown): MenuGroups =
 /** Lists a menu item for each of a button's messages. Messages with the same name are numbered, oldest first. */
 const listItems = (
   session: Session,
-  members: readonly MessageShown[],
+  members: readonly ByHandMessage[],
   verb: string,
-  actionOf: (shown: MessageShown) => Intervention,
+  actionOf: (shown: ByHandMessage) => Intervention,
 ): readonly MenuItem[] => {
   const names = members.map(({ label, message }) => `${label} to ${message.to}`);
   return members.map((shown, index) => {
@@ -54,8 +54,8 @@ const listItems = (
 };
 
 /** Returns the menu that a click opens on a button for several messages, with Deliver and Drop for each. */
-export const crowdMenu = (session: Session, members: readonly MessageShown[]): MenuGroups => [
-  listItems(session, members, 'Deliver', ({ message }) => deliveryOf(message)),
+export const crowdMenu = (session: Session, members: readonly ByHandMessage[]): MenuGroups => [
+  listItems(session, members, 'Deliver', ({ message }) => deliveryActionOf(message)),
   [
     ...listItems(session, members, 'Drop', (shown) => actionOn('drop', shown)),
     {
@@ -66,6 +66,6 @@ export const crowdMenu = (session: Session, members: readonly MessageShown[]): M
 ];
 
 /** Returns the menu that a right click opens on a button for several messages, with Duplicate for each. */
-export const duplicateMenu = (session: Session, members: readonly MessageShown[]): MenuGroups => [
+export const duplicateMenu = (session: Session, members: readonly ByHandMessage[]): MenuGroups => [
   listItems(session, members, 'Duplicate', (shown) => actionOn('duplicate', shown)),
 ];

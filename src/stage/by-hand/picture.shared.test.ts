@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { listWaiting } from '../../narration/by-hand.ts';
+import { listWaitingMessages } from '../../narration/by-hand.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
@@ -55,7 +55,9 @@ const listFaults = (state, screen) => {
     )
       faults.push(`${node}’s stopwatch covers a reserved place`);
   if (marks.length < MAX_MARKS)
-    expect(marks.flatMap(({ members }) => members)).toHaveLength(listWaiting(state.run).length);
+    expect(marks.flatMap(({ members }) => members)).toHaveLength(
+      listWaitingMessages(state.run).length,
+    );
   return faults.map((fault) => `${screen.name}: ${fault}`);
 };
 

@@ -4,7 +4,7 @@ import type {
 } from '../../check/replicas/difference.ts';
 import { DECISION, indexPlace } from '../../kit/copies/copy.ts';
 import { formatList } from '../../kit/presentation/words.ts';
-import { placeName } from '../../session/view/columns.ts';
+import { storageLocationName } from '../../session/view/columns.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { RowChip } from './cells.ts';
 import type { ChipRowLayout } from './rows.ts';
@@ -25,10 +25,13 @@ const isAt = (
   labels: readonly string[],
 ): boolean => {
   if ('index' in position && place.kind === 'index')
-    return placeName(place) === placeName(indexPlace(position.index, position.name));
+    return (
+      storageLocationName(place) === storageLocationName(indexPlace(position.index, position.name))
+    );
   if (position.kind === 'versions' && place.kind === 'key') return place.key === position.name;
   if (position.kind === 'decisions' && place.kind === 'slot')
-    if ([position.name, placeName(DECISION)].includes(place.name)) return copy?.state === 'applied';
+    if ([position.name, storageLocationName(DECISION)].includes(place.name))
+      return copy?.state === 'applied';
   // Otherwise match by label, because some protocols compare one structure and draw another, such as a log and the
   // store that it builds.
   return labels.some((label) => label === copy?.label || label === copy?.value);

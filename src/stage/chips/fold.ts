@@ -1,5 +1,10 @@
 import { LISTED_COPIES } from '../../kit/copies/holdings.ts';
-import { type Holder, logOf, placeName, type StorageColumn } from '../../session/view/columns.ts';
+import {
+  type Holder,
+  type StorageColumn,
+  serverLogOf,
+  storageLocationName,
+} from '../../session/view/columns.ts';
 import { sum } from '../../sim/data/arithmetic.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
 
@@ -15,10 +20,10 @@ export interface Folded {
 /** Counts a server's values and log entries outside the columns shown. Its variables are not counted. */
 export const foldCopies = ({ id, holdings }: Holder, shown: readonly StorageColumn[]): Folded => {
   const isInLog = ({ place }: Copy): boolean =>
-    place.kind === 'index' && place.index <= (logOf(holdings, place.log)?.length ?? 0);
-  const names = shown.map(({ place }) => placeName(place));
+    place.kind === 'index' && place.index <= (serverLogOf(holdings, place.log)?.length ?? 0);
+  const names = shown.map(({ place }) => storageLocationName(place));
   const hidden = holdings.copies.filter(
-    ({ isVariable, place }) => !isVariable && !names.includes(placeName(place)),
+    ({ isVariable, place }) => !isVariable && !names.includes(storageLocationName(place)),
   );
   const entries = sum((holdings.logs ?? []).map(({ length, holes = 0 }) => length - holes));
   const shownEntries = shown.filter(({ cells }) => cells.get(id)?.copies.some(isInLog)).length;

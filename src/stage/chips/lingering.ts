@@ -1,4 +1,4 @@
-import { placeName, type StorageColumn } from '../../session/view/columns.ts';
+import { type StorageColumn, storageLocationName } from '../../session/view/columns.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { labelSpans } from '../layout/label-spans.ts';
 import type { StageLayout } from '../layout/layout.ts';
@@ -23,7 +23,7 @@ export const rowKeeping = (
   kept: readonly RowChip[],
 ): ChipRowLayout | undefined => {
   const keptIn = ({ place }: StorageColumn): readonly RowChip[] =>
-    kept.filter((chip) => placeName(chip.place) === placeName(place));
+    kept.filter((chip) => storageLocationName(chip.place) === storageLocationName(place));
   const columns = view.summary.columns
     .map((column) => {
       const cell = column.cells.get(id);

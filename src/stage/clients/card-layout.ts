@@ -1,4 +1,4 @@
-import { type ClientCard, formatCardData } from '../../narration/results.ts';
+import { type ClientCard, formatClientCardData } from '../../narration/results.ts';
 import { SMALL_TYPE, textWidth, wrapText } from '../labels/text-fit.ts';
 import type { CardForm, ClientPlacement } from '../layout/client-placement.ts';
 import type { Point } from '../layout/geometry.ts';
@@ -149,10 +149,10 @@ const placeData = (
   if (earlier && needed <= MAX_CONDENSING * body.room)
     return form === 'full'
       ? [
-          placeText('earlier', formatCardData(earlier), { ...body, y: upper }),
+          placeText('earlier', formatClientCardData(earlier), { ...body, y: upper }),
           ...inline({ ...body, y: lower }, TWO_LINE_TYPE),
         ]
-      : [placeText('earlier', formatCardData(earlier), head), ...inline(body, type)];
+      : [placeText('earlier', formatClientCardData(earlier), head), ...inline(body, type)];
   // A short key moves up beside the client's name if that lets the value keep a large font.
   const growth = plainWidth(subject) <= head.room ? TWO_LINE_TYPE / SMALL_TYPE : 1;
   if (needed + (growth - 1) * valuesWidth(values) <= body.room) return inline(body, type);
@@ -243,7 +243,7 @@ export const layoutCard = (
   // A strip has no line for the client's earlier request, so its status may mention that request instead: `after new`.
   const after =
     form === 'strip' && card.earlier && card.state === 'read' && !card.difference && queued === 0
-      ? [`after ${formatCardData(card.earlier)}`]
+      ? [`after ${formatClientCardData(card.earlier)}`]
       : [];
   const choices = [...after, ...statusChoices(card, queued)];
   const status = choices.find((each) => plainWidth(each) <= line.room) ?? choices.at(-1) ?? '';

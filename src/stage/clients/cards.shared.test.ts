@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { walkWithMarks } from '../../narration/cluster/testing/marked-walk.ts';
+import { randomWalkWithUniqueValues } from '../../narration/cluster/testing/marked-walk.ts';
 import { loadNarrator } from '../../narration/index.ts';
-import { clientCardOf, formatCard } from '../../narration/results.ts';
+import { clientCardOf, formatClientCard } from '../../narration/results.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { OperationsLog } from '../../sim/clients/operations-log.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -25,7 +25,7 @@ const checkCards = (run: Run, builder: StageViewBuilder): void => {
     );
     if (screen === null) continue;
     const { outcome } = history.at(-1)!;
-    expect(formatCard(screen.card)).not.toMatch(/undefined|NaN|\[object/);
+    expect(formatClientCard(screen.card)).not.toMatch(/undefined|NaN|\[object/);
     expect(screen.card.state === 'unknown').toBe(outcome === 'unknown');
     expect(screen.card.state === 'waiting').toBe(outcome === 'open');
     if (shownTags(run, view).has(screen.last.id)) expect(outcome).toBe('ok');
@@ -39,7 +39,7 @@ export const tests: SharedTests = (protocol) => {
       await loadNarrator(protocol);
       const builder = new StageViewBuilder();
       const moments: (readonly [Run, number])[] = [];
-      for (const run of walkWithMarks(protocol, seed)) {
+      for (const run of randomWalkWithUniqueValues(protocol, seed)) {
         checkCards(run, builder);
         moments.unshift([run, run.nowMicros]);
       }

@@ -1,9 +1,9 @@
-import { copiesIn } from '../../narration/cluster.ts';
+import { copiesInMessage } from '../../narration/cluster.ts';
 import {
   type ClientCard,
   clientCardOf,
-  formatCard,
-  MAX_REMEMBERED,
+  formatClientCard,
+  MAX_REQUESTS_PER_CLIENT_CARD,
 } from '../../narration/results.ts';
 import { requestLabel } from '../../narration/text.ts';
 import { describeClient } from '../../sim/clients/client.ts';
@@ -54,7 +54,7 @@ const copiesOf = (
     const message: RequestMessage | ReplyMessage = isReturned
       ? { type: 'reply', request, outcome: { kind: 'ok', result: { kind: 'value', value } } }
       : { type: 'request', request, operation };
-    const [copy = null, ...others] = copiesIn(protocol, message, operation);
+    const [copy = null, ...others] = copiesInMessage(protocol, message, operation);
     return others.every(({ colour }) => isSameValue(colour, copy?.colour)) ? copy : null;
   });
 
@@ -69,12 +69,12 @@ export const clientScreensOf = ({
   ClientScreen
 > => {
   const histories = new Map<NodeId, OperationRecord[]>();
-  let room = MAX_REMEMBERED * scenario.clients.length;
+  let room = MAX_REQUESTS_PER_CLIENT_CARD * scenario.clients.length;
   for (let index = operations.length - 1; index >= 0 && room > 0; index--) {
     const record = operations[index];
     if (record === undefined || record.invokedByEvent >= eventCount) continue;
     const history = histories.get(record.client) ?? [];
-    if (history.length === MAX_REMEMBERED) continue;
+    if (history.length === MAX_REQUESTS_PER_CLIENT_CARD) continue;
     history.unshift(record);
     histories.set(record.client, history);
     room--;
@@ -116,7 +116,7 @@ export const clientAccessibleName = ({
   server,
   waitingSinceMicros,
 }: ClientAppearance): string => {
-  const shown = screen ? `shows ${formatCard(screen.card)}` : 'idle';
+  const shown = screen ? `shows ${formatClientCard(screen.card)}` : 'idle';
   return [
     `client ${id}`,
     request,

@@ -1,17 +1,17 @@
-import { loadedTags } from '../../narration/index.ts';
-import type { ReplyTag } from '../../narration/results.ts';
+import { loadedReplyTags } from '../../narration/index.ts';
+import type { MisleadingReplyTag } from '../../narration/results.ts';
 import type { ShownHarm } from '../../session/state.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { StageView } from '../stage-view.ts';
 
-const cache = new WeakMap<StageView, ReturnType<typeof loadedTags>>();
+const cache = new WeakMap<StageView, ReturnType<typeof loadedReplyTags>>();
 
 /** Returns the tags, such as "stale" or "lost", of the requests that the clients' cards show. */
-export const shownTags = (run: Run, view: StageView): ReturnType<typeof loadedTags> => {
+export const shownTags = (run: Run, view: StageView): ReturnType<typeof loadedReplyTags> => {
   const tags =
     cache.get(view) ??
-    loadedTags(
+    loadedReplyTags(
       run,
       [...view.clients.values()].flatMap(({ screen }) => screen?.last ?? []),
     );
@@ -24,10 +24,10 @@ export const shownTags = (run: Run, view: StageView): ReturnType<typeof loadedTa
  * something more serious.
  */
 export const tagBesideHarm = (
-  tag: ReplyTag | undefined,
+  tag: MisleadingReplyTag | undefined,
   client: NodeId,
   harm: ShownHarm | null,
-): ReplyTag | undefined => {
+): MisleadingReplyTag | undefined => {
   if (!tag || !harm?.evidence?.some(({ node }) => node === client)) return tag;
   if (harm.id === 'no-lost-writes' && (tag.kind === 'lost' || tag.kind === 'discarded'))
     return undefined;

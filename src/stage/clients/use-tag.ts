@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'react';
-import type { ReplyTag } from '../../narration/results.ts';
+import type { MisleadingReplyTag } from '../../narration/results.ts';
 import { useFeed, useSession } from '../../session/store.ts';
 import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
 import type { NodeId, OperationId } from '../../sim/data/identifiers.ts';
@@ -13,9 +13,12 @@ const PLAYING_INTERVAL_MILLIS = 250;
  * Returns the tag that judges an answered request, such as "stale" or "lost". It is withheld near a question, whose
  * answer it could give away.
  */
-export const useTag = (client: NodeId, request: OperationId | null): ReplyTag | undefined => {
+export const useTag = (
+  client: NodeId,
+  request: OperationId | null,
+): MisleadingReplyTag | undefined => {
   const store = useFeed();
-  const [tag, setTag] = useState<ReplyTag>();
+  const [tag, setTag] = useState<MisleadingReplyTag>();
   useLayoutEffect(() => {
     if (request === null) return;
     let timer = 0;

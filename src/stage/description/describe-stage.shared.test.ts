@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { compareReplicas } from '../../check/replicas/comparison.ts';
-import { compareForTags } from '../../narration/cluster.ts';
+import { compareReplicasForTags } from '../../narration/cluster.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -30,7 +30,7 @@ const checkMoment = (run: Run): void => {
   const ids = (test: (server: (typeof servers)[number]) => boolean): readonly string[] =>
     servers.filter(test).map(({ id }) => id);
   const behind = laggingReplicas(run, view, false);
-  const standings = compareForTags(run, servers)?.statuses;
+  const standings = compareReplicasForTags(run, servers)?.statuses;
   const conflicting = ids(({ id }) => standings?.get(id) === 'conflict');
   expect(conflictsOf(run, view).length > 0, about).toBe(conflicting.length > 0);
   expect(namesAfter('In conflict', text).toSorted(), about).toEqual(conflicting.toSorted());

@@ -1,6 +1,6 @@
 import { formatCount } from '../../kit/presentation/words.ts';
-import { compareForTags, linkKey } from '../../narration/cluster.ts';
-import { formatCard } from '../../narration/results.ts';
+import { compareReplicasForTags, linkKey } from '../../narration/cluster.ts';
+import { formatClientCard } from '../../narration/results.ts';
 import { describeDegradation } from '../../narration/text.ts';
 import { bridgingClients } from '../../session/network/change-side.ts';
 import { networkConditionOf } from '../../session/network/link-faults.ts';
@@ -162,7 +162,7 @@ const describeCards = (run: Run, view: StageView, hidesTags: boolean): readonly 
   limited(
     [...view.clients.values()].flatMap(({ id, screen }) => {
       if (screen === null || screen.card.state === 'waiting') return [];
-      const whole = [...formatCard(screen.card)];
+      const whole = [...formatClientCard(screen.card)];
       const text =
         whole.slice(0, MAX_CARD_CHARACTERS).join('') +
         (whole.length > MAX_CARD_CHARACTERS ? '…' : '');
@@ -209,7 +209,7 @@ export const describeStage = (
   quorums: readonly QuorumViewModel[] = [],
 ): readonly string[] => {
   const servers = view.members.servers.map((id) => run.world.node(id));
-  const comparison = hidesConclusions ? null : compareForTags(run, servers);
+  const comparison = hidesConclusions ? null : compareReplicasForTags(run, servers);
   const votes = votesOf(run, view);
   return [
     describeRoles(view),

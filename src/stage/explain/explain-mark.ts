@@ -1,5 +1,5 @@
 import { formatServers } from '../../kit/presentation/words.ts';
-import { lossText } from '../../narration/text.ts';
+import { describeMessageLoss } from '../../narration/text.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
 import type { RecentlyLostMessage, StageView } from '../stage-view.ts';
@@ -137,6 +137,6 @@ export const explainMark = (
           describeMessagePurpose(protocol, mark.message),
       );
     case 'loss':
-      return `${nameOf(mark.loss.message)} never arrived, because ${lossText(mark.loss.reason)}.`;
+      return `${nameOf(mark.loss.message)} never arrived, because ${describeMessageLoss(mark.loss.reason)}.`;
   }
 };

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { loadNarrator } from '../../narration/index.ts';
-import { formatHarm } from '../../narration/violations/marked-harm.ts';
-import { harmAt } from '../../narration/violations.ts';
+import { formatViolationLabel } from '../../narration/violations/marked-harm.ts';
+import { violationToMarkAt } from '../../narration/violations.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
@@ -73,7 +73,7 @@ export const tests: SharedTests = async (protocol, runs) => {
       const run = runs.of(scenario);
       const atMicros = unsafeAtMicros(run, breaks);
       if (atMicros === null) {
-        expect(harmAt(run)?.id).not.toBe(breaks);
+        expect(violationToMarkAt(run)?.id).not.toBe(breaks);
         return;
       }
       vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
@@ -82,7 +82,10 @@ export const tests: SharedTests = async (protocol, runs) => {
       const linked = harmOf(session);
       // Only a broken guarantee in the past outranks the evidence of this instant.
       if (linked.evidence === null)
-        expect([linked.isMild, harmAt(run, { property: breaks }).isMild]).toEqual([false, true]);
+        expect([linked.isMild, violationToMarkAt(run, { property: breaks }).isMild]).toEqual([
+          false,
+          true,
+        ]);
       expect(allFaultsOf(session)).toEqual([]);
       const { placed } = composeHarm(session, smallScreensOf(scenario)[0]);
 
@@ -107,8 +110,8 @@ export const tests: SharedTests = async (protocol, runs) => {
     const red = counterexamples.flatMap(({ rule, scenario }) => {
       try {
         // A red mark lasts until the end of its run.
-        const harm = harmAt(runs.of({ ...scenario, rulesOff: [] }));
-        return harm?.isMild === false ? `${rule}: ${formatHarm(harm)}` : [];
+        const harm = violationToMarkAt(runs.of({ ...scenario, rulesOff: [] }));
+        return harm?.isMild === false ? `${rule}: ${formatViolationLabel(harm)}` : [];
       } catch (error) {
         // The script names a message that only the broken run sends.
         if (error instanceof ScenarioError) return [];

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { copiesAt, holdingsAt } from '../../narration/cluster.ts';
+import { copiesAtLocation, storedCopiesAt } from '../../narration/cluster.ts';
 import { loadNarrator } from '../../narration/index.ts';
-import { harmAt } from '../../narration/violations.ts';
+import { violationToMarkAt } from '../../narration/violations.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { OPEN_SUBJECT } from '../../scenario/stories/subject.ts';
@@ -128,7 +128,7 @@ it('says that a write will be lost while a running server holds it', async () =>
 
 it('withholds a loss that a later question asks about', async () => {
   const session = await openStory('primary-backup', 'first-visit', 1_000);
-  expect(harmAt(session.playback.theRun()).label).toBe('x=2 is lost');
+  expect(violationToMarkAt(session.playback.theRun()).label).toBe('x=2 is lost');
   expect(harmOf(session)?.id).not.toBe('no-lost-writes');
 });
 
@@ -157,11 +157,13 @@ it('says that a read returned siblings, and not that its reply is impossible', a
     run.intervene({ kind: 'operation', client, operation });
     if (value !== 'cocoa') run.advanceTo(run.nowMicros + 200_000);
   }
-  expect(harmAt(run, { property: 'linearizable' }).label).toBe('The read returned siblings');
+  expect(violationToMarkAt(run, { property: 'linearizable' }).label).toBe(
+    'The read returned siblings',
+  );
 });
 
 it('names an append that a read shows twice', async () => {
-  expect(harmAt(await playWithout('raft/duplicate-detection')).label).toBe(
+  expect(violationToMarkAt(await playWithout('raft/duplicate-detection')).label).toBe(
     'One write took effect twice',
   );
 });
@@ -169,14 +171,17 @@ it('names an append that a read shows twice', async () => {
 it('draws a loss red once a guarantee is broken, although durability is not promised', async () => {
   const run = await playWithout('viewstamped-replication/wait-for-quorum');
   const id = 'no-lost-writes';
-  expect(harmAt(run, { property: id })).toMatchObject({ id, isMild: false });
+  expect(violationToMarkAt(run, { property: id })).toMatchObject({ id, isMild: false });
 });
 
 it('takes a monitor’s evidence for a loss that names no write', async () => {
   const run = await playWithout('pbft/check-new-view');
   run.seekTo(milliseconds(443));
   const id = 'no-lost-writes';
-  expect(harmAt(run, { property: id })).toMatchObject({ id, evidence: [{ node: 'n1' }] });
+  expect(violationToMarkAt(run, { property: id })).toMatchObject({
+    id,
+    evidence: [{ node: 'n1' }],
+  });
 });
 
 it('strikes out the value that one server has wrongly replaced', async () => {
@@ -209,7 +214,7 @@ const stopAtViolation = async (rule: string) => {
   const run = await playWithout(rule);
   const { breaks: property } = run.protocol.ruleScenarios().find((each) => each.rule === rule);
   run.seekTo(run.broken.find(({ monitor }) => monitor.id === property).atMicros);
-  return { run, callout: () => harmAt(run, { property }) };
+  return { run, callout: () => violationToMarkAt(run, { property }) };
 };
 
 it('marks the server until its wrong reply is on the card', async () => {
@@ -234,7 +239,7 @@ it('says who committed where no chip shows it', async () => {
 it('frames the hole where a chain’s tail lacks an update', async () => {
   const { callout, run } = await stopAtViolation('chain-replication/keep-sent');
   const labels = callout().evidence.map(({ node, place }) =>
-    copiesAt(holdingsAt(run, node), place).map(({ label }) => label),
+    copiesAtLocation(storedCopiesAt(run, node), place).map(({ label }) => label),
   );
   expect(labels).toEqual([['x=1'], []]);
 });

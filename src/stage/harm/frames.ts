@@ -1,4 +1,4 @@
-import { placeName } from '../../narration/cluster.ts';
+import { storageLocationName } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { EvidencePlace } from '../../sim/protocol/monitor.ts';
 import type { RowChip } from '../chips/cells.ts';
@@ -56,7 +56,9 @@ const frameOf = (
   }
   const row = rowsOf(view, layout).get(node);
   const all = row?.chips.filter(({ isDisplaced }) => !isDisplaced) ?? [];
-  const own = all.filter((chip) => place && placeName(chip.place) === placeName(place));
+  const own = all.filter(
+    (chip) => place && storageLocationName(chip.place) === storageLocationName(place),
+  );
   const last = own.at(-1);
   if (row === undefined || last === undefined) {
     const reach = layout.metrics.radius + RING_MARGIN;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseActions } from '../../narration/experiments/experiment.ts';
+import { parseStoryActions } from '../../narration/experiments/experiment.ts';
 import { chord } from '../../protocols/chord/index.ts';
 import { clockSync } from '../../protocols/clock-sync/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
@@ -14,7 +14,7 @@ import { placeRouteLabels } from './place-route-labels.ts';
 const routeAfter = (protocol: Protocol, actions: string) => {
   const run = Run.start(protocol, freePlayOf(protocol).scenario);
   run.advanceTo(1_000);
-  for (const action of parseActions(run, actions)) run.intervene(action);
+  for (const action of parseStoryActions(run, actions)) run.intervene(action);
   while (run.stepForward() && run.eventCount < 1_000) {
     const hops = protocol.route([...run.records.between(0, run.eventCount)]);
     if (hops.some(({ kind, to }) => kind === 'reply' && to === hops[0].from)) return hops;

@@ -1,4 +1,4 @@
-import { descriptionOf, holdingsOf } from '../../narration/cluster.ts';
+import { nodeDescriptionOf, storedCopiesOf } from '../../narration/cluster.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { behaviourNames } from '../../sim/protocol/parts/byzantine.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -46,8 +46,8 @@ export const listDeclaredMarks = (protocol: Protocol): readonly MarkKind[] => [
 ];
 
 const marksOfState = (protocol: Protocol, state: NodeState): readonly MarkKind[] => {
-  const { leads, quorums, standing = 'voter', suspects, tone } = descriptionOf(protocol, state);
-  const { copies, instrument, logs = [] } = holdingsOf(protocol, state);
+  const { leads, quorums, standing = 'voter', suspects, tone } = nodeDescriptionOf(protocol, state);
+  const { copies, instrument, logs = [] } = storedCopiesOf(protocol, state);
   const shown = [
     ...copies,
     ...logs.flatMap(({ copyAt, length }) => (length > 0 && copyAt(length)) || []),

@@ -1,4 +1,4 @@
-import { type Cuts, linkKey } from '../../narration/cluster.ts';
+import { type CutLinks, linkKey } from '../../narration/cluster.ts';
 import { useContextSession, useSession } from '../../session/store.ts';
 import { shownWaitOf, waitColourOf } from '../../session/view/shown-wait.ts';
 import { cssColour } from '../../ui/epoch.ts';
@@ -12,7 +12,7 @@ import { waitLinksOf } from './wait-links.ts';
 
 interface WaitLinksProps {
   readonly layout: StageLayout;
-  readonly cuts: Cuts;
+  readonly cuts: CutLinks;
   readonly obstacles: readonly Box[];
 }
 

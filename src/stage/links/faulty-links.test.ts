@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { turnActions } from '../../narration/dial.ts';
+import { actionsToSetDial } from '../../narration/dial.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { networkTagOf } from '../../session/network/network-tags.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
@@ -21,7 +21,7 @@ it.each([
   'adds the delay on its label to every message of a slow link in %s',
   async (_, range, settings) => {
     const { run, session } = await open(range, settings);
-    session.interveneAll(turnActions(run(), DIAL, 200_000));
+    session.interveneAll(actionsToSetDial(run(), DIAL, 200_000));
     expect(listFaultyLinks(run())).toMatchObject([{ amounts: '+200 ms', isBothWays: true }]);
     expect(run().world.linkSettings('n3', 'n1').latencyMicros).toEqual(
       range.map((each) => each + 200_000),

@@ -1,12 +1,12 @@
 import type { MouseEvent } from 'react';
 import {
   type ClusterMembers,
-  type Cuts,
-  linkCount,
-  linksOf,
+  type CutLinks,
+  fullMeshLinkCount,
   planLinkChanges,
   type ServerLink,
-  withoutLinks,
+  undirectedLinksOf,
+  withLinksHealed,
 } from '../../narration/cluster.ts';
 import { type StageSelection, useContextSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
@@ -50,9 +50,9 @@ export const idleLinks = (
   servers: readonly NodeId[],
   existing: readonly ServerLink[] | null,
 ): readonly ServerLink[] | null => {
-  const count = existing === null ? linkCount(servers.length) : existing.length;
+  const count = existing === null ? fullMeshLinkCount(servers.length) : existing.length;
   if (count > (existing === null ? MAX_MESH_LINKS : MAX_IDLE_LINKS)) return null;
-  return existing ?? linksOf({ servers, clients: [] });
+  return existing ?? undirectedLinksOf({ servers, clients: [] });
 };
 
 type Links = Iterable<readonly [NodeId, NodeId]>;
@@ -74,7 +74,9 @@ export const linksWithin = (
   layout: Pick<StageLayout, 'points'>,
 ): readonly Segment[] =>
   parts.flatMap((part) =>
-    linkCount(part.servers.length) > MAX_MESH_LINKS ? [] : linkSegments(linksOf(part), layout),
+    fullMeshLinkCount(part.servers.length) > MAX_MESH_LINKS
+      ? []
+      : linkSegments(undirectedLinksOf(part), layout),
   );
 
 /**
@@ -124,7 +126,7 @@ export const clickedLink = (
 /** Returns a function that heals links in both directions as one undoable action. */
 export const useHealLinks = () => {
   const session = useContextSession();
-  return (members: ClusterMembers, cuts: Cuts, links: Links): void => {
-    session.interveneAll(planLinkChanges(members, cuts, withoutLinks(cuts, [...links])));
+  return (members: ClusterMembers, cuts: CutLinks, links: Links): void => {
+    session.interveneAll(planLinkChanges(members, cuts, withLinksHealed(cuts, [...links])));
   };
 };

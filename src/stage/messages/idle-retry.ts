@@ -1,4 +1,4 @@
-import { shownEpisode } from '../../narration/index.ts';
+import { episodeComputedSoFar } from '../../narration/index.ts';
 import { isFreePlay } from '../../protocols/free-play.ts';
 import type { SessionState } from '../../session/state.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
@@ -13,7 +13,7 @@ export const isIdleRetry = (
 ): boolean => {
   if (playCaption === null || message.lossReason !== 'cut' || !run || !isFreePlay(run.scenario))
     return false;
-  const episode = shownEpisode(run);
+  const episode = episodeComputedSoFar(run);
   const last = episode?.stops.at(-1);
   return last?.ending !== undefined && !episode?.traffic && last.atMicros <= run.nowMicros;
 };

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { isForecasting } from '../../narration/stops/narrator.ts';
+import { isLookaheadPending } from '../../narration/stops/narrator.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { writeNow } from '../../session/actions/instant-requests.ts';
 import { partitionServers } from '../../session/network/create-partition.ts';
@@ -34,10 +34,10 @@ it.each(['raft', 'zab', 'paxos'])('no frame of Play computes a forecast, in %s',
   const afterFrame = vi.spyOn(session.relay, 'afterFrame').mockImplementation(() => {});
   partitionServers(['n3'], session);
   for (let frame = 0; frame < 300; frame++) await stage.frame();
-  expect(isForecasting(run())).toBe(true);
+  expect(isLookaheadPending(run())).toBe(true);
   afterFrame.mockRestore();
   for (let frame = 0; frame < 2; frame++) await stage.frame();
-  expect(isForecasting(run())).toBe(false);
+  expect(isLookaheadPending(run())).toBe(false);
 });
 
 it.each([
@@ -48,6 +48,6 @@ it.each([
   const beginFollowing = vi.spyOn(session.relay, 'beginFollowing');
   writeNow(undefined, session);
   if (!plays) session.pause();
-  while (isForecasting(run())) await stage.frame();
+  while (isLookaheadPending(run())) await stage.frame();
   expect(beginFollowing).toHaveBeenCalledTimes(count);
 });

@@ -1,5 +1,9 @@
 import { describe, expect, it, vi } from 'vitest';
-import { connectedComponents, linkKey, linksOf } from '../../narration/cluster/partitions.ts';
+import {
+  connectedComponents,
+  linkKey,
+  undirectedLinksOf,
+} from '../../narration/cluster/partitions.ts';
 import { insidePolygon } from '../layout/geometry.ts';
 import { layoutStage } from '../layout/layout.ts';
 import { planStage } from '../layout/stage-plan.ts';
@@ -14,7 +18,7 @@ const layout = layoutStage(planStage(servers, clients, { width: 1016, height: 49
 /** Returns the cuts that partition these nodes from the rest. */
 const cutOff = (side: readonly string[]) =>
   new Set(
-    linksOf(members)
+    undirectedLinksOf(members)
       .filter(([from, to]) => side.includes(from) !== side.includes(to))
       .flatMap(([from, to]) => [linkKey(from, to), linkKey(to, from)]),
   );

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { planLinkChanges } from '../../narration/cluster/link-changes.ts';
-import { type Cuts, connectedComponents } from '../../narration/cluster/partitions.ts';
+import { type CutLinks, connectedComponents } from '../../narration/cluster/partitions.ts';
 import { cutsAfterPartition } from '../../session/network/create-partition.ts';
 import { insidePolygon, type Point, type Size } from '../layout/geometry.ts';
 import { layoutStage } from '../layout/layout.ts';
@@ -9,7 +9,7 @@ import { planStage } from '../layout/stage-plan.ts';
 import { partitionZones } from './partition-zones.ts';
 import { extendLine, isInRegion, sideOfSlice, sliceAlong } from './slicing.ts';
 
-const NO_CUTS: Cuts = new Set();
+const NO_CUTS: CutLinks = new Set();
 
 const clusterOf = (nodes: number, clientCount: number, size: Size, shares: readonly number[]) => {
   const servers = Array.from({ length: nodes }, (_, place) => `n${place + 1}`);
@@ -186,7 +186,7 @@ describe('the zones after several slices', () => {
   };
   const upright = straight({ x: 550, y: 0 }, { x: 560, y: 600 });
   const level = straight({ x: 0, y: 300 }, { x: 1_000, y: 310 });
-  const apart = [upright, level].reduce<Cuts>((cuts, slice) => {
+  const apart = [upright, level].reduce<CutLinks>((cuts, slice) => {
     const side = sideOfSlice(slice, members.servers, square.points) ?? new Set();
     return cutsAfterPartition(members, cuts, side);
   }, NO_CUTS);

@@ -1,10 +1,10 @@
 import {
-  cutsOf,
+  clusterMembersOf,
+  cutLinksOf,
   linkKey,
-  membersOf,
   planLinkChanges,
   type ServerLink,
-  withLinks,
+  withLinksCut,
 } from '../../narration/cluster.ts';
 import type { Session } from '../../session/store.ts';
 import { firstIntersection, type Point } from '../layout/geometry.ts';
@@ -71,7 +71,7 @@ export const cutLinks = (session: Session, links: readonly ServerLink[]): void =
     return;
   }
   const { world } = session.playback.theRun();
-  const members = membersOf(world);
-  const cuts = cutsOf(world, members);
-  session.interveneAll(planLinkChanges(members, cuts, withLinks(cuts, links)));
+  const members = clusterMembersOf(world);
+  const cuts = cutLinksOf(world, members);
+  session.interveneAll(planLinkChanges(members, cuts, withLinksCut(cuts, links)));
 };

@@ -1,23 +1,23 @@
 /** Chooses among the quorums of a user's protocol that have neither a term nor a request to order them, such as a lock's. */
 
-import type { PastQuorum, Quorum } from '../../narration/index.ts';
+import type { FinishedQuorum, TrackedQuorum } from '../../narration/index.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import { stateValueOf } from '../../sim/machine/statechart.ts';
 import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { isComplete, membersOf } from './quorum-text.ts';
 
-const isUnordered = ({ protocol }: Run, { epoch, request }: Quorum): boolean =>
+const isUnordered = ({ protocol }: Run, { epoch, request }: TrackedQuorum): boolean =>
   isUserProtocol(protocol) && epoch === undefined && request === undefined;
 
 /** Returns whether a server still holds a complete quorum: it is still in the state that the quorum led to. */
-const isHeld = ({ records, world }: Run, { event, node }: PastQuorum): boolean => {
+const isHeld = ({ records, world }: Run, { event, node }: FinishedQuorum): boolean => {
   const after = records.at(event)?.after;
   return !after || isSameValue(stateValueOf(after), stateValueOf(world.node(node).state));
 };
 
 /** Whether a server has emptied the list that a `quorum` guard counted. The quorum's phase is that list's name. */
-const isEmptied = ({ world }: Run, { node, phase }: Quorum): boolean => {
+const isEmptied = ({ world }: Run, { node, phase }: TrackedQuorum): boolean => {
   const list: { length?: number; size?: number } = Object(
     Object(world.node(node).state.context)[phase],
   );
@@ -30,10 +30,10 @@ const isEmptied = ({ world }: Run, { node, phase }: Quorum): boolean => {
  */
 export const preferHeld = (
   run: Run,
-  gathering: readonly Quorum[],
-  recent: readonly PastQuorum[],
-): { readonly gathering: readonly Quorum[]; readonly recent: readonly PastQuorum[] } => {
-  const isWon = (quorum: PastQuorum): boolean => isUnordered(run, quorum) && isComplete(quorum);
+  gathering: readonly TrackedQuorum[],
+  recent: readonly FinishedQuorum[],
+): { readonly gathering: readonly TrackedQuorum[]; readonly recent: readonly FinishedQuorum[] } => {
+  const isWon = (quorum: FinishedQuorum): boolean => isUnordered(run, quorum) && isComplete(quorum);
   const standing = recent.filter(
     (each) =>
       !isWon(each) ||
@@ -42,7 +42,7 @@ export const preferHeld = (
         (isHeld(run, each) || !isEmptied(run, each))),
   );
   const hasHolder = standing.some((each) => isWon(each) && isHeld(run, each));
-  const isShown = (quorum: Quorum): boolean =>
+  const isShown = (quorum: TrackedQuorum): boolean =>
     !hasHolder || !isUnordered(run, quorum) || membersOf(quorum).length > 0;
   return { gathering: gathering.filter(isShown), recent: standing.filter(isShown) };
 };

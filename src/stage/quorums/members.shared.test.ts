@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
 import {
-  decisionOf,
+  decisionKeyOf,
+  type FinishedQuorum,
   outcomeLogOf,
-  type PastQuorum,
-  pendingTallies,
+  pendingQuorumTallies,
 } from '../../narration/index.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomRun } from '../../protocols/testing/every-folder/folders.ts';
@@ -73,7 +73,7 @@ const REPLIES = {
 const checkMembers = (
   { protocol, scenario }: Run,
   records: readonly EventRecord[],
-  quorum: PastQuorum,
+  quorum: FinishedQuorum,
 ): void => {
   const { epoch, event, node, phase } = quorum;
   const about = `${quorum.title} at event ${event}`;
@@ -93,8 +93,8 @@ const checkMembers = (
   expect([node, ...primary, ...repliers], about).toEqual(expect.arrayContaining(members));
   // The complete quorum is the one that was gathering, and the reply that has just arrived.
   const { after, before, message } = records[event];
-  const gathered = pendingTallies(protocol, before ?? after).find(
-    (each) => decisionOf(each) === decisionOf(quorum),
+  const gathered = pendingQuorumTallies(protocol, before ?? after).find(
+    (each) => decisionKeyOf(each) === decisionKeyOf(quorum),
   );
   if (gathered === undefined) return;
   expect(members, about).toEqual(expect.arrayContaining([...primary, ...membersOf(gathered)]));
@@ -105,9 +105,9 @@ const checkMembers = (
 
 const checkPair = (
   { operations }: Run,
-  past: readonly PastQuorum[],
-  later: PastQuorum,
-  earlier: PastQuorum,
+  past: readonly FinishedQuorum[],
+  later: FinishedQuorum,
+  earlier: FinishedQuorum,
 ): void => {
   if (later.request === undefined) expect(earlier.epoch).toBeLessThan(later.epoch);
   else {

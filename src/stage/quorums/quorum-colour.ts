@@ -1,4 +1,4 @@
-import type { Quorum } from '../../narration/index.ts';
+import type { TrackedQuorum } from '../../narration/index.ts';
 import { cssColour, epochColour } from '../../ui/epoch.ts';
 import type { StageView } from '../stage-view.ts';
 
@@ -19,7 +19,7 @@ const looksAlike = (one: string, other: string): boolean =>
  * `taken`, returns a spare colour.
  */
 export const colourOf = (
-  { copy, epoch }: Quorum,
+  { copy, epoch }: TrackedQuorum,
   { palette, summary }: StageView,
   ...taken: readonly string[]
 ): string => {

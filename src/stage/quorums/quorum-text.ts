@@ -1,7 +1,7 @@
 import { formatList, formatWithVerb } from '../../kit/presentation/words.ts';
 import { inNodeOrder } from '../../kit/replica/quorum.ts';
 import { linkKey } from '../../narration/cluster.ts';
-import type { Quorum } from '../../narration/index.ts';
+import type { TrackedQuorum } from '../../narration/index.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Count } from '../../sim/protocol/quorums.ts';
 import type { StageView } from '../stage-view.ts';
@@ -10,18 +10,18 @@ import type { StageView } from '../stage-view.ts';
 const MAX_NAMED = 3;
 
 /** Returns the servers that have been counted. */
-export const membersOf = ({ counts }: Quorum): readonly NodeId[] =>
+export const membersOf = ({ counts }: TrackedQuorum): readonly NodeId[] =>
   inNodeOrder([...new Set(counts.flatMap(({ have }) => have))]);
 
 /** Returns whether a quorum has made its decision. */
-export const isComplete = ({ status }: Quorum): boolean =>
+export const isComplete = ({ status }: TrackedQuorum): boolean =>
   status === 'complete' || status === 'uncounted';
 
 /**
  * Returns a line of text for each of a quorum's counts, followed by any notes. `when` replaces the noun after the
  * count: `3 of 5, in term 1`.
  */
-export const countLines = (quorum: Quorum, when?: string): readonly string[] => {
+export const countLines = (quorum: TrackedQuorum, when?: string): readonly string[] => {
   const { counts, node, noun, status } = quorum;
   const fraction = ({ have: { length }, needed, note, total }: Count): string =>
     isComplete(quorum) || length >= needed || note !== undefined
@@ -47,7 +47,7 @@ export const countLines = (quorum: Quorum, when?: string): readonly string[] => 
 };
 
 /** A quorum's counts and its lines of text. An example of a quorum has lines but no counts. */
-type Counted = Pick<Quorum, 'counts'> & { readonly lines: readonly string[] };
+type Counted = Pick<TrackedQuorum, 'counts'> & { readonly lines: readonly string[] };
 
 /** Returns a quorum's counts without their notes: `2 of the 3 needed`. */
 export const briefCount = ({ counts, lines }: Counted): string =>
@@ -82,7 +82,7 @@ const obstacleOf = (
 };
 
 /** Says which voters a quorum lacks, if too few of them can reply: `n3 and n4 are cut off`. */
-export const lackText = (quorum: Quorum, view: StageView): string | null => {
+export const lackText = (quorum: TrackedQuorum, view: StageView): string | null => {
   if (isComplete(quorum)) return null;
   const lacking = new Map(
     quorum.counts.flatMap(({ have, needed, of = view.members.servers }) => {
@@ -102,7 +102,7 @@ export const lackText = (quorum: Quorum, view: StageView): string | null => {
 };
 
 /** States which servers two quorums share, and nothing about what follows from that. */
-export const overlapText = (later: Quorum, shared: readonly NodeId[]): string => {
+export const overlapText = (later: TrackedQuorum, shared: readonly NodeId[]): string => {
   if (later.maxFaulty !== undefined) {
     const relation = shared.length > later.maxFaulty ? 'meets' : 'needs';
     return `${shared.length} in both; ${relation} f + 1 = ${later.maxFaulty + 1}`;

@@ -1,5 +1,5 @@
 import { formatList, formatWithVerb } from '../../kit/presentation/words.ts';
-import { decisionOf, type PastQuorum, type Quorum } from '../../narration/index.ts';
+import { decisionKeyOf, type FinishedQuorum, type TrackedQuorum } from '../../narration/index.ts';
 import { capitalised } from '../../scenario/wording.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Structure } from '../../sim/protocol/quorums.ts';
@@ -49,13 +49,16 @@ export interface QuorumViewModel {
   readonly colour: string;
   readonly title: string;
   readonly lines: readonly string[];
-  readonly counts: Quorum['counts'];
+  readonly counts: TrackedQuorum['counts'];
   /** A sentence that names the voters that cannot reply, or the members that have lost their disks. */
   readonly warning: string | null;
   readonly overlap: Overlap | null;
 }
 
-const lostDiskText = ({ eventCount, interventions }: Run, quorum: PastQuorum): string | null => {
+const lostDiskText = (
+  { eventCount, interventions }: Run,
+  quorum: FinishedQuorum,
+): string | null => {
   const wiped = membersOf(quorum).filter((id) =>
     interventions.some(
       ({ entry: { intervention }, index, skipped }) =>
@@ -72,8 +75,8 @@ const lostDiskText = ({ eventCount, interventions }: Run, quorum: PastQuorum): s
     : formatWithVerb(wiped, 'has lost its disk', 'have lost their disks');
 };
 
-const viewModelOf = (quorum: Quorum, view: StageView): QuorumViewModel => ({
-  key: `${quorum.node} ${decisionOf(quorum)}`,
+const viewModelOf = (quorum: TrackedQuorum, view: StageView): QuorumViewModel => ({
+  key: `${quorum.node} ${decisionKeyOf(quorum)}`,
   node: quorum.node,
   members: membersOf(quorum),
   isComplete: isComplete(quorum),
@@ -92,7 +95,7 @@ const viewModelOf = (quorum: Quorum, view: StageView): QuorumViewModel => ({
  * until the decision is made.
  */
 const majoritiesOf = (
-  quorum: Quorum,
+  quorum: TrackedQuorum,
   view: StageView,
   hidesConclusions: boolean,
 ): readonly QuorumViewModel[] =>

@@ -1,4 +1,4 @@
-import { decisionOf } from '../../narration/index.ts';
+import { decisionKeyOf } from '../../narration/index.ts';
 import type { StageView } from '../stage-view.ts';
 import type { ElectionCandidate, Votes } from '../votes/votes.ts';
 import type { ChosenQuorum, FocusedServers } from './choose-quorums.ts';
@@ -23,7 +23,7 @@ export const withCandidates = (
    */
   const isRecount = (each: ChosenQuorum, { quorum }: ElectionCandidate): boolean =>
     ownOf(each) === undefined &&
-    decisionOf(each.quorum) === decisionOf(quorum) &&
+    decisionKeyOf(each.quorum) === decisionKeyOf(quorum) &&
     areTogether(view, each.quorum.node, quorum.node);
   const main = chosen.map((each): ChosenQuorum => {
     const { node, status } = each.quorum;

@@ -1,4 +1,4 @@
-import type { ClusterMembers, Cuts } from '../../narration/cluster.ts';
+import type { ClusterMembers, CutLinks } from '../../narration/cluster.ts';
 import { bridgingClients } from '../../session/network/change-side.ts';
 import type { Camera } from '../../session/view/camera.ts';
 import {
@@ -122,7 +122,7 @@ const zonesOf = (regions: readonly ShownRegion[]): Zones => {
 export const cutBoxes = (
   plan: BoxPlan,
   parts: readonly ClusterMembers[],
-  cuts: Cuts,
+  cuts: CutLinks,
   camera: Camera,
 ): ShownBoxes | null => {
   const { layout } = plan;

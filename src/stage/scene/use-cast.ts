@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { ClusterMembers, Cuts } from '../../narration/cluster.ts';
+import type { ClusterMembers, CutLinks } from '../../narration/cluster.ts';
 import { isIdleOnSlide } from '../../session/lecture/slides.ts';
 import { authoredScript } from '../../session/network/create-partition.ts';
 import { homeServers } from '../../session/network/home-servers.ts';
@@ -21,7 +21,7 @@ import { stageViewOf, useStageView } from '../use-stage.ts';
 import { useStable } from './use-stable.ts';
 
 const NOBODY: ClusterMembers = { servers: [], clients: [] };
-const NO_CUTS: Cuts = new Set();
+const NO_CUTS: CutLinks = new Set();
 const NO_SIDE_STATUSES: readonly SideStatus[] = [];
 const NO_CLIENTS: Scenario['clients'] = [];
 

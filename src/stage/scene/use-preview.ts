@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import {
   type ClusterMembers,
-  type Cuts,
+  type CutLinks,
   connectedComponents,
-  linksOf,
+  undirectedLinksOf,
 } from '../../narration/cluster.ts';
 import {
   cutsAfterPartition,
@@ -27,7 +27,7 @@ import { useZoneFunctions } from './use-zone-functions.ts';
 const sideStatusesWith = (
   state: SessionState,
   members: ClusterMembers,
-  cuts: Cuts,
+  cuts: CutLinks,
 ): readonly SideStatus[] => {
   const view = stageViewOf(state);
   const world = state.run?.world;
@@ -74,7 +74,7 @@ const useDrawnSide = (
   }, [slice, typed, members, layout, session]);
   if (line && crossed) return { side, slice, stroke: { line, links: crossed } };
   if (slice === null || side === null) return { side, slice, stroke: null };
-  const links = linksOf(members).filter(([from, to]) => side.has(from) !== side.has(to));
+  const links = undirectedLinksOf(members).filter(([from, to]) => side.has(from) !== side.has(to));
   return { side, slice, stroke: { line: slice.line, links } };
 };
 

@@ -1,6 +1,6 @@
 import {
   type ClusterMembers,
-  cachedLinks,
+  cachedTopologyLinks,
   connectedComponents,
   linkKey,
 } from '../../narration/cluster.ts';
@@ -43,7 +43,7 @@ export const placesWithCuts = (
       return linkKey(from, to);
     }),
   );
-  const parts = connectedComponents(members, cuts, cachedLinks(run, members.servers));
+  const parts = connectedComponents(members, cuts, cachedTopologyLinks(run, members.servers));
   const layout = split(members, cuts, parts)?.layout;
   return layout ? { ...layout, reserved: [] } : null;
 };

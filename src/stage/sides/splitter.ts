@@ -1,10 +1,10 @@
 import {
   type ClusterMembers,
-  type Cuts,
-  cachedLinks,
+  type CutLinks,
+  cachedTopologyLinks,
+  clusterMembersOf,
   connectedComponents,
-  cutsOf,
-  membersOf,
+  cutLinksOf,
   type NetworkComponent,
 } from '../../narration/cluster.ts';
 import { bridgingClients } from '../../session/network/change-side.ts';
@@ -19,7 +19,7 @@ const PAUSE_MILLIS = 50;
 /** Lays out a partition as two rectangles, or returns null if the servers keep their usual positions. */
 export type Splitter = (
   members: ClusterMembers,
-  cuts: Cuts,
+  cuts: CutLinks,
   parts: readonly NetworkComponent[],
 ) => Split | null;
 
@@ -43,13 +43,17 @@ export const prepareSplits = (session: Session, split: Splitter): (() => void) =
   const prepare = ([servers, ...rest]: readonly (readonly NodeId[])[]): void => {
     const { run } = session.store.getState();
     if (run === null || servers === undefined) return;
-    const members = membersOf(run.world);
+    const members = clusterMembersOf(run.world);
     const cuts = cutsAfterPartition(
       members,
-      cutsOf(run.world, members),
+      cutLinksOf(run.world, members),
       readySideOf(servers, session),
     );
-    split(members, cuts, connectedComponents(members, cuts, cachedLinks(run, members.servers)));
+    split(
+      members,
+      cuts,
+      connectedComponents(members, cuts, cachedTopologyLinks(run, members.servers)),
+    );
     timer = setTimeout(prepare, PAUSE_MILLIS, rest);
   };
   const cancel = (): void => clearTimeout(timer);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { sizesOf, variantsOf } from '../../narration/setup/modes.ts';
+import { setupVariantsOf, validClusterSizesOf } from '../../narration/setup/modes.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -10,11 +10,11 @@ export const appliesTo = (protocol: Protocol): boolean =>
 
 export const tests: SharedTests = (protocol) => {
   const { scenario } = freePlayOf(protocol);
-  const nodes = sizesOf(protocol, scenario).find((size) => size > scenario.nodes);
+  const nodes = validClusterSizesOf(protocol, scenario).find((size) => size > scenario.nodes);
   const setups = [
     { phrase: 'its defaults', changes: {} },
     ...(nodes ? [{ phrase: `${nodes} servers`, changes: { nodes } }] : []),
-    ...variantsOf(protocol, scenario),
+    ...setupVariantsOf(protocol, scenario),
   ];
 
   it.each(setups.map((setup, seed) => ({ ...setup, seed })))(

@@ -1,6 +1,6 @@
 import { SNAPSHOT } from '../../kit/copies/holdings.ts';
 import { isLargeCluster } from '../../session/view/cluster-summary.ts';
-import { copiesAt, placeName, separates } from '../../session/view/columns.ts';
+import { copiesAtLocation, separates, storageLocationName } from '../../session/view/columns.ts';
 import type { Copy, Holdings } from '../../sim/protocol/copies.ts';
 import { CHIP, MAX_ROW_WIDTH, MORE_WIDTH, TRAY_HEIGHT } from '../chips/chip-geometry.ts';
 import { type ChipRowLayout, rowsOf } from '../chips/rows.ts';
@@ -22,7 +22,7 @@ const tintFaults = ({ labels, summary: { columns, servers } }: StageView): reado
   const isUniform = new Set(servers.map(({ id }) => tintOf(id))).size === 1;
   return columns
     .filter((column) => (isUniform || column === shown) && separates(column, tintOf))
-    .map(({ place }) => `servers with one tint differ at ${placeName(place)}`);
+    .map(({ place }) => `servers with one tint differ at ${storageLocationName(place)}`);
 };
 
 /** Returns how many of a server's copies its row neither draws nor counts, reading its logs entry by entry. */
@@ -34,12 +34,12 @@ const uncountedCopies = (
     Array.from({ length }, (_, index) => copyAt(index + 1) ?? []).flat(),
   );
   const [inLogs, drawn] = [entries, chips].map(
-    (all) => new Set(all.map(({ place }) => placeName(place))),
+    (all) => new Set(all.map(({ place }) => storageLocationName(place))),
   );
   const hidden = [
     ...entries,
-    ...copies.filter(({ place }) => !inLogs?.has(placeName(place))),
-  ].filter(({ isVariable, place }) => !isVariable && !drawn?.has(placeName(place)));
+    ...copies.filter(({ place }) => !inLogs?.has(storageLocationName(place))),
+  ].filter(({ isVariable, place }) => !isVariable && !drawn?.has(storageLocationName(place)));
   const isOpening = entries.length === 1 && hidden[0]?.isNoOp && stub === null;
   return hidden.length - (isOpening ? 1 : 0) - (stub?.count ?? 0);
 };
@@ -75,7 +75,7 @@ export const dataFaults = (view: StageView, layout: StageLayout): readonly strin
       ?.chips.filter(({ isDiscarded, omitted }) => !isDiscarded && !omitted);
     if (chips === undefined) return [];
     const wrong = chips.filter(({ copy, place }) => {
-      const held = copiesAt(holdings, place) ?? [];
+      const held = copiesAtLocation(holdings, place) ?? [];
       return copy
         ? !held.some((it) => it.label === copy.label && it.state === copy.state)
         : held.length > 0;
@@ -85,9 +85,9 @@ export const dataFaults = (view: StageView, layout: StageLayout): readonly strin
         ? undefined
         : servers.find((other) => other.id !== id && lookOf(other.id) === lookOf(id));
     const hidden = holdings.copies.find(({ place, isVariable }) => {
-      const theirs = twin && !isVariable && copiesAt(twin.holdings, place);
+      const theirs = twin && !isVariable && copiesAtLocation(twin.holdings, place);
       if (!theirs) return false;
-      const both = [idsOf(theirs), idsOf(copiesAt(holdings, place) ?? [])];
+      const both = [idsOf(theirs), idsOf(copiesAtLocation(holdings, place) ?? [])];
       return !both.includes(SNAPSHOT) && both[0] !== both[1];
     });
     const row = rows.get(id);
@@ -96,9 +96,13 @@ export const dataFaults = (view: StageView, layout: StageLayout): readonly strin
       ...(uncounted === 0 ? [] : [`${id}’s count is off by ${uncounted}`]),
       ...(row && isBroken(row) ? [`${id}’s row has a hole`] : []),
       ...(row && row.width > MAX_ROW_WIDTH ? [`${id}’s row is too wide`] : []),
-      ...wrong.map(({ place, text }) => `${id} wrongly shows “${text}” at ${placeName(place)}`),
+      ...wrong.map(
+        ({ place, text }) => `${id} wrongly shows “${text}” at ${storageLocationName(place)}`,
+      ),
       ...(holdings.copies.length > 0 && rows.get(id)?.width === 0 ? [`${id} has no row`] : []),
-      ...(hidden ? [`${id} looks like ${twin?.id} but differs at ${placeName(hidden.place)}`] : []),
+      ...(hidden
+        ? [`${id} looks like ${twin?.id} but differs at ${storageLocationName(hidden.place)}`]
+        : []),
     ];
   });
   return isLarge ? [...rowFaults, ...tintFaults(view)] : rowFaults;

@@ -1,4 +1,4 @@
-import { membersOf, nextWrite } from '../../narration/cluster.ts';
+import { clusterMembersOf, nextDefaultWrite } from '../../narration/cluster.ts';
 import { sendOperation } from '../../session/actions/commands.ts';
 import { partitionNodes, withTheirClients } from '../../session/network/create-partition.ts';
 import { readyPartitions, requestSides } from '../../session/network/sides.ts';
@@ -31,14 +31,14 @@ export const playMessily = async (
     appearance(play);
   };
   const write = (value: string, server: NodeId | null): void => {
-    const usual = nextWrite(run());
+    const usual = nextDefaultWrite(run());
     const operation = usual?.kind === 'put' ? { ...usual, value } : usual;
     if (operation) sendOperation(run(), operation, { client: null, server }, 'stage', session);
   };
   wait(600);
   write('tea', null);
   wait(300);
-  const { servers } = membersOf(run().world);
+  const { servers } = clusterMembersOf(run().world);
   if (crashes) session.intervene({ kind: 'kill', node: pick(draw(seed, 1), servers) });
   wait(600);
   const sides = [

@@ -1,9 +1,9 @@
 import {
+  clusterMembersOf,
   currentLeader,
-  holdingsAt,
-  membersOf,
-  nextOperation,
-  nextWrite,
+  nextDefaultOperation,
+  nextDefaultWrite,
+  storedCopiesAt,
 } from '../../narration/cluster.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { conformanceOf } from '../../protocols/testing/every-folder/conformance-of.ts';
@@ -64,7 +64,7 @@ const isServed = (run: Run, side: readonly NodeId[], operation: Operation): bool
           .slice(firstOperation)
           .some(({ client, outcome }) => outcome === 'ok' && side.map(clientOf).includes(client));
   const owners = side.filter((id) =>
-    keysOf(operation).some((key) => holdingsAt(run, id).ownsKey?.(key)),
+    keysOf(operation).some((key) => storedCopiesAt(run, id).ownsKey?.(key)),
   );
   return [...new Set([currentLeader(run, side)?.id ?? [], owners, side].flat())].some((to) => {
     run.intervene({ kind: 'operation', client: clientOf(to), operation, to });
@@ -80,8 +80,8 @@ const statesOf = ({ world }: Run, side: readonly NodeId[]) =>
 const requestOf = (run: Run, side: readonly NodeId[]): Operation => {
   const { keyOn, kind } = conformanceOf(run.protocol).sideProbe ?? {};
   return (
-    (kind ? null : nextWrite(run)) ??
-    nextOperation(run, kind ?? 'put', keyOn?.(statesOf(run, side)))
+    (kind ? null : nextDefaultWrite(run)) ??
+    nextDefaultOperation(run, kind ?? 'put', keyOn?.(statesOf(run, side)))
   );
 };
 
@@ -93,7 +93,7 @@ const refuteSide = (
 ): readonly string[] => {
   const split = (): Run => {
     const run = open(protocol, scenario);
-    const { servers } = membersOf(run.world);
+    const { servers } = clusterMembersOf(run.world);
     if (hasEarlierRequest) {
       isServed(run, servers, requestOf(run, servers));
       run.advanceTo(run.nowMicros + 3 * STEP_MICROS);
@@ -132,7 +132,7 @@ const refuteSide = (
     return check(run, requestOf(run, side), able === 'partly' ? PARTLY[brief] : able);
   const kind = protocol.operations.includes('put') ? 'put' : 'write(key+value)';
   return KEYS.flatMap((key) =>
-    check(split(), nextOperation(run, kind, key), servedKeys.includes(key)),
+    check(split(), nextDefaultOperation(run, kind, key), servedKeys.includes(key)),
   );
 };
 
@@ -143,7 +143,7 @@ export const refuteHeadings = (
   seed: number,
 ): readonly string[] => {
   const run = open(protocol, scenario);
-  const { servers } = membersOf(run.world);
+  const { servers } = clusterMembersOf(run.world);
   const sides = [
     ...readyPartitions(run, null).map((ready) => ready.servers),
     shuffled(draw(seed, 1), servers).slice(0, servers.length / 2),

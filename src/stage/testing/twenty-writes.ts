@@ -1,6 +1,6 @@
-import { namedOperationsOf, operationFor } from '../../narration/cluster/named-operations.ts';
-import { openSetup } from '../../narration/experiments/set-up.ts';
-import { canChange, changeSetup } from '../../narration/setup/setup.ts';
+import { namedOperationsOf, operationForButton } from '../../narration/cluster/named-operations.ts';
+import { startFreePlayRun } from '../../narration/experiments/set-up.ts';
+import { changeSetup, isSetupChangeValid } from '../../narration/setup/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { routeRequest } from '../../session/actions/request-routing.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -12,8 +12,8 @@ const GAP_MICROS = 100_000;
 /** Opens free play with this many servers. Returns null if the protocol cannot have that size. */
 export const openWithServers = (protocol: Protocol, nodes: number): Run | null => {
   const { scenario } = freePlayOf(protocol);
-  return canChange(protocol, scenario, { nodes })
-    ? openSetup(protocol, changeSetup(protocol, scenario, { nodes }))
+  return isSetupChangeValid(protocol, scenario, { nodes })
+    ? startFreePlayRun(protocol, changeSetup(protocol, scenario, { nodes }))
     : null;
 };
 
@@ -28,7 +28,7 @@ export const writeTwentyTimes = (run: Run): void => {
     run.intervene({
       kind: 'operation',
       client,
-      operation: operationFor(run, named, to),
+      operation: operationForButton(run, named, to),
       ...(to && { to }),
     });
   }

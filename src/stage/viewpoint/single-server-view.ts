@@ -1,4 +1,4 @@
-import { descriptionOf } from '../../narration/cluster.ts';
+import { nodeDescriptionOf } from '../../narration/cluster.ts';
 import { summariseCluster } from '../../session/view/cluster-summary.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -19,7 +19,7 @@ export const singleServerViewOf = (
   const node = run.world.node(server);
   const appearance = nodeAppearance(
     node,
-    descriptionOf(run.protocol, node.state),
+    nodeDescriptionOf(run.protocol, node.state),
     run.protocol,
     '',
   );

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseActions } from '../../narration/setup.ts';
+import { parseStoryActions } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { scenarioOf } from '../../protocols/testing/scenario-runs.ts';
@@ -191,7 +191,7 @@ it.each(['raft', 'multi-paxos', 'viewstamped-replication'])(
 
 it('keeps the note of a compared entry inside a phone’s stage, also in late terms', async () => {
   const play = await open('raft', {}, 1_500_000);
-  play.session.interveneAll(parseActions(play.run(), 'link servers extra-delay 300 ms'));
+  play.session.interveneAll(parseStoryActions(play.run(), 'link servers extra-delay 300 ms'));
   const spans = [];
   for (let atMicros = 5_000_000; atMicros < 9_000_000; atMicros += 100_000) {
     play.session.seekTo(atMicros);

@@ -1,7 +1,11 @@
 import { buildDesign } from '../../course/design/build-design.ts';
 import { DESIGN_PROTOCOLS } from '../../course/design/problem.ts';
-import { listFailures, prepareFailureTrials, testFailure } from '../../narration/failures.ts';
-import { loadCaptions } from '../../narration/index.ts';
+import {
+  listFailureCases,
+  prepareFailureTrials,
+  runFailureTrials,
+} from '../../narration/failures.ts';
+import { loadBasicNarrator } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { type BenchCase, cpuMillis, rowCase } from './case.ts';
 
@@ -13,13 +17,13 @@ export const failureCases: readonly BenchCase[] = DESIGN_PROTOCOLS.map((id) =>
   rowCase(id, async () => {
     const protocol = await loadProtocol(id);
     if (!protocol) throw new Error(`There is no protocol ${id}.`);
-    const { phases } = await loadCaptions(protocol);
+    const { phases } = await loadBasicNarrator(protocol);
     const design = { protocol: id, modes: {}, servers: SERVERS };
     const { scenario } = buildDesign(protocol, { users: USERS }, design);
     const start = cpuMillis();
     const trialSetup = prepareFailureTrials(protocol, phases, scenario);
-    const rows = listFailures(trialSetup.setup, 'region').map((failure) => ({
-      runCount: testFailure(trialSetup, failure).runCount,
+    const rows = listFailureCases(trialSetup.setup, 'region').map((failure) => ({
+      runCount: runFailureTrials(trialSetup, failure).runCount,
       millis: cpuMillis() - start,
     }));
     return {

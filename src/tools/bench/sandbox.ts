@@ -2,8 +2,12 @@ import { readFileSync } from 'node:fs';
 import { compileFunction } from 'node:vm';
 import { transform } from 'sucrase';
 import * as xstate from 'xstate';
-import { fillTable } from '../../narration/run-cases.ts';
-import { DEFAULT_QUESTION, loadTables, tableRequestOf } from '../../narration/what-if.ts';
+import { fillWhatIfTable } from '../../narration/run-cases.ts';
+import {
+  DEFAULT_WHAT_IF_QUESTION,
+  loadWhatIfTables,
+  whatIfTableRequestOf,
+} from '../../narration/what-if.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { instrument } from '../../sandbox/native/instrument.ts';
 import { connectProtocol } from '../../sandbox/protocol/load.ts';
@@ -50,10 +54,15 @@ const measureEvents = (protocol: Protocol, firstSeed: number): number => {
 };
 
 const measureTable = async (protocol: Protocol): Promise<number> => {
-  const tables = await loadTables(protocol);
-  const request = tableRequestOf(protocol, freePlayOf(protocol).scenario, DEFAULT_QUESTION, tables);
+  const tables = await loadWhatIfTables(protocol);
+  const request = whatIfTableRequestOf(
+    protocol,
+    freePlayOf(protocol).scenario,
+    DEFAULT_WHAT_IF_QUESTION,
+    tables,
+  );
   const start = cpuMillis();
-  await fillTable(protocol, request, () => {});
+  await fillWhatIfTable(protocol, request, () => {});
   return cpuMillis() - start;
 };
 

@@ -6,7 +6,7 @@ import { readReleasedAddress } from '../../course/checks/released-paper.ts';
 import { readDesignAddress } from '../../course/design/address.ts';
 import { parseStudentFile } from '../../course/homework/submission.ts';
 import { loadCourse } from '../../course/load-course.ts';
-import { failureQuestion } from '../../narration/what-if.ts';
+import { regionOrServerFailureQuestion } from '../../narration/what-if.ts';
 import { loadResult } from '../../session/course/results.ts';
 import { listVisits } from '../../session/course/visits.ts';
 import { openSharedRun, readTableView } from '../../session/design/shared-view.ts';
@@ -22,7 +22,7 @@ it('reads the named conflict and the table in a link to a design', () => {
   expect(linked).toMatchObject({ problem: { id: 'ledger' }, attempt: view.attempt });
   expect(readTableView(linked.view)).toEqual({
     isOpen: true,
-    question: failureQuestion('server'),
+    question: regionOrServerFailureQuestion('server'),
     revealed: [0, 2],
   });
 });

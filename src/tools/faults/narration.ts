@@ -21,9 +21,13 @@ export const narrationFaults: readonly PlantedFault[] = [
   result('an acknowledged write may be discarded', "reply === 'ok' ? 'damage' : null", 'null'),
   result('a write that only crashed servers hold is safe', "return 'at-risk'", 'return null'),
   summary('a good result hides a violation', 'const broken = violation ??', 'const broken ='),
-  headline('a headline puts the latest request before damage', ' isLasting(claim),', ' false,'),
+  headline(
+    'a headline puts the latest request before damage',
+    ' reportsLastingHarm(claim),',
+    ' false,',
+  ),
   rows('a request is blocked as soon as it is sent', 'isUnderWay &&', 'false &&'),
-  subjects('a step that sends nothing has no message', ', deliveredBy(records)]', ']'),
+  subjects('a step that sends nothing has no message', ', messagesDeliveredBy(records)]', ']'),
   anchor('a replay acts at the first occurrence of a phase', '    .at(-1);', '    .at(0);'),
   anchor(
     'a replayed action slips into the next phase',

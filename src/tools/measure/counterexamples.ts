@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { findRuleStep } from '../../narration/rules.ts';
+import { findDecidingStepWithoutRule } from '../../narration/rules.ts';
 import { counterexampleOf } from '../../scenario/stories/counterexample.ts';
 import type { Counterexamples } from '../../session/story/rule-account.ts';
 import { listTrueCaptions } from '../../session/story/true-captions.ts';
@@ -29,7 +29,7 @@ export const measureCounterexamples = (protocol: Protocol): Counterexamples => {
           atMicros: Math.round(Number(millis) * 1_000),
           text,
         }))
-      : (findRuleStep(protocol, scenario, entry.breaks) ?? []);
+      : (findDecidingStepWithoutRule(protocol, scenario, entry.breaks) ?? []);
     const captions = listTrueCaptions(protocol, entry).concat(deciding);
     const run = Run.start(protocol, scenario, { monitors: false });
     run.advanceTo(scenario.untilMicros);

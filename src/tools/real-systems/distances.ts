@@ -1,4 +1,4 @@
-import { changePlacedSetup } from '../../narration/setup.ts';
+import { changeSetupWithRegions } from '../../narration/setup.ts';
 import { AROUND_THE_WORLD } from '../../protocols/families/stores/distances.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { systemSetupOf } from '../../scenario/real-systems.ts';
@@ -28,7 +28,10 @@ const timeModel = async (leader: NodeId): Promise<readonly number[]> => {
   const protocol = await loadProtocol('raft');
   if (protocol === null) throw new Error('Raft is missing.');
   const regions = regionsFor({ ...AROUND_THE_WORLD, c1: regionOf(leader) });
-  const setup = changePlacedSetup(protocol, systemSetupOf(protocol, 'etcd'), { nodes: 5, regions });
+  const setup = changeSetupWithRegions(protocol, systemSetupOf(protocol, 'etcd'), {
+    nodes: 5,
+    regions,
+  });
   const run = Run.start(protocol, setup);
   run.advanceTo(1);
   run.intervene({ kind: 'fireTimer', node: leader, timer: 'electionTimeout' });

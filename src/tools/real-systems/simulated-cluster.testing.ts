@@ -1,4 +1,4 @@
-import { descriptionOf } from '../../narration/cluster.ts';
+import { nodeDescriptionOf } from '../../narration/cluster.ts';
 import type { Operation, OperationRecord } from '../../sim/clients/operation.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import { milliseconds } from '../../sim/data/time.ts';
@@ -24,7 +24,7 @@ export const simulateCluster = (protocol: Protocol, scenario: Scenario): Cluster
     servers: run.world.nodeIds.filter(isServerId),
     status: async (server) => {
       const { state, status } = run.world.node(server);
-      const { epoch, leads } = descriptionOf(protocol, state);
+      const { epoch, leads } = nodeDescriptionOf(protocol, state);
       return status === 'up' ? { leads, epoch: epoch ?? 0 } : null;
     },
     write: async (server, value) =>

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { quorateCommand } from '../../cli/main.ts';
 import { type Course, createAssignment } from '../../course/course.ts';
 import { loadCourse } from '../../course/load-course.ts';
-import { listDesigns, loadPair } from '../../narration/pairs.ts';
+import { listComparableDesigns, loadPair } from '../../narration/pairs.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { listSources, loadProtocol, protocols, withCode } from '../../protocols/index.ts';
 import { stampedId } from '../../protocols/stamp.ts';
@@ -106,7 +106,7 @@ describe('the code in a link', () => {
   it('can be paired with a built-in store, if it is a store', async () => {
     const [store, other] = [await loadSource(FAILOVER), await loadSource(machineFile())];
     const storesOf = (protocol) =>
-      listDesigns({ protocol, scenario: freePlayOf(protocol).scenario }).stores;
+      listComparableDesigns({ protocol, scenario: freePlayOf(protocol).scenario }).stores;
     expect(storesOf(store).length).toBeGreaterThan(10);
     expect(storesOf(other)).toEqual([]);
     const pair = await loadPair(

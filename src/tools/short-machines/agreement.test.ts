@@ -1,7 +1,12 @@
 /* Takes random actions in each machine, and compares every ending and its rows with the servers' own variables. */
 import { describe, expect, it } from 'vitest';
 import { listRunStops, loadNarrator } from '../../narration/index.ts';
-import { ALLOWS_NOTHING, fatesAt, headlineOf, toRow } from '../../narration/results.ts';
+import {
+  ALLOWS_NO_VIOLATION,
+  headlineOf,
+  requestFatesAtEnding,
+  toRequestResultRow,
+} from '../../narration/results.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { operationIdOf } from '../../sim/data/identifiers.ts';
 import { draw, randomBelow, streamKey } from '../../sim/data/random.ts';
@@ -111,8 +116,10 @@ const createMeanings = (name: string, request, servers) => {
 };
 
 const checkRows = (name: string, protocol, ending, servers): void => {
-  for (const fate of fatesAt(ending).filter(({ request }) => request.operation.kind !== 'get')) {
-    const { label, request, result } = toRow(protocol, fate, ALLOWS_NOTHING);
+  for (const fate of requestFatesAtEnding(ending).filter(
+    ({ request }) => request.operation.kind !== 'get',
+  )) {
+    const { label, request, result } = toRequestResultRow(protocol, fate, ALLOWS_NO_VIOLATION);
     const context = `${request.id} is "${label}" at ${ending.atMicros}`;
     expect(createMeanings(name, request, servers)[label]?.(), context).toBe(true);
     const holders = servers.filter(

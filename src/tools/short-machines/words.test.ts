@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { listRunStops, loadNarrator, outcomeLogOf } from '../../narration/index.ts';
-import { ALLOWS_NOTHING, fatesAt, headlineOf, toRow } from '../../narration/results.ts';
+import {
+  ALLOWS_NO_VIOLATION,
+  headlineOf,
+  requestFatesAtEnding,
+  toRequestResultRow,
+} from '../../narration/results.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { milliseconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -37,7 +42,9 @@ const play = async (
   run.advanceTo(run.nowMicros + milliseconds(restMillis));
   const stops = listRunStops(run);
   const ending = stops.findLast(({ type }) => type === 'ending');
-  const rows = fatesAt(ending).map((fate) => toRow(protocol, fate, ALLOWS_NOTHING));
+  const rows = requestFatesAtEnding(ending).map((fate) =>
+    toRequestResultRow(protocol, fate, ALLOWS_NO_VIOLATION),
+  );
   return {
     run,
     names: rows.map(({ name }) => name),

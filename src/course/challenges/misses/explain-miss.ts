@@ -1,7 +1,7 @@
 import { judgeRun } from '../../../check/run/judge-run.ts';
 import { describeVerdict, type PropertyVerdict } from '../../../check/run/property-verdict.ts';
 import { formatTime } from '../../../kit/presentation/words.ts';
-import { explainUnreached } from '../../../narration/text.ts';
+import { explainUnreachedCoverageCheck } from '../../../narration/text.ts';
 import { isCriterion } from '../../../sim/protocol/criteria.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import type { WinCondition } from '../../../sim/scenario/challenge.ts';
@@ -53,7 +53,7 @@ const explainVerdict = (run: Run, id: string): Sentences => {
       return [
         claimOf(run, id),
         `This had not happened when the run ended at ${formatTime(run.nowMicros)}.`,
-        explainUnreached(run, id)?.answer,
+        explainUnreachedCoverageCheck(run, id)?.answer,
       ];
     default:
       return explainUnviolated(run, verdict);

@@ -1,5 +1,5 @@
 import { formatList, formatTruncatedList, toSentence } from '../../../kit/presentation/words.ts';
-import { describeEvent, narration } from '../../../narration/text.ts';
+import { describeEvent, eventNarrationOf } from '../../../narration/text.ts';
 import { isServerId, type NodeId } from '../../../sim/data/identifiers.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import type { EventRecord, InterventionRecord } from '../../../sim/run/record.ts';
@@ -114,7 +114,7 @@ const listSteps = (game: Game, records: readonly EventRecord[]): readonly Step[]
     const { atMicros, kind, node } = record;
     isAfterRepair ||= isRepair(record);
     if (kind === 'intervention' || kind === 'lost' || node === null || !isServerId(node)) continue;
-    const text = narration(game.run.protocol, record)?.text;
+    const text = eventNarrationOf(game.run.protocol, record)?.text;
     if (text === undefined || told.has(`${node} ${text}`)) continue;
     told.add(`${node} ${text}`);
     const isFirstChange = isAfterRepair && kind === 'deliver' && record.after !== record.before;

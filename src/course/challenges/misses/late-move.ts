@@ -1,6 +1,10 @@
 import { difference } from 'es-toolkit/array';
 import { formatDuration, formatList } from '../../../kit/presentation/words.ts';
-import { holdingsOf, isCopyOf, requestCopies } from '../../../narration/cluster.ts';
+import {
+  copiesWrittenByRequest,
+  isCopyFromRequest,
+  storedCopiesOf,
+} from '../../../narration/cluster.ts';
 import type { EventRecord, InterventionRecord, NodeState } from '../../../sim/run/record.ts';
 import type { Game } from '../game.ts';
 
@@ -24,10 +28,11 @@ export const findLateMove = ({ run, startEvent }: Game): LateMove | undefined =>
   if (repair === undefined) return undefined;
   const writes = operations
     .filter(({ invokedByEvent }) => invokedByEvent < repair.index)
-    .map((request) => ({ request, copies: requestCopies(protocol, request.operation) }));
+    .map((request) => ({ request, copies: copiesWrittenByRequest(protocol, request.operation) }));
   const heldIn = (state: NodeState | null) =>
     writes.filter(
-      (write) => state && holdingsOf(protocol, state).copies.some((it) => isCopyOf(write, it)),
+      (write) =>
+        state && storedCopiesOf(protocol, state).copies.some((it) => isCopyFromRequest(write, it)),
     );
   const gainedIn = ({ after, before }: EventRecord): readonly string[] =>
     difference(heldIn(after), heldIn(before)).flatMap(({ copies }) => copies.map((it) => it.label));

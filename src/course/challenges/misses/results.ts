@@ -1,5 +1,5 @@
 import { formatTime, resultText } from '../../../kit/presentation/words.ts';
-import { taskText } from '../../../narration/text.ts';
+import { formatOperationAsTask } from '../../../narration/text.ts';
 import { outcomeOf } from '../../../scenario/stories/run-question.ts';
 import { formatFailureReason } from '../../../sim/clients/failure-reason.ts';
 import type { OperationRecord } from '../../../sim/clients/operation.ts';
@@ -27,7 +27,7 @@ export const explainResult = (run: Run, client: NodeId, required: string): reado
   if (last === undefined) return [`${client} sent no request.`];
   const earlier = requests.slice(0, -1).findLast((each) => matchesValue(outcomeOf(each), required));
   return [
-    `${client} asks to ${taskText(last.operation)} at ${formatTime(last.invokedAtMicros)}, and ${describeReply(last)}.`,
+    `${client} asks to ${formatOperationAsTask(last.operation)} at ${formatTime(last.invokedAtMicros)}, and ${describeReply(last)}.`,
     earlier
       ? `Its request at ${formatTime(earlier.invokedAtMicros)} did have the required result, but only a client’s latest request counts.`
       : '',

@@ -1,12 +1,12 @@
 import type { FailureScope } from '../../../narration/failures/failure.ts';
 import {
-  type FailureRow,
-  listFailures,
+  type FailureTableRow,
+  listFailureCases,
   prepareFailureTrials,
-  testFailure,
+  runFailureTrials,
 } from '../../../narration/failures.ts';
-import { loadCaptions } from '../../../narration/index.ts';
-import { withLeaderIn } from '../../../narration/setup.ts';
+import { loadBasicNarrator } from '../../../narration/index.ts';
+import { withLeaderInRegion } from '../../../narration/setup.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { buildDesign } from '../build-design.ts';
 import type { DesignProblem, LearnerDesign } from '../problem.ts';
@@ -18,20 +18,20 @@ export const runFailures = async (
   design: LearnerDesign,
   scope: FailureScope,
   seed?: number,
-): Promise<readonly FailureRow[]> => {
+): Promise<readonly FailureTableRow[]> => {
   const built = buildDesign(protocol, problem, design);
   const scenario = seed
-    ? withLeaderIn(protocol, { ...built.scenario, seed }, built.design.leader)
+    ? withLeaderInRegion(protocol, { ...built.scenario, seed }, built.design.leader)
     : built.scenario;
-  const { phases } = await loadCaptions(protocol);
+  const { phases } = await loadBasicNarrator(protocol);
   const trialSetup = prepareFailureTrials(protocol, phases, scenario);
-  return listFailures(trialSetup.setup, scope)
+  return listFailureCases(trialSetup.setup, scope)
     .filter(({ kind }) => scope === 'region' || kind === 'destroyed')
-    .map((failure) => testFailure(trialSetup, failure));
+    .map((failure) => runFailureTrials(trialSetup, failure));
 };
 
 /** Returns all that a requirement can read from some rows, for each client: `76 150 lost stale`. */
-export const summariseRows = (rows: readonly FailureRow[]): readonly string[] =>
+export const summariseRows = (rows: readonly FailureTableRow[]): readonly string[] =>
   (rows[0]?.cells ?? []).map((_, index) => {
     const cells = rows.flatMap((row) => row.cells[index] ?? []);
     const times = (['writeMicros', 'readMicros'] as const).map((name) =>

@@ -1,4 +1,4 @@
-import type { RequestWait, WaitMessage } from '../../../narration/waits.ts';
+import type { MessageDuringWait, RequestWaitBreakdown } from '../../../narration/waits.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { milliseconds } from '../../../sim/data/time.ts';
 
@@ -13,7 +13,7 @@ export const writeWait = (
   tripsMillis: readonly number[],
   awaited: number,
   down?: NodeId,
-): RequestWait => {
+): RequestWaitBreakdown => {
   const storedMicros = milliseconds(diskMillis);
   const backups = tripsMillis.map((trip, index) => ({
     id: `n${index + 2}`,
@@ -25,7 +25,7 @@ export const writeWait = (
     .sort((one, other) => one.ackedMicros - other.ackedMicros)
     .slice(0, awaited);
   const micros = counted.at(-1)?.ackedMicros ?? storedMicros;
-  const messages = backups.flatMap(({ ackedMicros, id, reachedMicros }): WaitMessage[] => {
+  const messages = backups.flatMap(({ ackedMicros, id, reachedMicros }): MessageDuringWait[] => {
     const role = ackedMicros === micros ? 'critical' : ackedMicros < micros ? 'counted' : 'late';
     const shared = { role, status: 'delivered', progress: 1, isDelayed: false } as const;
     const there = { id: `n1>${id}#1`, from: 'n1', to: id, label: 'write' };

@@ -1,9 +1,9 @@
 import { formatDuration, formatList } from '../../../kit/presentation/words.ts';
 import {
+  applyPresetPlacement,
   firstLeaderOf,
-  placementOf,
-  placeReady,
-  READY_PLACEMENTS,
+  PRESET_PLACEMENTS,
+  regionPlacementOf,
 } from '../../../narration/setup.ts';
 import { isServerId, type NodeId } from '../../../sim/data/identifiers.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
@@ -50,7 +50,12 @@ const OPTION = /(?:^|[ ,;])(?:(?:with|and) )?(leader|from)\b[ :=]*(?:(?:is|in) )
 
 const sourceOf = (protocol: Protocol, scenario: Scenario): Source => {
   const { id, role } = firstLeaderOf(protocol, scenario) ?? {};
-  return { protocol, placement: placementOf(scenario), leader: id, role: role?.toLowerCase() };
+  return {
+    protocol,
+    placement: regionPlacementOf(scenario),
+    leader: id,
+    role: role?.toLowerCase(),
+  };
 };
 
 const loadLinkPlacement = async (link: string, rest = ''): Promise<Source> => {
@@ -59,7 +64,7 @@ const loadLinkPlacement = async (link: string, rest = ''): Promise<Source> => {
       `Unexpected ${excerpt(rest)} after the link. Only "leader n1" and "from tokyo" can follow.`,
     );
   const { protocol, scenario } = await loadSlideRun(link);
-  if (Object.keys(placementOf(scenario)).length === 0)
+  if (Object.keys(regionPlacementOf(scenario)).length === 0)
     throw new CourseError(
       'This run has no servers on the map. Choose its regions and copy the link again, or write "map three regions".',
     );
@@ -68,12 +73,12 @@ const loadLinkPlacement = async (link: string, rest = ''): Promise<Source> => {
 
 const readPlacement = (text: string): Source => {
   if (text === '') return { placement: {}, leader: undefined };
-  const ready = READY_PLACEMENTS.find(({ label }) => findName(text, [label]));
-  if (ready) return { placement: placeReady(ready, READY_SERVER_COUNT), leader: 'n1' };
+  const ready = PRESET_PLACEMENTS.find(({ label }) => findName(text, [label]));
+  if (ready) return { placement: applyPresetPlacement(ready, READY_SERVER_COUNT), leader: 'n1' };
   try {
     const reader = new Reader(tokenize(text));
     if (!peekWorldRegion(reader) && !closestName(reader.word() ?? '', WORLD_REGIONS)) {
-      const labels = READY_PLACEMENTS.map(({ label }) => label.toLowerCase());
+      const labels = PRESET_PLACEMENTS.map(({ label }) => label.toLowerCase());
       throw new CourseError(
         `${unknownName('placement', text, labels)} You can also give a link, or list the nodes, as in "map virginia n1 c1 | dublin n2 n3". The regions are ${formatList(WORLD_REGIONS)}.`,
       );

@@ -10,8 +10,8 @@ import type { Figures } from '../../../sim/protocol/parts/presentation.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { MessageInFlight, NodeState } from '../../../sim/run/record.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import { copiesInFlight, holdingsAt, holdingsOf } from '../copies.ts';
-import { marksIn, walkWithMarks } from './marked-walk.ts';
+import { copiesInFlight, storedCopiesAt, storedCopiesOf } from '../copies.ts';
+import { randomWalkWithUniqueValues, uniqueValuesIn } from './marked-walk.ts';
 
 /** The slots of commands that have no position yet. Their values are followed, but they have no index to check. */
 const UNORDERED = ['waiting', 'mempool', 'not ordered'];
@@ -35,17 +35,20 @@ function* checkValues(
   copies: readonly Copy[],
   where: string,
 ): Generator<string> {
-  const drawn = marksIn(copies);
+  const drawn = uniqueValuesIn(copies);
   const hasSnapshot = copies.some((copy) => copy.id === SNAPSHOT);
-  if (drawn.some((mark) => !marksIn(parts).includes(mark)))
+  if (drawn.some((mark) => !uniqueValuesIn(parts).includes(mark)))
     yield `a chip has a value that is not in the ${where}`;
   for (const [name, part] of Object.entries(parts))
-    if (!isUndrawn(id, name, hasSnapshot) && marksIn(part).some((mark) => !drawn.includes(mark)))
+    if (
+      !isUndrawn(id, name, hasSnapshot) &&
+      uniqueValuesIn(part).some((mark) => !drawn.includes(mark))
+    )
       yield `${name} in the ${where} has a value without a chip`;
 }
 
 function* checkState(protocol: Protocol, state: NodeState): Generator<string> {
-  const copies = allCopies(holdingsOf(protocol, state));
+  const copies = allCopies(storedCopiesOf(protocol, state));
   yield* checkValues(protocol, state.context as object, copies, 'state');
   const expected = EXPECTED_COPIES[protocol.id]?.(state).map((each) => each.join(' '));
   if (expected === undefined) return;
@@ -77,12 +80,12 @@ function* checkLanding(
 ): Generator<string> {
   // A new leader proposes a reported value again, in the colour of its own ballot.
   if (sent.message.type === 'promise') return;
-  const had = marksIn(before.context);
+  const had = uniqueValuesIn(before.context);
   const carried = copiesInFlight(run, sent);
   for (const copy of carried) {
-    const [mark, other] = marksIn(copy);
+    const [mark, other] = uniqueValuesIn(copy);
     if (mark === undefined || other !== undefined || had.includes(mark)) continue;
-    const landed = holdingsOf(run.protocol, after).copies.filter(({ value }) => value === mark);
+    const landed = storedCopiesOf(run.protocol, after).copies.filter(({ value }) => value === mark);
     // A message may bring one write in the blocks of two forks, of which the receiver follows one.
     const forks = carried.filter(
       (each) => each === copy || (each.id === copy.id && each.version !== copy.version),
@@ -99,7 +102,7 @@ function* checkLanding(
 
 function* checkColours(run: Run, figures: Figures): Generator<string> {
   const input = figureInput(run);
-  const copies = input.nodes.flatMap(({ state }) => holdingsOf(run.protocol, state).copies);
+  const copies = input.nodes.flatMap(({ state }) => storedCopiesOf(run.protocol, state).copies);
   const boxes = figures(input)
     .flatMap(({ diagrams }) => diagrams)
     .flatMap((diagram): readonly (FigureBox | null)[] => {
@@ -123,7 +126,7 @@ export function* findCopyErrors(
   figures?: Figures,
 ): Generator<string> {
   let checked = 0;
-  for (const run of walkWithMarks(protocol, seed)) {
+  for (const run of randomWalkWithUniqueValues(protocol, seed)) {
     for (; checked < run.eventCount; checked++) {
       const record = run.records.at(checked);
       if (record === undefined) continue;
@@ -143,7 +146,7 @@ export function* findCopyErrors(
     for (const id of run.world.nodeIds.filter(isServerId)) {
       const { durable, status } = run.world.node(id);
       if (status === 'down')
-        yield* checkValues(protocol, durable ?? {}, allCopies(holdingsAt(run, id)), 'disk');
+        yield* checkValues(protocol, durable ?? {}, allCopies(storedCopiesAt(run, id)), 'disk');
     }
     if (figures) yield* checkColours(run, figures);
   }

@@ -6,9 +6,9 @@ import { milliseconds } from '../../../sim/data/time.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { Run } from '../../../sim/run/run.ts';
 import type { Intervention } from '../../../sim/scenario/intervention.ts';
-import { sizesOf, variantsOf } from '../../setup/modes.ts';
-import { canChange, changeSetup } from '../../setup/setup.ts';
-import { namedOperationsOf, operationFor } from '../named-operations.ts';
+import { setupVariantsOf, validClusterSizesOf } from '../../setup/modes.ts';
+import { changeSetup, isSetupChangeValid } from '../../setup/setup.ts';
+import { namedOperationsOf, operationForButton } from '../named-operations.ts';
 
 const ACTIONS = 14;
 const PAUSES_MILLIS = [3, 12, 25, 60, 200, 500];
@@ -20,27 +20,27 @@ const NUMERIC = ['aggregation', 'chord', 'mixed-consistency', 'randomised-consen
 const found = new WeakMap<object, readonly string[]>();
 
 /** Returns the unique values of a walk that occur anywhere in some data. It knows no protocol. */
-export const marksIn = (data: unknown): readonly string[] => {
+export const uniqueValuesIn = (data: unknown): readonly string[] => {
   if (typeof data === 'string') return data.match(/Qz\d+q/g) ?? [];
   if (typeof data !== 'object' || data === null) return [];
   const known = found.get(data);
   if (known) return known;
   const parts = Symbol.iterator in data ? [...(data as Iterable<unknown>)] : Object.values(data);
-  const marks = [...new Set(parts.flatMap(marksIn))];
+  const marks = [...new Set(parts.flatMap(uniqueValuesIn))];
   found.set(data, marks);
   return marks;
 };
 
 /** Plays freely in a random mode and size, with faults and with a unique value in each write. Yields after each action. */
-export function* walkWithMarks(protocol: Protocol, seed: number): Generator<Run> {
+export function* randomWalkWithUniqueValues(protocol: Protocol, seed: number): Generator<Run> {
   let draws = 0;
   const pick = <Item>(items: readonly Item[]): Item =>
     items[randomBelow(draw(streamKey(seed, protocol.id), draws++), items.length)] as Item;
   const { scenario: usual } = freePlayOf(protocol);
-  const variant = pick([undefined, ...variantsOf(protocol, usual)]);
+  const variant = pick([undefined, ...setupVariantsOf(protocol, usual)]);
   const mode = changeSetup(protocol, usual, variant?.changes ?? {});
-  const sizes = sizesOf(protocol, mode).filter(
-    (nodes) => nodes > 1 && nodes <= MAX_SERVERS && canChange(protocol, mode, { nodes }),
+  const sizes = validClusterSizesOf(protocol, mode).filter(
+    (nodes) => nodes > 1 && nodes <= MAX_SERVERS && isSetupChangeValid(protocol, mode, { nodes }),
   );
   const scenario = sizes.length > 0 ? changeSetup(protocol, mode, { nodes: pick(sizes) }) : mode;
   const run = Run.start(protocol, { ...scenario, seed }, { monitors: false });
@@ -58,7 +58,7 @@ export function* walkWithMarks(protocol: Protocol, seed: number): Generator<Run>
     const clients = world.nodeIds.filter((id) => !isServerId(id));
     const node = pick(servers);
     if (named.length > 0 && clients.length > 0 && pick([true, true, false])) {
-      const operation = mark(operationFor(run, pick([...named.slice(0, 1), ...named]), node));
+      const operation = mark(operationForButton(run, pick([...named.slice(0, 1), ...named]), node));
       return { kind: 'operation', client: pick(clients), operation, to: node };
     }
     const down = servers.find((id) => world.node(id).status === 'down');

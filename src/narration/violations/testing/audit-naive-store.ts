@@ -6,12 +6,17 @@ import { pick, split } from '../../../sim/data/random.ts';
 import { milliseconds, seconds } from '../../../sim/data/time.ts';
 import { Run } from '../../../sim/run/run.ts';
 import type { Intervention } from '../../../sim/scenario/intervention.ts';
-import { fatesAt } from '../../endings/rows.ts';
-import { endingOf } from '../../episodes/load-narrator.ts';
-import type { FateClaim } from '../../model/claim.ts';
-import { judge } from '../../model/result.ts';
+import { requestFatesAtEnding } from '../../endings/rows.ts';
+import { endingOfLastAction } from '../../episodes/load-narrator.ts';
+import type { RequestFateClaim } from '../../model/claim.ts';
+import { judgeRequestResult } from '../../model/result.ts';
 import type { NarrationStop } from '../../model/stop.ts';
-import { defineNaiveStore, drawDesign, readStore, type StoreDesign } from './naive-stores.ts';
+import {
+  defineNaiveStore,
+  generateStoreDesign,
+  type NaiveStoreDesign,
+  readNaiveStoreValue,
+} from './naive-stores.ts';
 
 const SERVERS: readonly string[] = ['n1', 'n2', 'n3'];
 const ACTION_COUNT = 7;
@@ -35,7 +40,7 @@ const contentOf = ({ world }: Run, id: string): unknown => {
 };
 
 const holdersOf = (run: Run, { key, value }: Write, among = SERVERS): readonly string[] =>
-  among.filter((id) => readStore(contentOf(run, id), key) === value);
+  among.filter((id) => readNaiveStoreValue(contentOf(run, id), key) === value);
 
 /** Whether any variable or disk has a write's value. The values are distinct words. */
 const isAnywhere = (run: Run, { value }: Write): boolean =>
@@ -47,7 +52,7 @@ const isAnywhere = (run: Run, { value }: Write): boolean =>
 /** Lists each change of a key's value in a server's step so far, as the old and the new value. */
 const changesOf = (run: Run, key: string) =>
   [...run.records.between(0, run.eventCount)].flatMap(({ after, before, kind }) => {
-    const [from, to] = [before, after].map((state) => readStore(state?.context, key));
+    const [from, to] = [before, after].map((state) => readNaiveStoreValue(state?.context, key));
     return kind === 'start' || !after || from === to ? [] : { from, to };
   });
 
@@ -78,8 +83,12 @@ const drawAction = (run: Run, bits: number, index: number): Intervention => {
   ]);
 };
 
-const auditFate = (run: Run, { result }: FateClaim, write: Write): readonly (string | false)[] => {
-  const { status } = judge(result);
+const auditFate = (
+  run: Run,
+  { result }: RequestFateClaim,
+  write: Write,
+): readonly (string | false)[] => {
+  const { status } = judgeRequestResult(result);
   const running = holdersOf(run, write, serversThatAre(run, 'up'));
   const changes = changesOf(run, write.key);
   return [
@@ -111,7 +120,7 @@ const auditRecap = (run: Run, recap: string): readonly (string | false)[] =>
       if (losers !== '') return holders.length < up.length;
       if (/(is|are) kept/.test(sentence)) return holders.length === 0;
       if (/still differ/.test(sentence))
-        return new Set(up.map((id) => readStore(contentOf(run, id), write.key))).size < 2;
+        return new Set(up.map((id) => readNaiveStoreValue(contentOf(run, id), write.key))).size < 2;
       return (
         /applied|taken effect/.test(sentence) &&
         !/not (have )?taken/.test(sentence) &&
@@ -122,7 +131,7 @@ const auditRecap = (run: Run, recap: string): readonly (string | false)[] =>
   });
 
 const auditEnding = (run: Run, stop: NarrationStop): readonly (string | false)[] => [
-  ...fatesAt(stop).flatMap((fate) => {
+  ...requestFatesAtEnding(stop).flatMap((fate) => {
     const write = writesOf(run).find(({ id }) => id === fate.request.id);
     return write
       ? auditFate(run, fate, write).map((fault) => fault && `${write.value} ${fault}`)
@@ -142,7 +151,10 @@ const continueRun = ({ nowMicros, protocol, scenario }: Run): Run => {
 };
 
 /** Returns the acknowledged writes that no store reflects, by their own value or that of a write that may be later. */
-const findUnreflected = (run: Run, { declaresReplicas, store }: StoreDesign): readonly Write[] => {
+const findUnreflected = (
+  run: Run,
+  { declaresReplicas, store }: NaiveStoreDesign,
+): readonly Write[] => {
   const writes = writesOf(run);
   const isStored = (write: Write): boolean =>
     holdersOf(run, write).length > 0 ||
@@ -170,7 +182,7 @@ const latestAmong = (run: Run, writes: readonly Write[]): readonly Write[] =>
 
 const auditVerdict = (
   run: Run,
-  design: StoreDesign,
+  design: NaiveStoreDesign,
   isSettled: boolean,
 ): readonly (string | false)[] => {
   const { ids, verdict } = lostWritesOf(run);
@@ -208,7 +220,7 @@ const auditVerdict = (
 };
 
 /** Checks the verdict now and in a continued run, where no lost write may return. */
-const auditDurability = (run: Run, design: StoreDesign): readonly (string | false)[] => {
+const auditDurability = (run: Run, design: NaiveStoreDesign): readonly (string | false)[] => {
   const later = continueRun(run);
   const { ids } = lostWritesOf(run);
   return [
@@ -233,7 +245,7 @@ interface Audit {
 
 /** Audits the store and the actions of a seed. Some actions come before the last one's ending. */
 export const auditNaiveStore = async (seed: number): Promise<Audit> => {
-  const design = drawDesign(seed);
+  const design = generateStoreDesign(seed);
   const protocol = defineNaiveStore(design);
   const setup = { protocol: protocol.id, seed, nodes: 3, clients: [{}, {}], freePlay: {} };
   const run = Run.start(protocol, { ...setup, script: [], untilMicros: seconds(600) });
@@ -244,7 +256,7 @@ export const auditNaiveStore = async (seed: number): Promise<Audit> => {
     run.intervene(drawAction(run, bits, index));
     run.advanceTo(run.nowMicros);
     const isHasty = index < ACTION_COUNT && pick(split(bits, 3), [true, false, false, false]);
-    const stop = isHasty ? undefined : await endingOf(run);
+    const stop = isHasty ? undefined : await endingOfLastAction(run);
     run.advanceTo(
       stop?.atMicros ?? run.nowMicros + milliseconds(pick(split(bits, 4), [12, 25, 100])),
     );

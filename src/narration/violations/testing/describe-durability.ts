@@ -3,10 +3,10 @@ import { randomSearch } from '../../../protocols/testing/every-folder/random-sea
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { isSoak } from '../../../sim/testing/soak.ts';
 import { loadNarrator } from '../../index.ts';
-import { findRenamingFaults, readBack } from './read-back.ts';
+import { findNameDependentLosses, verifyWritesByReadingBack } from './read-back.ts';
 
 /** Declares the random searches that test what a store says of its acknowledged writes. */
-export const describeDurability = (
+export const declareDurabilityTests = (
   protocol: Protocol,
   count: number,
   regressions?: readonly number[],
@@ -18,7 +18,7 @@ export const describeDurability = (
       const { phases } = await loadNarrator(protocol);
       const counts: Record<string, number> = {};
       for (const seed of seeds) {
-        const found = readBack(protocol, phases, seed);
+        const found = verifyWritesByReadingBack(protocol, phases, seed);
         expect(found.filter(({ kind }) => kind === 'false loss' || kind === 'hidden loss')).toEqual(
           [],
         );
@@ -32,7 +32,7 @@ export const describeDurability = (
     'loses the same writes under other keys and values, and no more under repeated values',
     { count: count / 2, cost: 5, regressions },
     (seeds) => {
-      for (const seed of seeds) expect(findRenamingFaults(protocol, seed)).toEqual([]);
+      for (const seed of seeds) expect(findNameDependentLosses(protocol, seed)).toEqual([]);
     },
   );
 };

@@ -7,14 +7,14 @@ import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { Intervention } from '../../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { serverIds } from '../../../sim/world/nodes.ts';
-import { applicableRulesOf, variantsOf } from '../../setup/modes.ts';
+import { applicableRulesOf, setupVariantsOf } from '../../setup/modes.ts';
 
 type Choose = <Item>(items: readonly Item[]) => Item;
 /** Simultaneous actions. */
 type Step = readonly Intervention[];
 
 /** `plain` values are distinct and mean nothing. `awkward` names also occur in servers' variables. */
-export type Naming = 'plain' | 'awkward values' | 'awkward keys' | 'repeated';
+export type ValueNamingScheme = 'plain' | 'awkward values' | 'awkward keys' | 'repeated';
 
 const MAX_SERVERS = 7;
 const MAX_WRITES = 8;
@@ -42,7 +42,7 @@ const drawSetup = (protocol: Protocol, choose: Choose): Scenario => {
   const { positions: _, ...unplaced } = scenario;
   const base =
     scenario.nodes > MAX_SERVERS ? { ...unplaced, nodes: 5, clients: [{}, {}] } : scenario;
-  const modes = variantsOf(protocol, base).map(({ changes }) => ({ ...base, ...changes }));
+  const modes = setupVariantsOf(protocol, base).map(({ changes }) => ({ ...base, ...changes }));
   const broken = applicableRulesOf(protocol, base).map(({ id }) => ({ ...base, rulesOff: [id] }));
   return choose(choose([[base], modes, broken].filter(({ length }) => length > 0)));
 };
@@ -111,7 +111,10 @@ const drawSteps = (choose: Choose, servers: readonly NodeId[]): readonly Step[] 
 };
 
 /** Creates a function that names the key and value of each request in turn. */
-const createNamer = (naming: Naming, choose: Choose): ((action: Intervention) => Intervention) => {
+const createNamer = (
+  naming: ValueNamingScheme,
+  choose: Choose,
+): ((action: Intervention) => Intervention) => {
   const [x = 'x', y = 'y'] = naming === 'awkward keys' ? chooseSome(choose, AWKWARD_KEYS, 2) : [];
   const values = {
     plain: [...'abcdefgh'].map((letter) => `q${letter}z`),
@@ -129,7 +132,11 @@ const createNamer = (naming: Naming, choose: Choose): ((action: Intervention) =>
 };
 
 /** Draws a run with the default setup, another mode or a rule off. A seed's runs differ only in their names. */
-export const drawLossyRun = (protocol: Protocol, seed: number, naming: Naming): Scenario => {
+export const generateLossyRun = (
+  protocol: Protocol,
+  seed: number,
+  naming: ValueNamingScheme,
+): Scenario => {
   const choose = createChoose(seed, protocol.id);
   const setup = drawSetup(protocol, choose);
   const name = createNamer(naming, createChoose(seed, `names ${protocol.id}`));

@@ -20,7 +20,7 @@ const CHOICES = {
 } as const;
 
 /** The choices that make one store. */
-export type StoreDesign = {
+export type NaiveStoreDesign = {
   readonly [Name in keyof typeof CHOICES]: (typeof CHOICES)[Name][number];
 };
 
@@ -38,12 +38,12 @@ type State = {
 };
 
 /** Returns the design of a seed. */
-export const drawDesign = (seed: number): StoreDesign => {
+export const generateStoreDesign = (seed: number): NaiveStoreDesign => {
   const entries = Object.entries(CHOICES).map(([name, choices], index) => [
     name,
     pick<unknown>(split(seed, index), choices),
   ]);
-  const design = Object.fromEntries(entries) as StoreDesign; // one entry for each choice
+  const design = Object.fromEntries(entries) as NaiveStoreDesign; // one entry for each choice
   // Without an order among values, repair would swap them forever.
   return design.repairs && design.winner === 'last arrival'
     ? { ...design, winner: 'newest' }
@@ -51,13 +51,13 @@ export const drawDesign = (seed: number): StoreDesign => {
 };
 
 /** Returns the value that a read of a server's variables or disk gives, or null. */
-export const readStore = (variables: unknown, key: string): string | null => {
+export const readNaiveStoreValue = (variables: unknown, key: string): string | null => {
   const { data, log, map, values, versions }: Partial<State> = Object(variables);
   const logged = log?.findLast((write) => write.key === key);
   return (values ?? data)?.[key] ?? map?.get(key) ?? (versions?.[key] ?? logged)?.value ?? null;
 };
 
-const apply = ({ winner }: StoreDesign, state: State, { key, time, value }: Write): void => {
+const apply = ({ winner }: NaiveStoreDesign, state: State, { key, time, value }: Write): void => {
   const known = state.times[key];
   const wins =
     winner === 'last arrival' || (winner === 'newest' ? time > (known ?? 0) : time < (known ?? 0));
@@ -74,7 +74,7 @@ const GOSSIP_MICROS = milliseconds(300);
 const FLUSH_MICROS = milliseconds(200);
 
 /** Defines the store of a design. */
-export const defineNaiveStore = (design: StoreDesign): Protocol => {
+export const defineNaiveStore = (design: NaiveStoreDesign): Protocol => {
   const { broadcasts, declaresReplicas, hasDisk, isSpareOnDisk, repairs, spare, store } = design;
   const empty = () => (store === 'map' ? new Map() : store === 'log' ? [] : {});
   return defineProtocol<{
@@ -104,7 +104,7 @@ export const defineNaiveStore = (design: StoreDesign): Protocol => {
         request(node, { message: { operation, request } }) {
           const { state } = node;
           if (operation.kind === 'get')
-            return node.reply(request, found(readStore(state, operation.key)));
+            return node.reply(request, found(readNaiveStoreValue(state, operation.key)));
           if (operation.kind !== 'put') return;
           const write = { key: operation.key, value: operation.value, time: node.now };
           node.reply(request, done);
@@ -122,7 +122,7 @@ export const defineNaiveStore = (design: StoreDesign): Protocol => {
         },
         gossip(node) {
           const writes = Object.entries(node.state.times).flatMap(([key, time]) => {
-            const value = readStore(node.state, key);
+            const value = readNaiveStoreValue(node.state, key);
             return value === null ? [] : { key, value, time };
           });
           if (writes.length > 0) node.broadcast({ type: 'update', writes });

@@ -10,10 +10,10 @@ import type { Phases } from '../../../sim/protocol/phases.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { Run } from '../../../sim/run/run.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { holdingsAt } from '../../cluster/copies.ts';
-import { finalStateOf } from '../../endings/final-state.ts';
-import { reportOf } from '../../model/report.ts';
-import { drawLossyRun, type Naming } from './lossy-runs.ts';
+import { storedCopiesAt } from '../../cluster/copies.ts';
+import { finalClaimsOf } from '../../endings/final-state.ts';
+import { resultReportOf } from '../../model/report.ts';
+import { generateLossyRun, type ValueNamingScheme } from './lossy-runs.ts';
 
 type Write = OperationRecord & { readonly key: string; readonly value: string };
 
@@ -28,7 +28,12 @@ const ROLLBACK_MONITORS = [
   'raft/acknowledged-writes-last',
   'primary-backup/acknowledged-writes-last',
 ];
-const NAMINGS: readonly Naming[] = ['plain', 'repeated', 'awkward values', 'awkward keys'];
+const NAMINGS: readonly ValueNamingScheme[] = [
+  'plain',
+  'repeated',
+  'awkward values',
+  'awkward keys',
+];
 const WAIT_MICROS = seconds(3);
 const READ_TIMEOUT_MICROS = seconds(8);
 
@@ -88,7 +93,7 @@ const precedes = (one: Write, other: Write): boolean =>
 
 const hasCopy = (run: Run, { id, key, value }: Write): boolean =>
   serversWith(run, 'up')
-    .map((server) => holdingsAt(run, server))
+    .map((server) => storedCopiesAt(run, server))
     .flatMap(({ copies, logs = [] }) => [
       ...copies,
       ...logs.flatMap(({ copyAt, length }) =>
@@ -101,8 +106,8 @@ const hasCopy = (run: Run, { id, key, value }: Write): boolean =>
 
 /** Lets the last action take its course. Returns the requests that the verdict lists, that rows call lost, and that are green. */
 const collectClaims = (run: Run, phases: Phases<never>) => {
-  const { allows, fates } = finalStateOf(run, phases);
-  const reports = fates.map((fate) => ({ id: fate.request.id, ...reportOf(fate, allows) }));
+  const { allows, fates } = finalClaimsOf(run, phases);
+  const reports = fates.map((fate) => ({ id: fate.request.id, ...resultReportOf(fate, allows) }));
   wait(run);
   return {
     listed: lostWritesOf(run).ids,
@@ -115,13 +120,13 @@ const collectClaims = (run: Run, phases: Phases<never>) => {
 };
 
 /** Compares what a run says of its acknowledged writes, before and after a repair, with what reads then return. */
-export const readBack = (
+export const verifyWritesByReadingBack = (
   protocol: Protocol,
   phases: Phases<never>,
   seed: number,
 ): readonly ReadBack[] => {
   const naming = NAMINGS[seed % NAMINGS.length] ?? 'plain';
-  const run = playActions(protocol, drawLossyRun(protocol, seed, naming));
+  const run = playActions(protocol, generateLossyRun(protocol, seed, naming));
   const before = collectClaims(run, phases);
   repair(run);
   const after = collectClaims(run, phases);
@@ -143,7 +148,7 @@ export const readBack = (
         ? 'unreachable copy'
         : 'hidden loss';
     }
-    // A read of a repeated value does not say which write it returns. `findRenamingFaults` covers those.
+    // A read of a repeated value does not say which write it returns. `findNameDependentLosses` covers those.
     const isRead = sources.filter(({ value }) => value === write.value).length === 1;
     if (!isRead || !calledLost.includes(write.id)) return null;
     const isRolledBack = run.broken.some(({ monitor }) => ROLLBACK_MONITORS.includes(monitor.id));
@@ -174,10 +179,10 @@ const traceLosses = (protocol: Protocol, scenario: Scenario) => {
 };
 
 /** Lists the losses that other names add or hide, and those that repeated values add. */
-export const findRenamingFaults = (protocol: Protocol, seed: number): readonly string[] => {
-  const plain = traceLosses(protocol, drawLossyRun(protocol, seed, 'plain'));
+export const findNameDependentLosses = (protocol: Protocol, seed: number): readonly string[] => {
+  const plain = traceLosses(protocol, generateLossyRun(protocol, seed, 'plain'));
   return NAMINGS.slice(1).flatMap((naming) => {
-    const { events, losses } = traceLosses(protocol, drawLossyRun(protocol, seed, naming));
+    const { events, losses } = traceLosses(protocol, generateLossyRun(protocol, seed, naming));
     // A key that hashes to other servers makes another run.
     if (events !== plain.events) return [];
     const hidden =

@@ -8,7 +8,7 @@ const HEARTBEAT_MICROS = 100_000;
 const SILENCE_MICROS = 350_000;
 
 /** A pair whose standby takes over after a silence. It names its store, which is a plain object. */
-export const failover = defineProtocol<{
+export const failoverProtocol = defineProtocol<{
   state: Snapshot;
   message: Snapshot & { type: 'heartbeat' };
   timer: 'beat' | 'silence';
@@ -61,7 +61,7 @@ export const failover = defineProtocol<{
 });
 
 /** A register with a fixed primary and a journal of its writes. It declares no `replicas`. */
-export const journal = defineProtocol<{
+export const journalProtocol = defineProtocol<{
   state: { values: Record<string, string>; log: Entry[] };
   message: Entry & { type: 'update' };
 }>({

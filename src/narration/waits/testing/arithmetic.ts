@@ -1,11 +1,11 @@
 /** The textbook's waits for a write with fixed latencies, instant disks and no faults. It shares no code with the product. */
 
 /** The time that a message takes from one node to another, in microseconds. It need not be symmetric. */
-export type Latency = (from: string, to: string) => number;
+export type LatencyBetweenNodes = (from: string, to: string) => number;
 
 /** One write, and who takes part in it. */
 export interface WriteParticipants {
-  readonly latency: Latency;
+  readonly latency: LatencyBetweenNodes;
   readonly client: string;
   /** The server that the client asks first. */
   readonly contact: string;
@@ -90,7 +90,7 @@ export interface DesignWithWaitFormula {
 }
 
 /** The designs whose waits are known. */
-export const DESIGNS: readonly DesignWithWaitFormula[] = [
+export const DESIGNS_WITH_WAIT_FORMULA: readonly DesignWithWaitFormula[] = [
   { protocol: 'raft', waitOf: (write) => throughLeader(write, majorityOf(write)) },
   {
     protocol: 'primary-backup',

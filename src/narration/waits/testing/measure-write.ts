@@ -8,14 +8,14 @@ import { Run } from '../../../sim/run/run.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { serverIds } from '../../../sim/world/nodes.ts';
 import { currentLeader } from '../../cluster/leader.ts';
-import type { RequestWait, WaitKind } from '../request-wait.ts';
-import { traceWait } from '../trace-wait.ts';
-import type { DesignWithWaitFormula, ExpectedWait, Latency } from './arithmetic.ts';
+import type { RequestWaitBreakdown, WaitCategory } from '../request-wait.ts';
+import { traceRequestWait } from '../trace-wait.ts';
+import type { DesignWithWaitFormula, ExpectedWait, LatencyBetweenNodes } from './arithmetic.ts';
 
 /** Starts a design's free play with instant disks and a fixed latency on each link, and lets it elect a leader. */
-export const startOnMatrix = async (
+export const startWithLatencyMatrix = async (
   { parameters = {}, protocol: id }: Omit<DesignWithWaitFormula, 'waitOf'>,
-  latency: Latency,
+  latency: LatencyBetweenNodes,
   changes: Partial<Scenario>,
 ): Promise<Run> => {
   const protocol = await loadProtocol(id);
@@ -55,20 +55,20 @@ const writeFor = ({ protocol, scenario }: Run): Operation =>
     : { kind: 'put', key: 'x', value: '1' };
 
 /** Sends a write, to a server of the client's choice unless one is given, and returns its wait two seconds later. */
-export const sendWrite = (run: Run, client: NodeId, to?: NodeId): RequestWait => {
+export const measureWriteWait = (run: Run, client: NodeId, to?: NodeId): RequestWaitBreakdown => {
   run.intervene({ kind: 'operation', client, operation: writeFor(run), ...(to && { to }) });
   run.advanceTo(run.nowMicros + seconds(2));
-  const wait = traceWait(run, run.operations.at(-1)?.id ?? '');
+  const wait = traceRequestWait(run, run.operations.at(-1)?.id ?? '');
   if (wait?.request.outcome !== 'ok') throw new Error(`The write of ${client} did not succeed.`);
   return wait;
 };
 
 /** Returns a write's traced wait beside the one that arithmetic gives. The two must be equal. */
-export const compareWithArithmetic = (
+export const compareWaitWithFormula = (
   run: Run,
-  { messageDelays, micros, parts, request }: RequestWait,
+  { messageDelays, micros, parts, request }: RequestWaitBreakdown,
   design: DesignWithWaitFormula,
-  latency: Latency,
+  latency: LatencyBetweenNodes,
 ): Readonly<Record<'traced' | 'expected', ExpectedWait & { readonly micros: number }>> => {
   const contact = run.records.at(request.invokedByEvent)?.sent[0]?.to ?? '';
   const expected = design.waitOf({
@@ -77,7 +77,8 @@ export const compareWithArithmetic = (
     contact,
     replicas: replicasOf(run),
   });
-  const part = (wanted: WaitKind): number => parts.find(({ kind }) => kind === wanted)?.micros ?? 0;
+  const part = (wanted: WaitCategory): number =>
+    parts.find(({ kind }) => kind === wanted)?.micros ?? 0;
   return {
     traced: { micros, clientMicros: part('client'), serversMicros: part('servers'), messageDelays },
     expected: { ...expected, micros: expected.clientMicros + expected.serversMicros },

@@ -8,10 +8,10 @@ import type { Run } from '../../../sim/run/run.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { currentLeader } from '../../cluster/leader.ts';
 import type { CaseRunJudgement } from './judge.ts';
-import { type SlowLinkPlan, waitScaleOf } from './timing.ts';
+import { latencyScaleVersusFreePlay, type SlowLinkPlan } from './timing.ts';
 
 /** Controls the network in a search for a run that refutes a protocol's predicted result. */
-export interface Adversary {
+export interface NetworkAdversary {
   /** Called as soon as the situation that the case's heading describes has been set up. */
   readonly begin: (run: Run) => void;
   /** Stops the losses and delays, so that progress can be judged. */
@@ -19,18 +19,18 @@ export interface Adversary {
 }
 
 /** The input for planning the runs of one cell of a What if table. */
-export interface CaseSetup
+export interface WhatIfCaseSetup
   extends Pick<TableLevel, 'count' | 'heals' | 'skewMicros' | 'writes'>,
     Pick<Tables, 'collisionNote'> {
   readonly protocol: Protocol;
   readonly phases: Phases<never>;
   readonly scenario: Scenario;
   readonly request: NamedOperation;
-  readonly adversary?: Adversary | undefined;
+  readonly adversary?: NetworkAdversary | undefined;
 }
 
 /** A finished run of a case. When the user opens it, it plays from `faultAtMicros`. */
-export interface Played extends CaseRunJudgement {
+export interface FinishedCaseRun extends CaseRunJudgement {
   readonly scenario: Scenario;
   readonly faultAtMicros: Micros;
   /**
@@ -45,7 +45,7 @@ export interface CaseRunPlan {
   readonly timing: SlowLinkPlan;
   /** True if this attempt is tried only when the request has taken effect in all earlier runs. */
   readonly isLastResort?: true;
-  readonly play: (timing: SlowLinkPlan) => Played;
+  readonly play: (timing: SlowLinkPlan) => FinishedCaseRun;
 }
 
 const MAX_WAIT_MICROS = seconds(3);
@@ -53,7 +53,7 @@ const MAX_WAIT_MICROS = seconds(3);
 const TAKEOVER_MICROS = milliseconds(200);
 
 const advanceUntil = (run: Run, stepMicros: Micros, isDone: () => boolean): void => {
-  const limitMicros = MAX_WAIT_MICROS * waitScaleOf(run);
+  const limitMicros = MAX_WAIT_MICROS * latencyScaleVersusFreePlay(run);
   for (let waited = 0; waited < limitMicros && !isDone(); waited += stepMicros)
     run.advanceTo(run.nowMicros + stepMicros);
 };
@@ -70,7 +70,7 @@ export const awaitLeader = (
   among: readonly NodeId[],
   usualMicros = TAKEOVER_MICROS,
 ): NodeId | undefined => {
-  const settleMicros = usualMicros * waitScaleOf(run);
+  const settleMicros = usualMicros * latencyScaleVersusFreePlay(run);
   if (run.protocol.needsLeader !== false)
     advanceUntil(run, settleMicros, () => currentLeader(run, among) !== null);
   run.advanceTo(run.nowMicros + settleMicros);
@@ -78,7 +78,7 @@ export const awaitLeader = (
 };
 
 /** Sends an operation to a server, and waits for the reply. */
-export const call = (
+export const sendAndAwaitReply = (
   run: Run,
   client: NodeId,
   to: NodeId,
@@ -94,9 +94,9 @@ export const serversOf = ({ nodes }: Scenario): readonly NodeId[] =>
   Array.from({ length: nodes }, (_, index) => `n${index + 1}`);
 
 /** Lists a run's servers, beginning with the leader. */
-export const leaderFirst = (run: Run): readonly NodeId[] => [
+export const serversWithLeaderFirst = (run: Run): readonly NodeId[] => [
   ...new Set([currentLeader(run)?.id ?? 'n1', ...serversOf(run.scenario)]),
 ];
 
 /** Returns the client that sends a second request. */
-export const lastClient = ({ clients }: Scenario): NodeId => `c${clients.length}`;
+export const secondRequestClient = ({ clients }: Scenario): NodeId => `c${clients.length}`;

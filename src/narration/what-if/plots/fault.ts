@@ -4,41 +4,41 @@ import { milliseconds, seconds } from '../../../sim/data/time.ts';
 import { messageIdOf } from '../../../sim/run/record.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { outgoingMessages } from '../../cluster/broadcast.ts';
-import { operationFor } from '../../cluster/named-operations.ts';
-import { nextOperation } from '../../cluster/next-operation.ts';
-import { finalStateOf } from '../../endings/final-state.ts';
+import { operationForButton } from '../../cluster/named-operations.ts';
+import { nextDefaultOperation } from '../../cluster/next-operation.ts';
+import { finalClaimsOf } from '../../endings/final-state.ts';
 import { advanceToEnding, sendRequest } from '../baseline.ts';
 import type { FaultPlan } from '../cases.ts';
-import { requestsOf, type WhatIfQuestion } from '../question.ts';
+import { type WhatIfQuestion, whatIfRequestsOf } from '../question.ts';
 import {
   awaitLeader,
   awaitReply,
   type CaseRunPlan,
-  type CaseSetup,
-  call,
-  lastClient,
-  type Played,
+  type FinishedCaseRun,
+  secondRequestClient,
+  sendAndAwaitReply,
   serversOf,
+  type WhatIfCaseSetup,
 } from './attempt.ts';
-import { INJECTORS, repairOf } from './inject.ts';
-import { judgeEnding, judgeReads } from './judge.ts';
-import { establishReach } from './reach.ts';
+import { FAULT_INJECTORS, repairActionOf } from './inject.ts';
+import { judgeCaseRun, judgeWritesByLaterReads } from './judge.ts';
+import { deliverToReachedServers } from './reach.ts';
 import {
-  APART_MICROS,
-  applyTiming,
-  isSynchronous,
-  SLOW_MICROS,
+  applySlowLinkPlan,
+  assumesSynchrony,
+  latencyScaleVersusFreePlay,
+  SEPARATE_ACTIONS_MICROS,
+  SLOW_LINK_MICROS,
   type SlowLinkPlan,
-  slowLinks,
-  slowServers,
-  waitScaleOf,
+  slowLinksPlan,
+  slowServersPlan,
 } from './timing.ts';
 
 /**
  * The input for one cell of a fault's table. If `isRace` is true, a second request comes during the fault, and a read
  * at the end.
  */
-interface FaultCase extends CaseSetup, Pick<WhatIfQuestion, 'fault' | 'sequel'> {
+interface FaultCase extends WhatIfCaseSetup, Pick<WhatIfQuestion, 'fault' | 'sequel'> {
   readonly isRace: boolean;
   /** True if the table's columns say which servers the faulty server's last messages have reached. */
   readonly hasReaches: boolean;
@@ -63,10 +63,10 @@ const startFault = (setup: FaultCase, plan: FaultPlan, timing: SlowLinkPlan) => 
   const { adversary, fault, phases, protocol } = setup;
   const run = Run.start(protocol, plan.scenario, { monitors: false });
   run.advanceTo(plan.atMicros);
-  if (!leavesInFlight(setup, plan)) establishReach(run, plan, phases);
-  const absent = INJECTORS[fault](run, plan);
+  if (!leavesInFlight(setup, plan)) deliverToReachedServers(run, plan, phases);
+  const absent = FAULT_INJECTORS[fault](run, plan);
   adversary?.begin(run);
-  applyTiming(run, timing);
+  applySlowLinkPlan(run, timing);
   return { absent, run };
 };
 
@@ -79,18 +79,18 @@ const playInTurn = (
   plan: FaultPlan,
   timing: SlowLinkPlan,
   isLate = false,
-): Played => {
+): FinishedCaseRun => {
   const { fault, heals, isRace, phases, protocol, request, sequel } = setup;
   const { node, reached, refusers, scenario } = plan;
   const { absent, run } = startFault(setup, plan, timing);
   const late = isLate ? outgoingMessages(run.world, node).map(messageIdOf) : [];
-  const byMicros = WITHHELD_MICROS * waitScaleOf(run);
+  const byMicros = WITHHELD_MICROS * latencyScaleVersusFreePlay(run);
   for (const message of late) run.intervene({ kind: 'delay', message, byMicros });
-  const repair = repairOf(heals ? 'heal' : fault, node);
+  const repair = repairActionOf(heals ? 'heal' : fault, node);
   const send = (named: NamedOperation, avoided: readonly NodeId[]): NodeId =>
-    sendRequest(run, named, lastClient(scenario), [...refusers, ...avoided]);
+    sendRequest(run, named, secondRequestClient(scenario), [...refusers, ...avoided]);
   if (fault === 'rival') {
-    run.advanceTo(run.nowMicros + APART_MICROS);
+    run.advanceTo(run.nowMicros + SEPARATE_ACTIONS_MICROS);
     send(request, protocol.needsLeader === false ? [node, ...(reached ?? [])] : []);
   }
   // A server that was paused or cut off should return to a cluster that has moved on.
@@ -107,15 +107,16 @@ const playInTurn = (
   setup.adversary?.end(run);
   const stillAbsent = repair === null ? absent : [];
   const later =
-    sequel === 'request' || sequel === 'read' ? requestsOf(protocol)[sequel] : undefined;
+    sequel === 'request' || sequel === 'read' ? whatIfRequestsOf(protocol)[sequel] : undefined;
   if (isRace || (later && !isMeanwhile)) {
     advanceToEnding(run);
     if (later) send(later, stillAbsent);
-    else call(run, lastClient(scenario), node, nextOperation(run, 'get'));
+    else
+      sendAndAwaitReply(run, secondRequestClient(scenario), node, nextDefaultOperation(run, 'get'));
   }
   const judgement = isRace
-    ? judgeReads(run, phases)
-    : judgeEnding(finalStateOf(run, phases), stillAbsent);
+    ? judgeWritesByLaterReads(run, phases)
+    : judgeCaseRun(finalClaimsOf(run, phases), stillAbsent);
   return { ...judgement, faultAtMicros: plan.atMicros, scenario: run.scenario };
 };
 
@@ -125,23 +126,28 @@ const playEarlyRead = (
   plan: FaultPlan,
   { read, reader }: { read: NamedOperation; reader: NodeId },
   timing: SlowLinkPlan,
-): Played => {
+): FinishedCaseRun => {
   const { absent, run } = startFault(setup, plan, timing);
   const arrivals = run.world
     .messages()
     .flatMap((each) => (each.to === plan.node ? each.arrivesAtMicros : []));
   awaitReply(run);
-  const repair = repairOf(setup.fault, plan.node);
+  const repair = repairActionOf(setup.fault, plan.node);
   if (repair !== null) {
     // The fault lasts long enough for the server to miss what was on its way.
-    run.advanceTo(Math.max(run.nowMicros, ...arrivals) + APART_MICROS);
+    run.advanceTo(Math.max(run.nowMicros, ...arrivals) + SEPARATE_ACTIONS_MICROS);
     run.intervene(repair);
   }
-  call(run, lastClient(plan.scenario), reader, operationFor(run, read, reader));
+  sendAndAwaitReply(
+    run,
+    secondRequestClient(plan.scenario),
+    reader,
+    operationForButton(run, read, reader),
+  );
   const isMoot = run.operations.some(({ outcome }) => outcome !== 'ok');
   const phases = isMoot ? { ...setup.phases, horizonMicros: 1 } : setup.phases;
   return {
-    ...judgeEnding(finalStateOf(run, phases), repair === null ? absent : []),
+    ...judgeCaseRun(finalClaimsOf(run, phases), repair === null ? absent : []),
     isMoot,
     faultAtMicros: plan.atMicros,
     scenario: run.scenario,
@@ -152,17 +158,21 @@ const playEarlyRead = (
  * Runs a case in which a new leader gets a second request at once. That request can displace the first one, if the
  * leader hears of the first too late.
  */
-const playOvertaken = (setup: FaultCase, plan: FaultPlan, timing: SlowLinkPlan): Played => {
+const playOvertaken = (
+  setup: FaultCase,
+  plan: FaultPlan,
+  timing: SlowLinkPlan,
+): FinishedCaseRun => {
   const { absent, run } = startFault(setup, plan, timing);
   awaitLeader(run, plan.peers, milliseconds(10));
-  sendRequest(run, setup.request, lastClient(plan.scenario), absent);
-  const repair = repairOf(setup.fault, plan.node);
+  sendRequest(run, setup.request, secondRequestClient(plan.scenario), absent);
+  const repair = repairActionOf(setup.fault, plan.node);
   if (repair !== null) {
     advanceToEnding(run);
     run.intervene(repair);
   }
   setup.adversary?.end(run);
-  const judgement = judgeEnding(finalStateOf(run, setup.phases), repair === null ? absent : []);
+  const judgement = judgeCaseRun(finalClaimsOf(run, setup.phases), repair === null ? absent : []);
   const isMoot = judgement.outcome !== 'second';
   return {
     ...judgement,
@@ -188,7 +198,7 @@ const planEarlyReads = (
   plan: FaultPlan,
   maySlow: boolean,
 ): readonly CaseRunPlan[] => {
-  const { read } = requestsOf(setup.protocol);
+  const { read } = whatIfRequestsOf(setup.protocol);
   if (read === undefined) return [];
   const { node, peers, scenario } = plan;
   const { holding, lacking } = sidesOf(plan);
@@ -198,7 +208,7 @@ const planEarlyReads = (
       ? []
       : [
           {
-            timing: maySlow ? slowLinks([node, ...holding], [reader]) : [],
+            timing: maySlow ? slowLinksPlan([node, ...holding], [reader]) : [],
             play: (timing) => playEarlyRead(setup, plan, { read, reader }, timing),
           },
         ];
@@ -209,15 +219,15 @@ const planEarlyReads = (
  * Plans a cell's runs: each plan unchanged, then with the servers that have the write slowed, and then with those that
  * lack it slowed.
  */
-export const planFault = (
+export const planFaultRuns = (
   setup: FaultCase,
   plans: readonly FaultPlan[],
 ): readonly CaseRunPlan[] => {
   const [first] = plans;
   if (first === undefined) return [];
-  const maySlow = !isSynchronous(setup.protocol, first.scenario) && !setup.isRace;
+  const maySlow = !assumesSynchrony(setup.protocol, first.scenario) && !setup.isRace;
   const slowing = (plan: FaultPlan, servers: readonly NodeId[]): CaseRunPlan => ({
-    timing: slowServers(servers),
+    timing: slowServersPlan(servers),
     play: (timing) => playInTurn(setup, plan, timing),
   });
   const { holding, lacking } = sidesOf(first);
@@ -227,7 +237,9 @@ export const planFault = (
     attempts.push({ timing: [], play: (timing) => playInTurn(setup, first, timing, true) });
   if (setup.fault === 'rival') {
     attempts.push(...slowed.map((plan) => slowing(plan, [plan.node, ...(plan.reached ?? [])])));
-    const lateRival = [{ from: lastClient(first.scenario), byMicros: 2 * SLOW_MICROS }];
+    const lateRival = [
+      { from: secondRequestClient(first.scenario), byMicros: 2 * SLOW_LINK_MICROS },
+    ];
     attempts.push({ ...slowing(first, []), timing: lateRival });
   } else if (maySlow && first.reached !== null && holding.length > 0) {
     attempts.push(
@@ -239,7 +251,7 @@ export const planFault = (
     if (canBeOutvoted && setup.sequel === 'nothing' && setup.fault !== 'lose')
       attempts.push({
         isLastResort: true,
-        timing: slowServers(holding),
+        timing: slowServersPlan(holding),
         play: (timing) => playOvertaken(setup, first, timing),
       });
   }

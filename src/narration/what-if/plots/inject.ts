@@ -42,7 +42,7 @@ const partition: Injector = (run, plan) => {
 };
 
 /** How each fault begins, once the last messages have been delivered or lost. */
-export const INJECTORS: Readonly<Record<TableFault, Injector>> = {
+export const FAULT_INJECTORS: Readonly<Record<TableFault, Injector>> = {
   crash,
   restart: crash,
   'crash-two': crashTwo,
@@ -55,7 +55,7 @@ export const INJECTORS: Readonly<Record<TableFault, Injector>> = {
 };
 
 /** Returns the action that ends a fault, or null if the fault lasts. */
-export const repairOf = (fault: TableFault, node: NodeId): Intervention | null => {
+export const repairActionOf = (fault: TableFault, node: NodeId): Intervention | null => {
   if (fault === 'restart') return { kind: 'restart', node };
   if (fault === 'pause') return { kind: 'resume', node };
   return fault === 'heal' ? { kind: 'heal' } : null;

@@ -5,10 +5,10 @@ import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { Phases } from '../../../sim/protocol/phases.ts';
 import type { CaseOutcome } from '../../../sim/protocol/tables.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import type { Summary } from '../../endings/fate-summary.ts';
-import { type FinalState, finalStateOf } from '../../endings/final-state.ts';
-import { summarise } from '../../endings/summary.ts';
-import { harmOf } from '../../model/harm.ts';
+import type { ShortResultSummary } from '../../endings/fate-summary.ts';
+import { type FinalClaims, finalClaimsOf } from '../../endings/final-state.ts';
+import { summariseEnding } from '../../endings/summary.ts';
+import { harmOfClaim } from '../../model/harm.ts';
 import { resultStyleOfKind } from '../../model/report.ts';
 import { hasTakenEffect, type RequestResult } from '../../model/result.ts';
 
@@ -16,36 +16,37 @@ import { hasTakenEffect, type RequestResult } from '../../model/result.ts';
  * How a run ends, in three forms: the summary that a cell shows, the `outcome` to compare with the protocol's
  * prediction, and the full `text`.
  */
-export interface CaseRunJudgement extends Summary {
+export interface CaseRunJudgement extends ShortResultSummary {
   readonly outcome: CaseOutcome;
   readonly text: string;
   readonly requests: readonly RequestResult[];
 }
 
-const outcomeOf = ({ condition, fates, violation }: FinalState): CaseOutcome => {
-  if (violation || [condition, ...fates].some((each) => harmOf(each) === 'damage')) return 'damage';
+const outcomeOf = ({ condition, fates, violation }: FinalClaims): CaseOutcome => {
+  if (violation || [condition, ...fates].some((each) => harmOfClaim(each) === 'damage'))
+    return 'damage';
   const writes = fates.filter(({ request }) => !isRead(request.operation.kind));
   const [first, second] = writes.map(({ result }) => hasTakenEffect(result));
   if (second === true) return first ? 'both' : 'second';
   if (second === false) return first ? 'first' : 'neither';
-  if (harmOf(condition) === 'blocked') return 'blocked';
+  if (harmOfClaim(condition) === 'blocked') return 'blocked';
   if (first) return 'done';
   return writes[0]?.result.effect === 'refused' ? 'refused' : 'undone';
 };
 
 /** Judges a run by the results of its requests. `absent` lists the servers that are still down or cut off. */
-export const judgeEnding = (
-  state: FinalState,
+export const judgeCaseRun = (
+  state: FinalClaims,
   absent: readonly NodeId[] = [],
 ): CaseRunJudgement => ({
-  ...summarise(state, absent),
+  ...summariseEnding(state, absent),
   outcome: outcomeOf(state),
   requests: state.fates.map(({ result }) => result),
 });
 
 /** Returns the current state of a run whose last request has ended, without simulating ahead. */
-export const presentStateOf = (run: Run, phases: Phases<never>): FinalState =>
-  finalStateOf(run, { ...phases, horizonMicros: 1 });
+export const claimsWithoutLookahead = (run: Run, phases: Phases<never>): FinalClaims =>
+  finalClaimsOf(run, { ...phases, horizonMicros: 1 });
 
 /** Whether a read's values show the effect of all of some concurrent writes. */
 const reflectsAll = (values: readonly string[], writes: readonly Operation[]): boolean => {
@@ -57,8 +58,8 @@ const reflectsAll = (values: readonly string[], writes: readonly Operation[]): b
 };
 
 /** Judges concurrent writes by the reads that have followed them. */
-export const judgeReads = (run: Run, phases: Phases<never>): CaseRunJudgement => {
-  const { allows, fates } = presentStateOf(run, phases);
+export const judgeWritesByLaterReads = (run: Run, phases: Phases<never>): CaseRunJudgement => {
+  const { allows, fates } = claimsWithoutLookahead(run, phases);
   const ending = {
     text: fates.map((each) => each.text).join(' '),
     requests: fates.map(({ result }) => result),

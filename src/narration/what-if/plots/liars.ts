@@ -1,11 +1,16 @@
 import type { TablePlot } from '../../../sim/protocol/tables.ts';
 import { parametersOf } from '../../../sim/world/nodes.ts';
-import { type FinalState, finalStateOf } from '../../endings/final-state.ts';
+import { type FinalClaims, finalClaimsOf } from '../../endings/final-state.ts';
 import { hasTakenEffect } from '../../model/result.ts';
-import { openCluster, sendRequest } from '../baseline.ts';
-import { type CaseRunPlan, type CaseSetup, lastClient, leaderFirst } from './attempt.ts';
-import { judgeEnding } from './judge.ts';
-import { APART_MICROS, applyTiming } from './timing.ts';
+import { sendRequest, startIdleCluster } from '../baseline.ts';
+import {
+  type CaseRunPlan,
+  secondRequestClient,
+  serversWithLeaderFirst,
+  type WhatIfCaseSetup,
+} from './attempt.ts';
+import { judgeCaseRun } from './judge.ts';
+import { applySlowLinkPlan, SEPARATE_ACTIONS_MICROS } from './timing.ts';
 
 const BLOCKED = { outcome: 'blocked', label: 'Blocked', detail: '', tone: 'caution' } as const;
 const TOLERATED = { outcome: 'done', label: 'Tolerated', detail: '', tone: 'good' } as const;
@@ -25,8 +30,8 @@ const LUCKY = {
 const AT_RISK = { label: 'At risk', detail: 'it depended on a liar', tone: 'caution' } as const;
 
 /** Whether the correct servers end with the value that was sent, whatever was violated on the way. */
-const endsWell = (state: FinalState): boolean =>
-  judgeEnding({ ...state, violation: undefined }).outcome === 'done' &&
+const endsWell = (state: FinalClaims): boolean =>
+  judgeCaseRun({ ...state, violation: undefined }).outcome === 'done' &&
   state.fates.every(
     ({ request: { operation }, result }) =>
       'value' in operation && result.value === operation.value,
@@ -36,28 +41,28 @@ const endsWell = (state: FinalState): boolean =>
  * Plans runs of a request with `count` Byzantine servers: for each behaviour, one run in which the sender is Byzantine,
  * and one in which it is not.
  */
-export const planLiars = (
-  { adversary, count = 1, phases, protocol, request, scenario }: CaseSetup,
+export const planByzantineRuns = (
+  { adversary, count = 1, phases, protocol, request, scenario }: WhatIfCaseSetup,
   { behaviours, isService, needsTwoCorrect }: Extract<TablePlot, { kind: 'liars' }>,
 ): readonly CaseRunPlan[] => {
   const bound = protocol.tolerates?.(scenario.nodes, parametersOf(protocol, scenario)) ?? 0;
   const plan = (behaviour: string, senderLies: boolean): CaseRunPlan => ({
     timing: [],
     play(timing) {
-      const run = openCluster(protocol, scenario);
+      const run = startIdleCluster(protocol, scenario);
       const faultAtMicros = run.nowMicros;
-      const [sender = 'n1', ...others] = leaderFirst(run);
+      const [sender = 'n1', ...others] = serversWithLeaderFirst(run);
       const liars = [...(senderLies ? [sender] : []), ...others.toReversed()].slice(0, count);
       for (const node of liars) run.intervene({ kind: 'betray', node, behaviour });
       adversary?.begin(run);
-      applyTiming(run, timing);
-      run.advanceTo(run.nowMicros + APART_MICROS);
+      applySlowLinkPlan(run, timing);
+      run.advanceTo(run.nowMicros + SEPARATE_ACTIONS_MICROS);
       sendRequest(run, request, 'c1', []);
-      if (isService) sendRequest(run, request, lastClient(scenario), []);
+      if (isService) sendRequest(run, request, secondRequestClient(scenario), []);
       adversary?.end(run);
-      const state = finalStateOf(run, phases);
+      const state = finalClaimsOf(run, phases);
       const { resultStyle, ...played } = {
-        ...judgeEnding(state),
+        ...judgeCaseRun(state),
         faultAtMicros,
         scenario: run.scenario,
       };

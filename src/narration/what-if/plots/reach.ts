@@ -3,11 +3,11 @@ import type { Micros } from '../../../sim/data/time.ts';
 import type { Phases } from '../../../sim/protocol/phases.ts';
 import { messageIdOf } from '../../../sim/run/record.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import { dropOutgoing, outgoingMessages, receiversOf } from '../../cluster/broadcast.ts';
-import { withoutRoutine } from '../../cluster/routine-messages.ts';
+import { dropOutgoingMessages, outgoingMessages, receiversOf } from '../../cluster/broadcast.ts';
+import { withoutRoutineMessages } from '../../cluster/routine-messages.ts';
 import { createEpisodeSource } from '../../episodes/episodes.ts';
 import type { FaultPlan } from '../cases.ts';
-import { APART_MICROS, SLOW_MICROS } from './timing.ts';
+import { SEPARATE_ACTIONS_MICROS, SLOW_LINK_MICROS } from './timing.ts';
 
 /**
  * Returns the last moment before the request makes further progress, that is, before a server receives a message or the
@@ -15,7 +15,7 @@ import { APART_MICROS, SLOW_MICROS } from './timing.ts';
  */
 const lastQuietMicros = ({ protocol, world }: Run, { node }: FaultPlan): Micros =>
   Math.min(
-    ...withoutRoutine(protocol, world.messages()).flatMap(({ arrivesAtMicros, to }) =>
+    ...withoutRoutineMessages(protocol, world.messages()).flatMap(({ arrivesAtMicros, to }) =>
       isServerId(to) ? arrivesAtMicros : [],
     ),
     ...world.node(node).timers.map(({ firesAtMicros }) => firesAtMicros),
@@ -23,7 +23,7 @@ const lastQuietMicros = ({ protocol, world }: Run, { node }: FaultPlan): Micros 
 
 const dropUnreached = (run: Run, { node, reached }: FaultPlan): void => {
   if (reached !== null)
-    for (const drop of dropOutgoing(run.world, node, reached)) run.intervene(drop);
+    for (const drop of dropOutgoingMessages(run.world, node, reached)) run.intervene(drop);
 };
 
 /**
@@ -32,13 +32,13 @@ const dropUnreached = (run: Run, { node, reached }: FaultPlan): void => {
  */
 const awaitStep = (run: Run, plan: FaultPlan, phases: Phases<never>): void => {
   const limitMicros = lastQuietMicros(run, plan);
-  const { stops } = createEpisodeSource({ ...phases, horizonMicros: SLOW_MICROS }, []).episodeFrom(
-    run,
-    (run.interventions.at(-1)?.index ?? 0) + 1,
-  );
+  const { stops } = createEpisodeSource(
+    { ...phases, horizonMicros: SLOW_LINK_MICROS },
+    [],
+  ).episodeFrom(run, (run.interventions.at(-1)?.index ?? 0) + 1);
   const step = stops.find(({ atMicros, phase }) => phase && atMicros >= run.nowMicros);
   const atMicros =
-    step && step.atMicros <= limitMicros ? step.atMicros : run.nowMicros + APART_MICROS;
+    step && step.atMicros <= limitMicros ? step.atMicros : run.nowMicros + SEPARATE_ACTIONS_MICROS;
   run.advanceTo(Math.max(run.nowMicros, Math.min(atMicros, limitMicros)));
 };
 
@@ -47,11 +47,11 @@ const awaitStep = (run: Run, plan: FaultPlan, phases: Phases<never>): void => {
  * finish writing to their disks, and the other copies are lost. No later delay or loss can then change which servers
  * have the messages.
  */
-export const establishReach = (run: Run, plan: FaultPlan, phases: Phases<never>): void => {
+export const deliverToReachedServers = (run: Run, plan: FaultPlan, phases: Phases<never>): void => {
   const { protocol, world } = run;
   dropUnreached(run, plan);
   const outgoing = outgoingMessages(world, plan.node);
-  const receivers = receiversOf(withoutRoutine(protocol, outgoing));
+  const receivers = receiversOf(withoutRoutineMessages(protocol, outgoing));
   if (receivers.length === 0) return;
   // Also deliver any heartbeat on the same link, so that the messages keep their order.
   for (const message of outgoing.toSorted((a, b) => a.arrivesAtMicros - b.arrivesAtMicros))

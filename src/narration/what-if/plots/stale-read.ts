@@ -1,26 +1,26 @@
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import { operationFor } from '../../cluster/named-operations.ts';
-import { nextOperation } from '../../cluster/next-operation.ts';
-import { harmOf } from '../../model/harm.ts';
+import { operationForButton } from '../../cluster/named-operations.ts';
+import { nextDefaultOperation } from '../../cluster/next-operation.ts';
+import { harmOfClaim } from '../../model/harm.ts';
 import { resultStyleOfKind } from '../../model/report.ts';
-import { openCluster } from '../baseline.ts';
+import { startIdleCluster } from '../baseline.ts';
 import {
   type CaseRunPlan,
-  type CaseSetup,
-  call,
-  lastClient,
-  type Played,
+  type FinishedCaseRun,
+  secondRequestClient,
+  sendAndAwaitReply,
   serversOf,
+  type WhatIfCaseSetup,
 } from './attempt.ts';
-import { presentStateOf } from './judge.ts';
-import { applyTiming, SLOW_MICROS, type SlowLinkPlan, slowLinks } from './timing.ts';
+import { claimsWithoutLookahead } from './judge.ts';
+import { applySlowLinkPlan, SLOW_LINK_MICROS, type SlowLinkPlan, slowLinksPlan } from './timing.ts';
 
 /** The limit on the number of servers that get the write promptly, and also on the number that get it late. */
 const MAX_GROUP = 5;
 /** The delay for late messages. It is longer than a coordinator waits, so the coordinator turns to other servers. */
-const LATE_MICROS = 4 * SLOW_MICROS;
+const LATE_MICROS = 4 * SLOW_LINK_MICROS;
 
 const STALE = { outcome: 'damage', label: 'Stale read', detail: '', tone: 'bad' } as const;
 const FRESH = { outcome: 'done', label: 'Up to date', detail: '', tone: 'good' } as const;
@@ -48,7 +48,7 @@ const setClockErrors = (run: Run, errors: Readonly<Record<NodeId, Micros>>): voi
  * involves, its coordinator first.
  */
 export const planStaleReads = (
-  { adversary, phases, protocol, request, scenario, skewMicros }: CaseSetup,
+  { adversary, phases, protocol, request, scenario, skewMicros }: WhatIfCaseSetup,
   replicas: readonly NodeId[],
   isOwnWrite: boolean,
 ): readonly CaseRunPlan[] => {
@@ -57,18 +57,23 @@ export const planStaleReads = (
   const order = [...replicas.slice(0, -1), ...others, ...replicas.slice(-1)];
   const readAt =
     (reader: NodeId) =>
-    (timing: SlowLinkPlan): Played => {
-      const run = openCluster(protocol, scenario);
+    (timing: SlowLinkPlan): FinishedCaseRun => {
+      const run = startIdleCluster(protocol, scenario);
       if (skewMicros !== undefined)
         setClockErrors(run, { [writer]: skewMicros, [reader]: -skewMicros });
       adversary?.begin(run);
-      applyTiming(run, timing);
+      applySlowLinkPlan(run, timing);
       const faultAtMicros = run.interventions.at(-1)?.atMicros ?? run.nowMicros;
-      call(run, 'c1', writer, operationFor(run, request, writer));
-      call(run, isOwnWrite ? 'c1' : lastClient(scenario), reader, nextOperation(run, 'get'));
-      const { allows, fates } = presentStateOf(run, phases);
+      sendAndAwaitReply(run, 'c1', writer, operationForButton(run, request, writer));
+      sendAndAwaitReply(
+        run,
+        isOwnWrite ? 'c1' : secondRequestClient(scenario),
+        reader,
+        nextDefaultOperation(run, 'get'),
+      );
+      const { allows, fates } = claimsWithoutLookahead(run, phases);
       const failed = fates.find(({ result }) => result.reply !== 'ok');
-      const verdict = fates.some((each) => harmOf(each) === 'damage')
+      const verdict = fates.some((each) => harmOfClaim(each) === 'damage')
         ? { ...STALE, resultStyle: resultStyleOfKind('stale', allows) }
         : FRESH;
       const text = (failed ?? fates.at(-1))?.text ?? '';
@@ -87,13 +92,13 @@ export const planStaleReads = (
     const late = rest.toSorted(
       (a, b) => Number(replicas.includes(a)) - Number(replicas.includes(b)),
     );
-    return slowLinks(order.slice(0, index + 1), late.slice(-MAX_GROUP), LATE_MICROS);
+    return slowLinksPlan(order.slice(0, index + 1), late.slice(-MAX_GROUP), LATE_MICROS);
   });
   const reader = order.at(-1) ?? writer;
   return [
     ...timings.map((timing) => ({ timing, play: readAt(reader) })),
     ...[writer, ...others.slice(-1)].map((each) => ({
-      timing: slowLinks([writer], [reader]),
+      timing: slowLinksPlan([writer], [reader]),
       play: readAt(each),
     })),
   ];

@@ -20,25 +20,25 @@ export type SlowLinkPlan = readonly {
 /**
  * The usual extra delay: long enough to lose any race against a normal message, but shorter than the usual timeouts.
  */
-export const SLOW_MICROS: Micros = milliseconds(66);
+export const SLOW_LINK_MICROS: Micros = milliseconds(66);
 
 /** The gap between actions that gives each its own caption. */
-export const APART_MICROS: Micros = 10;
+export const SEPARATE_ACTIONS_MICROS: Micros = 10;
 
 /** Slows everything that some servers send. */
-export const slowServers = (servers: readonly NodeId[]): SlowLinkPlan =>
-  servers.map((from) => ({ from, byMicros: SLOW_MICROS }));
+export const slowServersPlan = (servers: readonly NodeId[]): SlowLinkPlan =>
+  servers.map((from) => ({ from, byMicros: SLOW_LINK_MICROS }));
 
 /** Slows the links from some servers to others. */
-export const slowLinks = (
+export const slowLinksPlan = (
   senders: readonly NodeId[],
   receivers: readonly NodeId[],
-  byMicros = SLOW_MICROS,
+  byMicros = SLOW_LINK_MICROS,
 ): SlowLinkPlan =>
   senders.flatMap((from) => receivers.flatMap((to) => (to === from ? [] : { from, to, byMicros })));
 
 /** Returns how many times longer than in free play's own network a request or an election can take. */
-export const waitScaleOf = ({ protocol, scenario }: Run): number =>
+export const latencyScaleVersusFreePlay = ({ protocol, scenario }: Run): number =>
   Math.max(
     timeoutScaleOf(protocol, scenario),
     isPlaced(scenario) ? Math.ceil(clientSlownessOf(protocol, scenario)) : 1,
@@ -58,9 +58,9 @@ const scaleDelay = ({ protocol, scenario }: Run, micros: Micros): Micros => {
 };
 
 /** Slows a run's links, at an instant that no other action shares. */
-export const applyTiming = (run: Run, timing: SlowLinkPlan): void => {
+export const applySlowLinkPlan = (run: Run, timing: SlowLinkPlan): void => {
   if (timing.length === 0) return;
-  run.advanceTo(run.nowMicros + APART_MICROS);
+  run.advanceTo(run.nowMicros + SEPARATE_ACTIONS_MICROS);
   for (const { byMicros, ...link } of timing) {
     const to = link.to ?? (link.from === 'n1' ? 'n2' : 'n1');
     const maxMicros =
@@ -71,11 +71,11 @@ export const applyTiming = (run: Run, timing: SlowLinkPlan): void => {
       settings: { latencyMicros: [maxMicros, maxMicros] },
     });
   }
-  run.advanceTo(run.nowMicros + APART_MICROS);
+  run.advanceTo(run.nowMicros + SEPARATE_ACTIONS_MICROS);
 };
 
 /** Whether a protocol's safety assumes a bound on delays. A slow link would then be a second fault. */
-export const isSynchronous = (protocol: Protocol, scenario: Scenario): boolean =>
+export const assumesSynchrony = (protocol: Protocol, scenario: Scenario): boolean =>
   protocol.monitors
     .filter(({ isAboutTime, isTimedSafety }) => isTimedSafety || !isAboutTime)
     .flatMap(({ id }) => declarationsFor(protocol, id, parametersOf(protocol, scenario)))

@@ -4,8 +4,8 @@ import { userActionsIn, withUserActions } from '../../../compare/runs/user-actio
 import type { ComparisonView } from '../../../compare/table/address.ts';
 import { titleOf } from '../../../compare/table/heading.ts';
 import { textbookTitleOf } from '../../../compare/table/replication.ts';
-import { nextWrite } from '../../../narration/cluster.ts';
-import { counterpartOf, type ServerMap } from '../../../narration/pairs.ts';
+import { nextDefaultWrite } from '../../../narration/cluster.ts';
+import { type CounterpartServerMap, counterpartNodeOf } from '../../../narration/pairs.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { mirrorActions } from '../../../session/actions/mirror-actions.ts';
 import {
@@ -113,7 +113,7 @@ export const openClusters = async (
    * Maps each server of one cluster to the server in the same position in another. If that cluster is smaller, an extra
    * server maps to an ID beyond its last, which no server has.
    */
-  const mapOf = (from: number, to: number): ServerMap =>
+  const mapOf = (from: number, to: number): CounterpartServerMap =>
     new Map(seatings[from]?.map((id, index) => [id, seatings[to]?.[index] ?? `n${index + 1}`]));
   let isMirroring = false;
   const mirror = (applied: readonly Intervention[], source: Session, from: number): void => {
@@ -147,13 +147,13 @@ export const openClusters = async (
   // protocol can repeat a transaction.
   const mainSide = Math.max(
     0,
-    runs.findIndex((run) => nextWrite(run)?.kind === 'put'),
+    runs.findIndex((run) => nextDefaultWrite(run)?.kind === 'put'),
   );
   const main = members[mainSide];
   if (main === undefined) throw new InvariantError('A comparison needs a protocol.');
   for (const [side, member] of members.entries()) {
-    shareChoices(main, member, (id) => counterpartOf(mapOf(mainSide, side), id));
-    shareChoices(member, main, (id) => counterpartOf(mapOf(side, mainSide), id));
+    shareChoices(main, member, (id) => counterpartNodeOf(mapOf(mainSide, side), id));
+    shareChoices(member, main, (id) => counterpartNodeOf(mapOf(side, mainSide), id));
   }
   const player: ComparisonPlayer = createComparisonPlayer({ sides, ...stepped });
   const reached = stepped.steps.findIndex((stops) =>

@@ -1,4 +1,4 @@
-import { describeRows } from '../../../narration/pairs.ts';
+import { captionForPairRows } from '../../../narration/pairs.ts';
 import type { Clusters } from './open-clusters.ts';
 
 /**
@@ -12,7 +12,7 @@ export const describeStep = (
   if (index <= 0 || results.length === 0) return null;
   const names = sides.map(({ label }) => ({ title: label, subject: label }));
   const [before, now = null] = [index - 1, index].map((each) =>
-    describeRows(results[each]?.rows ?? [], names),
+    captionForPairRows(results[each]?.rows ?? [], names),
   );
   const side = steps[index]?.findIndex((stop, at) => stop !== steps[index - 1]?.[at]) ?? -1;
   return now !== before || side < 0 ? now : `${sides[side]?.label}: ${steps[index]?.[side]?.text}`;

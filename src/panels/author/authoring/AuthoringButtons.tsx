@@ -1,4 +1,4 @@
-import { followsPhases } from '../../../narration/index.ts';
+import { isSteppedByPhase } from '../../../narration/index.ts';
 import { useSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { addStop, editCaptions } from './edit-captions.ts';
@@ -7,7 +7,7 @@ import { openForm } from './open-form.ts';
 /** The buttons that open the authoring forms for the current moment. */
 export const AuthoringButtons = () => {
   const scenario = useSession(({ run }) => run?.scenario);
-  const hasPhases = useSession(({ run }) => run !== null && followsPhases(run));
+  const hasPhases = useSession(({ run }) => run !== null && isSteppedByPhase(run));
   return (
     <>
       {hasPhases && <Button onClick={editCaptions}>Edit captions</Button>}

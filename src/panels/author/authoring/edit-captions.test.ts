@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { listRunStops, loadNarrator } from '../../../narration/index.ts';
-import { listCaptions } from '../../../narration/stops/to-story.ts';
+import { listCaptionsSoFar } from '../../../narration/stops/to-story.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { readNow } from '../../../session/actions/instant-requests.ts';
 import { followOwnWords } from '../../../session/corrections/follow.ts';
@@ -190,7 +190,7 @@ it.each([
     const { experiments } = await loadNarrator(protocol);
     const experiment = experiments.find((each) => each.title === title);
     const { run } = await walkExperiment(protocol, experiment, () => {});
-    const subjects = listCaptions(run()).map(({ stop }) => stop.subject);
+    const subjects = listCaptionsSoFar(run()).map(({ stop }) => stop.subject);
     await edit(run());
     expect(stopsIn(storyNow()).map(({ subject }) => subject)).toEqual(subjects);
     const captions = storyNow().captions.map((each) => ({ ...each, text: 'Mine.' }));

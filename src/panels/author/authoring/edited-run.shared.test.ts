@@ -1,7 +1,7 @@
 import { expect, onTestFinished, vi } from 'vitest';
-import { complete, momentOf } from '../../../narration/index.ts';
+import { positionOfStop, runToCompletion } from '../../../narration/index.ts';
 import { playToEnding } from '../../../narration/retelling.ts';
-import { listCaptions } from '../../../narration/stops/to-story.ts';
+import { listCaptionsSoFar } from '../../../narration/stops/to-story.ts';
 import { regressionSeedsOf } from '../../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
@@ -48,10 +48,10 @@ const playFreely = async (protocol: Protocol, seed: number) => {
     pick([play.next, play.follow, play.follow])();
   }
   const { scenario } = play.run();
-  const whole = complete(playToEnding(protocol, scenario));
+  const whole = runToCompletion(playToEnding(protocol, scenario));
   play.session.followSubject(bandSubjectOf);
-  const pictures = listCaptions(whole).map(({ stop }) => {
-    play.session.playback.startSeek(momentOf(whole, stop));
+  const pictures = listCaptionsSoFar(whole).map(({ stop }) => {
+    play.session.playback.startSeek(positionOfStop(whole, stop));
     settle(play.session);
     return pictureOf(play.session);
   });

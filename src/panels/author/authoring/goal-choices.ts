@@ -1,7 +1,7 @@
 import { isWithheld } from '../../../check/changed/requirements.ts';
 import { describeCondition } from '../../../course/challenges/conditions.ts';
 import { serversOf } from '../../../course/challenges/moves.ts';
-import { nextRead, nextWrite } from '../../../narration/cluster.ts';
+import { nextDefaultRead, nextDefaultWrite } from '../../../narration/cluster.ts';
 import { propertyIds } from '../../../scenario/files/find-problems.ts';
 import { capitalised } from '../../../scenario/wording.ts';
 import { moveKindLabels } from '../../../session/challenge/move-menu.ts';
@@ -70,7 +70,7 @@ const standardMoves = (run: Run): readonly (Allowance & { readonly label: string
   const servers = serversOf(run.world);
   return [
     ...moveKinds.map((kind) => ({ label: capitalised(moveKindLabels[kind]), moves: [kind] })),
-    ...[nextWrite(run), nextRead(run)]
+    ...[nextDefaultWrite(run), nextDefaultRead(run)]
       .filter((operation) => operation !== null)
       .map((operation) => ({
         label: `Send ${operationText(operation)}`,

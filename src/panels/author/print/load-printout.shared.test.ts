@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { describeFigure } from '../../../figures/describe.ts';
 import { figureInput } from '../../../kit/figures/input.ts';
-import { harmAt } from '../../../narration/violations.ts';
+import { violationToMarkAt } from '../../../narration/violations.ts';
 import { isRegistered } from '../../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
 import { pageSession } from '../../../session/store.ts';
@@ -43,7 +43,7 @@ export const tests: SharedTests = (protocol) => {
     const own = await protocol.loadFigure?.();
     const pictureOf = (run: Run) => ({
       stage: describeStage(run, new StageViewBuilder().build(run), false),
-      harm: harmAt(run)?.label,
+      harm: violationToMarkAt(run)?.label,
       figures: own?.figures(figureInput(run)).flatMap(describeFigure),
     });
     for (const { atMicros, sides } of pages) {

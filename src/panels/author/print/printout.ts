@@ -1,4 +1,4 @@
-import type { ActionRow } from '../../../narration/pairs.ts';
+import type { PairActionRow } from '../../../narration/pairs.ts';
 import type { StillSide } from '../../../session/lecture/cluster-pages.ts';
 import type { Session } from '../../../session/store.ts';
 import type { PrintedStoryQuestion } from '../../../session/story/printed-story.ts';
@@ -29,6 +29,6 @@ export interface Printout {
   readonly table?: {
     readonly caption: string;
     readonly titles: readonly string[];
-    readonly rows: readonly ActionRow[];
+    readonly rows: readonly PairActionRow[];
   };
 }

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { currentOutcome, loadNarrator, nextStopMicros } from '../../../narration/index.ts';
+import { currentCaptionStop, loadNarrator, nextStopTimeMicros } from '../../../narration/index.ts';
 import { freePlayOf } from '../../../protocols/free-play.ts';
 import { isRegistered } from '../../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
@@ -66,7 +66,7 @@ const pressUntilLeft = async (direction): Promise<string[]> => {
   const leave = vi.fn();
   while (leave.mock.calls.length === 0 && captions.length < MAX_PRESSES) {
     captions.push(settle());
-    const isTurn = currentOutcome(run())?.turn !== undefined;
+    const isTurn = currentCaptionStop(run())?.turn !== undefined;
     stepRun(direction, leave);
     if (isTurn) await vi.dynamicImportSettled();
   }
@@ -110,7 +110,7 @@ export const tests: SharedTests = (protocol) => {
     const rehearsed = [];
     const rehearse = (presses: number): void => {
       rehearsed.push(settle());
-      for (let press = 0; press < presses && nextStopMicros(run()) !== null; press++) {
+      for (let press = 0; press < presses && nextStopTimeMicros(run()) !== null; press++) {
         pageSession.nextMoment();
         rehearsed.push(settle());
       }
@@ -180,7 +180,7 @@ export const tests: SharedTests = (protocol) => {
       pageSession.intervene({ kind: 'kill', node: 'n1' });
       pageSession.skipToEnding();
       settle();
-      expect([nextStopMicros(run()), hasStopAfter(run())]).toEqual([null, true]);
+      expect([nextStopTimeMicros(run()), hasStopAfter(run())]).toEqual([null, true]);
     });
 
   if (protocol.id === 'raft')
@@ -209,6 +209,6 @@ export const tests: SharedTests = (protocol) => {
     const bare = experiments.find(({ setup }) => !setup?.length);
     startExperiment(pageSession, bare ?? pick('experiment', experiments), true);
     expect(await present(protocol)).not.toContain(protocol.summary);
-    expect([nextStopMicros(run()), currentOutcome(run()).turn]).toEqual([null, undefined]);
+    expect([nextStopTimeMicros(run()), currentCaptionStop(run()).turn]).toEqual([null, undefined]);
   });
 };

@@ -1,5 +1,5 @@
 import type { NarrationStop } from '../../../narration/index.ts';
-import { isReplacedChange, sidesOf } from '../../../narration/text.ts';
+import { isLinkChangeSuperseded, partitionSidesOfLinks } from '../../../narration/text.ts';
 import { scriptedWrites } from '../../../scenario/scripted-writes.ts';
 import { bisectLast } from '../../../session/history/lifelines.ts';
 import { momentNarration } from '../../../session/history/moment-narration.ts';
@@ -49,7 +49,7 @@ export const collectFlags = (
   };
   const isReplaced = (moment: NotableEvent): boolean =>
     actionAt(moment).some((action) =>
-      isReplacedChange(
+      isLinkChangeSuperseded(
         action,
         moments
           .filter(({ atMicros, event }) => atMicros === moment.atMicros && event > moment.event)
@@ -141,7 +141,7 @@ const groupLabel = (
     const { intervention } = record.entry;
     return intervention.kind === 'cut' || intervention.kind === 'mend' ? [intervention] : [];
   });
-  const sides = sidesOf(links);
+  const sides = partitionSidesOfLinks(links);
   const fault = sides === null ? '✂ cut' : '✂ partition';
   const kind = links[0]?.kind === 'mend' ? 'heal' : fault;
   return sides === null ? `${kind} ${links.length} links` : `${kind} ${sides[0].join(' ')}`;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { describeFigure } from '../../../figures/describe.ts';
 import { figureInput } from '../../../kit/figures/input.ts';
 import { loadNarrator } from '../../../narration/index.ts';
-import { outcomesOf } from '../../../narration/outcomes/run-outcomes.ts';
+import { narratedOutcomesOf } from '../../../narration/outcomes/run-outcomes.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { performExperiment } from '../../../session/testing/standard-experiments.ts';
 import { walkExperiment } from '../../../session/testing/walks.ts';
@@ -13,7 +13,7 @@ const figuresAt = async (id: string) => {
   const protocol = await loadProtocol(id);
   const { figures } = await protocol.loadFigure();
   const { run } = performExperiment(protocol, 'partition');
-  const outcomes = outcomesOf(run).filter(({ claim }) => claim);
+  const outcomes = narratedOutcomesOf(run).filter(({ claim }) => claim);
   return (kind: string): string => {
     run.seekTo(outcomes.findLast((outcome) => outcome.kind === kind).atMicros);
     const input = figureInput(run);
@@ -62,6 +62,6 @@ test('no longer strikes out a write that has been committed at another index', a
   );
   const discard = () => replicaMarksOf(run(), figureInput(run()).nodes).discard;
   expect(discard()).toBeNull();
-  run().seekTo(outcomesOf(run()).findLast(({ kind }) => kind === 'discarded').atMicros);
+  run().seekTo(narratedOutcomesOf(run()).findLast(({ kind }) => kind === 'discarded').atMicros);
   expect(discard().writes).toMatchObject([{ label: 'x=2' }]);
 });

@@ -1,9 +1,9 @@
 import type { ReplicaComparison } from '../../../check/replicas/comparison.ts';
 import type { ReplicaConflict } from '../../../check/replicas/difference.ts';
-import { compareForTags } from '../../../narration/cluster.ts';
-import { hasHappened, outcomesOf } from '../../../narration/index.ts';
-import type { Discard } from '../../../narration/results.ts';
-import { formatPosition } from '../../../narration/text.ts';
+import { compareReplicasForTags } from '../../../narration/cluster.ts';
+import { hasHappened, narratedOutcomesOf } from '../../../narration/index.ts';
+import type { DiscardedWritesAtServers } from '../../../narration/results.ts';
+import { formatLogPosition } from '../../../narration/text.ts';
 import type {
   Diagram,
   Figure,
@@ -18,7 +18,7 @@ import type { Run } from '../../../sim/run/run.ts';
 /** How the replicas compare at the moment shown, and the writes that they have just discarded. */
 export interface ReplicaMarks {
   readonly comparison: ReplicaComparison | null;
-  readonly discard: Discard | null;
+  readonly discard: DiscardedWritesAtServers | null;
 }
 
 /** A discarded write stays in the figure for this long, or until the next action. */
@@ -30,9 +30,9 @@ const DISCARD_SHOWN_MICROS = 1_000_000;
  */
 const withoutRetried = (
   { eventCount, operations }: Run,
-  discard: Discard,
+  discard: DiscardedWritesAtServers,
   event: number,
-): Discard | null => {
+): DiscardedWritesAtServers | null => {
   const writes = discard.writes.filter(({ id, position }) => {
     const request = operations.findLast((each) => each.id === id);
     const replyEvent = request?.outcome === 'ok' ? (request.completedByEvent ?? 0) : 0;
@@ -50,13 +50,13 @@ export const replicaMarksOf = (
   nodes: FigureInput['nodes'],
   isPlaying = false,
 ): ReplicaMarks => {
-  const last = outcomesOf(run).findLast(
+  const last = narratedOutcomesOf(run).findLast(
     (each) =>
       ['discarded', 'fault', 'repair', 'request'].includes(each.kind) && hasHappened(each, run),
   );
   const isRecent = last !== undefined && run.nowMicros - last.atMicros <= DISCARD_SHOWN_MICROS;
   return {
-    comparison: compareForTags(run, nodes, isPlaying),
+    comparison: compareReplicasForTags(run, nodes, isPlaying),
     discard:
       isRecent && last.claim?.evidence?.kind === 'discarded'
         ? withoutRetried(run, last.claim.evidence, last.event)
@@ -132,7 +132,7 @@ const withStatuses = (grid: GridDiagram, comparison: ReplicaComparison): GridDia
 /** Adds a column after the last one in use, with the discarded writes struck out. */
 const withDiscard = (
   grid: GridDiagram,
-  { nodes, writes: [first, ...others] }: Discard,
+  { nodes, writes: [first, ...others] }: DiscardedWritesAtServers,
 ): GridDiagram => {
   if (first === undefined || !grid.rows.some(({ node }) => node && nodes.includes(node)))
     return grid;
@@ -182,7 +182,7 @@ const hasStruckBox = (diagram: Diagram): boolean =>
     : diagram.kind === 'graph' && diagram.vertices.some(({ isStruck }) => isStruck);
 
 /** Returns a one-row grid of discarded writes, which goes below a figure that cannot show them itself. */
-const discardRow = ({ nodes, writes }: Discard): GridDiagram => ({
+const discardRow = ({ nodes, writes }: DiscardedWritesAtServers): GridDiagram => ({
   kind: 'grid',
   columns: writes.map(() => ({ label: '' })),
   rows: [
@@ -200,7 +200,7 @@ export const markReplicas = (figure: Figure, marks: ReplicaMarks): Figure => {
   const unseen = figure.diagrams.flatMap((diagram) => {
     const found = diagram.kind === 'grid' ? conflictIn(diagram, comparison) : null;
     return found?.column === -1
-      ? `The first conflict is at ${formatPosition(found.conflict.position)}.`
+      ? `The first conflict is at ${formatLogPosition(found.conflict.position)}.`
       : [];
   });
   const diagrams = figure.diagrams.map((diagram) => {

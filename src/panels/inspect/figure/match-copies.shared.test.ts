@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { figureInput } from '../../../kit/figures/input.ts';
-import { holdingsAt } from '../../../narration/cluster.ts';
+import { storedCopiesAt } from '../../../narration/cluster.ts';
 import { randomRun } from '../../../protocols/testing/every-folder/folders.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
 import { isSameValue } from '../../../sim/data/same-value.ts';
@@ -50,7 +50,7 @@ export const tests: SharedTests = async (protocol, runs) => {
       ]) {
         run.seekTo(micros);
         const input = { ...figureInput(run), omitsMessages: true };
-        const servers = input.nodes.map(({ id }) => ({ id, holdings: holdingsAt(run, id) }));
+        const servers = input.nodes.map(({ id }) => ({ id, holdings: storedCopiesAt(run, id) }));
         for (const figure of own?.figures(input) ?? []) {
           if (NOT_COPIES[protocol.id]?.[figure.id]) continue;
           for (const box of matchCopies(figure, servers).diagrams.flatMap(boxesOf)) {

@@ -1,6 +1,6 @@
 import { indexPlace } from '../../../kit/copies/copy.ts';
 import { SNAPSHOT } from '../../../kit/copies/holdings.ts';
-import { copiesAt, type Holder } from '../../../session/view/columns.ts';
+import { copiesAtLocation, type Holder } from '../../../session/view/columns.ts';
 import type { Copy } from '../../../sim/protocol/copies.ts';
 import type {
   Figure,
@@ -43,7 +43,7 @@ const matchCell = (
   const holdings = servers.find(({ id }) => id === (row.node ?? column?.node))?.holdings;
   if (holdings === undefined) return cell;
   if (log === undefined) return drawnAs(cell, findCopy(cell, holdings.copies));
-  const copies = copiesAt(holdings, indexPlace(Number(column?.label), log));
+  const copies = copiesAtLocation(holdings, indexPlace(Number(column?.label), log));
   // A crashed server keeps only the entries on its disk. A tinted cell stands for a snapshot.
   if (row.isDown && copies?.length === 0 && cell.style !== 'tinted') return null;
   const copy = copies?.at(-1);

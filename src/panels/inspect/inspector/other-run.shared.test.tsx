@@ -2,8 +2,8 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect } from 'vitest';
 import { loadListing } from '../../../kit/algorithm/parse.ts';
 import { loadCharts } from '../../../kit/statechart/load-charts.ts';
-import { walkWithMarks } from '../../../narration/cluster/testing/marked-walk.ts';
-import { mayHaveIndistinguishableRun, ownWaitOf } from '../../../narration/local.ts';
+import { randomWalkWithUniqueValues } from '../../../narration/cluster/testing/marked-walk.ts';
+import { locallyKnownWaitOf, mayHaveIndistinguishableRun } from '../../../narration/local.ts';
 import { findIndistinguishableRun } from '../../../narration/run-indistinguishable-runs.ts';
 import { randomSearch } from '../../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../../protocols/testing/every-folder/selected.ts';
@@ -36,9 +36,9 @@ export const tests: SharedTests = (protocol) => {
       };
       for (const seed of seeds) {
         const pick = createPick(streamKey(seed, 'observer'));
-        for (const run of walkWithMarks(protocol, seed)) {
+        for (const run of randomWalkWithUniqueValues(protocol, seed)) {
           const { nowMicros: atMicros, scenario, world } = run;
-          for (const wait of world.nodeIds.flatMap((id) => ownWaitOf(run, id) ?? [])) {
+          for (const wait of world.nodeIds.flatMap((id) => locallyKnownWaitOf(run, id) ?? [])) {
             expect(wait.statement).toMatch(/^(for|to) (?!.*(undefined|\[object|\?))\S/);
           }
           const observer = pick(world.nodeIds);

@@ -1,4 +1,8 @@
-import { explainOwnWait, ownWaitOf, watchedPeersOf } from '../../../narration/local.ts';
+import {
+  explainWaitWithGlobalFacts,
+  locallyKnownWaitOf,
+  watchedPeersOf,
+} from '../../../narration/local.ts';
 import { tellInCaption } from '../../../session/branches/tell-in-caption.ts';
 import { lastHeardOf } from '../../../session/history/last-heard.ts';
 import { useContextSession } from '../../../session/store.ts';
@@ -28,7 +32,7 @@ export const Waiting = ({ run, node, columns = [], timerNames }: Props) => {
   const isNearQuestion = useIsNearQuestion();
   const { id, status } = node;
   if (status === 'down' || status === 'removed') return null;
-  const wait = ownWaitOf(run, id);
+  const wait = locallyKnownWaitOf(run, id);
   const heard = columns.length > 0 ? null : lastHeardOf(run, id, watchedPeersOf(run, id));
   return (
     <dl className={styles['rows']}>
@@ -49,7 +53,7 @@ export const Waiting = ({ run, node, columns = [], timerNames }: Props) => {
               {!isNearQuestion && (
                 <Button
                   variant="link"
-                  onClick={() => tellInCaption(session, explainOwnWait(run, id, wait))}
+                  onClick={() => tellInCaption(session, explainWaitWithGlobalFacts(run, id, wait))}
                 >
                   Why?
                 </Button>

@@ -1,5 +1,5 @@
 import { formatDuration } from '../../../kit/presentation/words.ts';
-import { descriptionOf } from '../../../narration/cluster.ts';
+import { nodeDescriptionOf } from '../../../narration/cluster.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
 import type { NoteEffect, NoteOutcome } from '../../../sim/machine/effect.ts';
 import { effectsByKind } from '../../../sim/machine/effects-by-kind.ts';
@@ -56,8 +56,8 @@ const says = (text: string, value: string): boolean =>
 const describeServerStep = ({ protocol }: Run, event: EventRecord): LifelineBoxContent[] => {
   const { after, before, effects, node } = event;
   if (after === null) return [];
-  const { epoch, leads, role, value } = descriptionOf(protocol, after);
-  const earlier = descriptionOf(protocol, before ?? after);
+  const { epoch, leads, role, value } = nodeDescriptionOf(protocol, after);
+  const earlier = nodeDescriptionOf(protocol, before ?? after);
   const office = role.toLowerCase() + (epoch === null ? '' : `, ${protocol.epochWord} ${epoch}`);
   const noted = effectsByKind(effects).notes.flatMap((note): LifelineBoxContent[] => {
     const { callout, important, label, outcome } = note;

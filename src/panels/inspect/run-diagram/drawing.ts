@@ -1,5 +1,5 @@
 import type { FigureLayout } from '../../../figures/layout.ts';
-import { complete } from '../../../narration/index.ts';
+import { runToCompletion } from '../../../narration/index.ts';
 import { isStory } from '../../../session/story/story-state.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { buildInSteps, buildRunDiagram } from './build.ts';
@@ -41,5 +41,5 @@ export const drawSharedRun = (run: Run): RunDrawing | null => {
   const build = isStory(run.scenario)
     ? buildInSteps(moment, moment.startEvent, STORY_LIMITS)
     : buildLatestActions(moment);
-  return draw(run, complete(build));
+  return draw(run, runToCompletion(build));
 };

@@ -1,4 +1,4 @@
-import { connectedComponents, cutsOf, membersOf } from '../../../narration/cluster.ts';
+import { clusterMembersOf, connectedComponents, cutLinksOf } from '../../../narration/cluster.ts';
 import { isSameValue } from '../../../sim/data/same-value.ts';
 import type { WorldView } from '../../../sim/protocol/world-view.ts';
 import type { EventRecord } from '../../../sim/run/record.ts';
@@ -11,8 +11,8 @@ const UNNAMED: readonly InterventionKind[] = ['operation', 'hold', 'release'];
 
 /** Returns the groups of servers that cannot reach the largest, each with the clients that reach no other. */
 export const findCutOff = (world: WorldView): CutOff => {
-  const members = membersOf(world);
-  return connectedComponents(members, cutsOf(world, members))
+  const members = clusterMembersOf(world);
+  return connectedComponents(members, cutLinksOf(world, members))
     .toSorted((a, b) => b.servers.length - a.servers.length)
     .slice(1)
     .map(({ clients, servers }) => [...servers, ...clients]);

@@ -1,6 +1,6 @@
 import { figureInput, nodeHeading } from '../../../kit/figures/input.ts';
 import { inNodeOrder } from '../../../kit/replica/quorum.ts';
-import { membersOf } from '../../../narration/cluster.ts';
+import { clusterMembersOf } from '../../../narration/cluster.ts';
 import { isServerId, type NodeId } from '../../../sim/data/identifiers.ts';
 import type { FigureHeading } from '../../../sim/protocol/figure.ts';
 import type { WorldView } from '../../../sim/protocol/world-view.ts';
@@ -36,7 +36,7 @@ export const listLifelines = (
   start: WorldView,
   columns: readonly RunColumn[],
 ): readonly FigureHeading[] => {
-  const { servers } = membersOf(start);
+  const { servers } = clusterMembersOf(start);
   const active = columns.flatMap(({ marks }) => marks.map(({ node }) => node));
   const idle = servers.length > MAX_IDLE_CLUSTER && active.length > 0 ? [] : servers;
   const cutOff = [findCutOff(start), ...columns.map((each) => each.cutOff)]

@@ -1,4 +1,4 @@
-import { harmAt, type MarkedHarm } from '../../../narration/violations.ts';
+import { type MarkedViolation, violationToMarkAt } from '../../../narration/violations.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { findFirstEvent, findLastKeyEvent, listActionEvents } from './extent.ts';
@@ -6,7 +6,7 @@ import { findFirstEvent, findLastKeyEvent, listActionEvents } from './extent.ts'
 /** The facts about a run's position that a diagram needs. They are read first, because the run plays on during a build. */
 export interface RunPositionFacts extends Pick<Run, 'eventCount' | 'nowMicros'> {
   readonly run: Run;
-  readonly harm: MarkedHarm | null;
+  readonly harm: MarkedViolation | null;
   readonly crashed: readonly NodeId[];
   /** The event at which a diagram of the whole run begins. */
   readonly startEvent: number;
@@ -19,7 +19,7 @@ export const readMoment = (run: Run): RunPositionFacts => ({
   run,
   eventCount: run.eventCount,
   nowMicros: run.nowMicros,
-  harm: harmAt(run),
+  harm: violationToMarkAt(run),
   crashed: run.world.nodeIds.filter((id) => run.world.node(id).status === 'down'),
   startEvent: findFirstEvent(run),
   actionEvents: listActionEvents(run),

@@ -1,5 +1,5 @@
-import type { MarkedHarm } from '../../../narration/violations.ts';
-import { formatHarm } from '../../../narration/violations.ts';
+import type { MarkedViolation } from '../../../narration/violations.ts';
+import { formatViolationLabel } from '../../../narration/violations.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
 import type { LifelineNote } from './model.ts';
 import type { MessageTrace } from './trace.ts';
@@ -13,7 +13,7 @@ export type Notes = ReadonlyMap<number, readonly LifelineNote[]>;
  */
 const locateHarm = (
   { eventCount, firstEvent, nowMicros, run, steps }: MessageTrace,
-  harm: MarkedHarm,
+  harm: MarkedViolation,
 ): LifelineNote | undefined => {
   const finding = run.broken.find(({ monitor }) => monitor.id === harm.id);
   const atMicros = harm.id === 'convergence' && harm.evidence ? nowMicros : harm.atMicros;
@@ -31,7 +31,7 @@ const locateHarm = (
   const node = (isEarly ? undefined : witness) ?? event?.node ?? run.world.nodeIds[0];
   if (isCut || event === undefined || event.index < firstEvent || node === undefined) return;
   const colour = harm.isMild ? 'caution' : 'bad';
-  return { kind: 'harm', event: event.index, node, text: formatHarm(harm), colour };
+  return { kind: 'harm', event: event.index, node, text: formatViolationLabel(harm), colour };
 };
 
 /**

@@ -1,5 +1,5 @@
 import { Columns } from '../../../kit/figures/columns.ts';
-import { isReplacedChange } from '../../../narration/text.ts';
+import { isLinkChangeSuperseded } from '../../../narration/text.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
 import type { FigureColour } from '../../../sim/protocol/figure.ts';
 import {
@@ -52,7 +52,7 @@ const isReplaced = (
   { atMicros, entry, index }: InterventionRecord,
   faults: readonly InterventionRecord[],
 ): boolean =>
-  isReplacedChange(
+  isLinkChangeSuperseded(
     entry.intervention,
     faults.flatMap((each) =>
       each.atMicros === atMicros && each.index > index ? each.entry.intervention : [],

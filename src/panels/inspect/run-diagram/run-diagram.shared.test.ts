@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { figureInput } from '../../../kit/figures/input.ts';
 import { sequenceDiagram } from '../../../kit/figures/sequence.ts';
 import { loadExperiments } from '../../../narration/experiments/experiment.ts';
-import { formatHarm, harmAt } from '../../../narration/violations.ts';
+import { formatViolationLabel, violationToMarkAt } from '../../../narration/violations.ts';
 import { randomRun } from '../../../protocols/testing/every-folder/folders.ts';
 import { isRegistered } from '../../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
@@ -39,13 +39,13 @@ export const tests: SharedTests = async (protocol, runs) => {
     expect(checkBoxes(layout)).toEqual([]);
     const shapes = layout.sections.flatMap((section) => section.shapes);
     expect(JSON.stringify(shapes)).not.toMatch(/NaN|Infinity|undefined|":null/);
-    const harm = harmAt(run);
+    const harm = violationToMarkAt(run);
     const isMarked = harm?.isMild === false && !diagram.omissions.join().includes(harm.label);
     expect(
       shapes
         .filter(({ colour }) => colour === 'var(--bad)')
         .map(({ lines }) => lines.map(({ text }) => text).join(' ')),
-    ).toEqual(isMarked ? [formatHarm(harm)] : []);
+    ).toEqual(isMarked ? [formatViolationLabel(harm)] : []);
     expectLiveOrder(run);
   };
 

@@ -1,5 +1,9 @@
 import { originOf } from '../../../kit/figures/columns.ts';
-import { Deliveries, type InterruptibleTask, proofOf } from '../../../narration/index.ts';
+import {
+  type InterruptibleTask,
+  LastDeliveryPerLink,
+  quorumProofOf,
+} from '../../../narration/index.ts';
 import type { MessageId } from '../../../sim/data/identifiers.ts';
 import { effectsByKind } from '../../../sim/machine/effects-by-kind.ts';
 import type { MessageDescription } from '../../../sim/protocol/descriptions.ts';
@@ -36,7 +40,7 @@ export class Tracer {
   readonly #inFlight = new Map<MessageId, OpenMessage>();
   /** By event, the message that it delivered. */
   readonly #delivered = new Map<number, TracedMessage | undefined>();
-  readonly #deliveries = new Deliveries();
+  readonly #deliveries = new LastDeliveryPerLink();
   readonly #cutOffs = new Map<number, CutOff>();
   #start: WorldView | undefined;
   #endEvent: number;
@@ -139,7 +143,7 @@ export class Tracer {
   #findQuorum(event: EventRecord): readonly TracedMessage[] {
     if (event.kind !== 'deliver') return [];
     const { notes } = effectsByKind(event.effects);
-    const proof = proofOf(this.#run.protocol, event, notes, this.#deliveries);
+    const proof = quorumProofOf(this.#run.protocol, event, notes, this.#deliveries);
     return proof?.messages.flatMap((sent) => this.#find(sent) ?? []) ?? [];
   }
 }

@@ -1,6 +1,6 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import type { Chart } from '../../../kit/statechart/load-charts.ts';
-import { descriptionOf, membersOf } from '../../../narration/cluster.ts';
+import { clusterMembersOf, nodeDescriptionOf } from '../../../narration/cluster.ts';
 import { pageSession, useContextSession, useSession } from '../../../session/store.ts';
 import { isChanged } from '../../../sim/changes/changes.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
@@ -61,7 +61,7 @@ const copyAsXState = async ({ machine }: Chart): Promise<void> => {
 };
 
 const tokenColour = ({ protocol, world }: Run, node: NodeId): string => {
-  const description = descriptionOf(protocol, world.node(node).state);
+  const description = nodeDescriptionOf(protocol, world.node(node).state);
   return description.epoch || description.tone || description.leads
     ? nodeColour(description)
     : 'var(--strong)';
@@ -94,7 +94,7 @@ const InstanceView = ({
   const [isText, setIsText] = useState(false);
   const [size, observe] = useContentSize();
   const isOnProjector = useIsOnProjector();
-  const { servers } = membersOf(run.world);
+  const { servers } = clusterMembersOf(run.world);
   const hasChanges = isChanged(run.scenario);
   const declared = useMemo(() => {
     const original = chartGraph(chart.machine);

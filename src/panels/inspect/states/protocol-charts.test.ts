@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createActor } from 'xstate';
 import { loadCharts } from '../../../kit/statechart/load-charts.ts';
-import { tokensAt } from '../../../narration/index.ts';
+import { statechartTokensAt } from '../../../narration/index.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { scenarioOf } from '../../../protocols/testing/scenario-runs.ts';
 import { Run } from '../../../sim/run/run.ts';
@@ -26,7 +26,7 @@ it('takes a request in PBFT through committed on its usual way', async () => {
   const [chart] = await loadCharts(protocol);
   const run = Run.start(protocol, scenarioOf(protocol, 'normal-case'));
   run.advanceTo(run.scenario.untilMicros);
-  const path = lastPath(chartGraph(chart.machine).edges, tokensAt(run, chart, '1'));
+  const path = lastPath(chartGraph(chart.machine).edges, statechartTokensAt(run, chart, '1'));
   expect(path.map(({ from, to }) => `${from} ${to}`)).toEqual([
     'prepared committed',
     'committed executed',

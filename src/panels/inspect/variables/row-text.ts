@@ -1,9 +1,9 @@
-import type { DrawnItem, VariableRow } from '../../../narration/variables.ts';
+import type { ValueDisplayItem, VariableRow } from '../../../narration/variables.ts';
 
 /** Of a longer list, only the newest items are spoken with its name. */
 const MAX_SPOKEN_ITEMS = 4;
 
-const formatItem = ({ peer, pieces }: DrawnItem): string => {
+const formatItem = ({ peer, pieces }: ValueDisplayItem): string => {
   const value = pieces.map((piece) => (typeof piece === 'string' ? piece : piece.label)).join('');
   return peer ? `${peer} ${value}` : value;
 };

@@ -1,6 +1,6 @@
 import { blockedRequests } from '../../../check/metrics/blocked-requests.ts';
 import { listResults, withoutRepeats } from '../../../hunt/why/results.ts';
-import { shownEpisode } from '../../../narration/index.ts';
+import { episodeComputedSoFar } from '../../../narration/index.ts';
 import type { VerdictState } from '../../../session/verdicts/verdict-store.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { unresolvedTimeouts } from './timeouts.ts';
@@ -31,7 +31,7 @@ export const resultsOf = (run: Run, checks: VerdictState) => {
       isExpected: isExpected(each),
     })),
     blocked: isWaiting ? blockedRequests(run) : [],
-    ending: shownEpisode(run)?.stops.at(-1),
+    ending: episodeComputedSoFar(run)?.stops.at(-1),
   });
   return withoutRepeats(results);
 };

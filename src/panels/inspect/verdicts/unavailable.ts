@@ -1,5 +1,5 @@
 import type { Partition } from '../../../check/metrics/partitions.ts';
-import { formatPartPhrase } from '../../../narration/text.ts';
+import { formatSideStatusAsPredicate } from '../../../narration/text.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
@@ -76,7 +76,7 @@ export const unavailableSides = (
           text:
             isUnanimous && unableTo
               ? `no side can ${unableTo}`
-              : `${subject} ${formatPartPhrase(text)}`,
+              : `${subject} ${formatSideStatusAsPredicate(text)}`,
         },
       ];
     },

@@ -11,7 +11,7 @@ import {
   isExpectedCause,
   type ViolationCause,
 } from '../../../check/run/violation-cause.ts';
-import { isMildViolation } from '../../../narration/results.ts';
+import { isExpectedViolation } from '../../../narration/results.ts';
 import { capitalised } from '../../../scenario/wording.ts';
 import { convergenceLabel, criterionLabels } from '../../../session/verdicts/criteria.ts';
 import { type AsyncResults, currentResults } from '../../../session/verdicts/current-results.ts';
@@ -129,7 +129,7 @@ export const isExpected = ({ cause }: Pick<ShownVerdict, 'cause'>): boolean =>
 
 /** Returns whether a violation is minor enough to be shown in amber instead of red. */
 export const isMild = ({ cause, isLiveness, sparesData }: ShownVerdict): boolean =>
-  isMildViolation(cause, sparesData ?? isLiveness);
+  isExpectedViolation(cause, sparesData ?? isLiveness);
 
 /** Returns every property with its verdict at the moment shown, in display order. */
 export const verdictsOf = (run: JudgedRun, known: AsyncResults): readonly ShownVerdict[] => {

@@ -2,8 +2,8 @@ import { expect } from 'vitest';
 import { blockedRequests } from '../../../check/metrics/blocked-requests.ts';
 import { causeOf } from '../../../check/run/violation-cause.ts';
 import { listResults } from '../../../hunt/why/results.ts';
-import { shownEpisode, violationsOf } from '../../../narration/index.ts';
-import { harmOf, headlineOf } from '../../../narration/results.ts';
+import { episodeComputedSoFar, violationOutcomesOf } from '../../../narration/index.ts';
+import { harmOfClaim, headlineOf } from '../../../narration/results.ts';
 import { randomSearch } from '../../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
 import { walkAtRandom } from '../../../session/testing/walks.ts';
@@ -21,15 +21,15 @@ const checkOpening = (stop, run: Run): void => {
   const [first] = listResults(run, {
     violations,
     blocked: blockedRequests(run),
-    ending: shownEpisode(run)?.stops.at(-1),
+    ending: episodeComputedSoFar(run)?.stops.at(-1),
   });
-  const violation = violationsOf(run).find(
+  const violation = violationOutcomesOf(run).find(
     ({ property, text }) =>
       stop.ending.violation &&
       (headline.startsWith(text) || headline.startsWith(`This run has violated “${property}”`)),
   );
   const subjects = stop.ending.claims
-    .filter((claim) => harmOf(claim) && headline.startsWith(claim.text.split(/(?<=\.) /)[0]))
+    .filter((claim) => harmOfClaim(claim) && headline.startsWith(claim.text.split(/(?<=\.) /)[0]))
     .map(({ request }) => request?.id ?? 'cluster');
   if (violation)
     expect(first?.result, headline).toEqual({ kind: 'violation', id: violation.propertyId });

@@ -2,7 +2,11 @@ import { useMemo } from 'react';
 import { PRESENTED_SCALE } from '../../../figures/fit.ts';
 import { Sections } from '../../../figures/Sections.tsx';
 import type { SubjectHandlers } from '../../../figures/ShapeView.tsx';
-import { describeWait, listWaitSteps, type RequestWait } from '../../../narration/waits.ts';
+import {
+  describeClientWait,
+  listWaitStepsAsText,
+  type RequestWaitBreakdown,
+} from '../../../narration/waits.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { clamp } from '../../../sim/data/arithmetic.ts';
 import { cssColour } from '../../../ui/epoch.ts';
@@ -17,7 +21,7 @@ import type { WaitAxis } from './wait-axis.ts';
 const BASE_WIDTH = { usual: 560, presented: 240 } as const;
 
 interface WaitDiagramProps {
-  readonly wait: RequestWait;
+  readonly wait: RequestWaitBreakdown;
   readonly axis: WaitAxis;
   /** The CSS colour of the critical path. */
   readonly colour?: string;
@@ -74,7 +78,7 @@ export const WaitDiagram = ({
             <svg
               {...UNTRANSLATED}
               role="img"
-              aria-label={describeWait(wait).title}
+              aria-label={describeClientWait(wait).title}
               width={layout.width * scale}
               height={layout.height * scale}
               viewBox={`0 0 ${layout.width} ${layout.height}`}
@@ -85,7 +89,7 @@ export const WaitDiagram = ({
         </div>
       )}
       <ol className={isText ? styles['steps'] : 'unseen'} aria-label="Steps of the wait">
-        {[...listWaitSteps(wait).entries()].map(([index, step]) => (
+        {[...listWaitStepsAsText(wait).entries()].map(([index, step]) => (
           <li key={index}>
             <Prose text={step} />
           </li>

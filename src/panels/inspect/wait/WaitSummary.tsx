@@ -1,12 +1,16 @@
 import { Fragment } from 'react';
-import { describeParts, describeWait, type RequestWait } from '../../../narration/waits.ts';
+import {
+  describeClientWait,
+  describeWaitBreakdown,
+  type RequestWaitBreakdown,
+} from '../../../narration/waits.ts';
 import { cssColour } from '../../../ui/epoch.ts';
 import { Prose } from '../../common/Prose.tsx';
 import styles from './Wait.module.css';
 import { partFill } from './wait-bar.ts';
 
 interface WaitSummaryProps {
-  readonly wait: RequestWait;
+  readonly wait: RequestWaitBreakdown;
   /** The CSS colour of the critical path. */
   readonly colour?: string;
   readonly isSpoken?: boolean;
@@ -15,7 +19,7 @@ interface WaitSummaryProps {
 /** The sentence that divides a wait, with each time in the colour of its part of the bar, and what the reply followed. */
 export const WaitSummary = ({ colour = cssColour('accent'), isSpoken, wait }: WaitSummaryProps) => (
   <p className={styles['summary']} data-spoken={isSpoken || undefined}>
-    {describeParts(wait).map(({ kind, time, words }, index, { length }) => {
+    {describeWaitBreakdown(wait).map(({ kind, time, words }, index, { length }) => {
       const fill = partFill(kind, colour);
       return (
         <Fragment key={kind}>
@@ -32,7 +36,7 @@ export const WaitSummary = ({ colour = cssColour('accent'), isSpoken, wait }: Wa
       );
     })}
     <span>
-      <Prose text={describeWait(wait).remarks.join(' ')} />
+      <Prose text={describeClientWait(wait).remarks.join(' ')} />
     </span>
   </p>
 );

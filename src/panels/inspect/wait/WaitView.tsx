@@ -1,6 +1,6 @@
 import { type MouseEventHandler, useMemo, useState } from 'react';
-import { taskText } from '../../../narration/text.ts';
-import { describeWait, type RequestWait } from '../../../narration/waits.ts';
+import { formatOperationAsTask } from '../../../narration/text.ts';
+import { describeClientWait, type RequestWaitBreakdown } from '../../../narration/waits.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
 import { useIsAsking } from '../../../session/story/use-is-asking.ts';
 import { shownWaitOf, waitColourOf } from '../../../session/view/shown-wait.ts';
@@ -22,7 +22,7 @@ const Explanation = ({
 }: {
   readonly isSpoken: boolean;
   readonly isText: boolean;
-  readonly wait: RequestWait;
+  readonly wait: RequestWaitBreakdown;
 }) => {
   const session = useContextSession();
   const colour = useSession((state) => cssColour(waitColourOf(state, wait), paletteOf(state)));
@@ -55,9 +55,11 @@ export const WaitView = ({ onClose }: { readonly onClose?: MouseEventHandler }) 
       <div className={styles['header']}>
         <h2
           data-spoken={isSpoken || undefined}
-          data-tip={wait ? `The request to ${taskText(wait.request.operation)}` : undefined}
+          data-tip={
+            wait ? `The request to ${formatOperationAsTask(wait.request.operation)}` : undefined
+          }
         >
-          <Prose text={wait ? describeWait(wait).title : 'What the client waited for'} />
+          <Prose text={wait ? describeClientWait(wait).title : 'What the client waited for'} />
         </h2>
         <Button variant="link" disabled={wait === null} onClick={() => setIsText(!isText)}>
           {isText ? 'As picture' : 'As text'}

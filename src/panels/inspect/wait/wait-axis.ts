@@ -1,5 +1,5 @@
 import { FONT, textWidth } from '../../../figures/text.ts';
-import type { RequestWait } from '../../../narration/waits.ts';
+import type { RequestWaitBreakdown } from '../../../narration/waits.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 
 /** The time axis of one or more diagrams. Times count from each request's own start. */
@@ -28,7 +28,7 @@ const longestGapIn = (times: readonly Micros[]): Micros =>
   times.reduce((most, time, index) => Math.max(most, time - (times[index - 1] ?? 0)), 0);
 
 /** Returns an axis on which some waits can be compared. It goes on until each write has reached a second region. */
-export const waitAxisOf = (waits: readonly RequestWait[]): WaitAxis => {
+export const waitAxisOf = (waits: readonly RequestWaitBreakdown[]): WaitAxis => {
   const moments = waits.flatMap(({ elections, messages, micros, outages, request, steps }) => [
     micros,
     ...[

@@ -1,12 +1,12 @@
 import { INK, label, path, type Shape, SOFT } from '../../../figures/shapes.ts';
 import { FONT, textWidth } from '../../../figures/text.ts';
-import { formatWait } from '../../../narration/results.ts';
+import { formatWaitDuration } from '../../../narration/results.ts';
 import {
-  describeStep,
-  type RequestWait,
-  type RoundedStep,
-  roundSteps,
-  type WaitKind,
+  describeCriticalPathStep,
+  type RequestWaitBreakdown,
+  roundStepDurations,
+  type StepWithRoundedDuration,
+  type WaitCategory,
 } from '../../../narration/waits.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import { cssColour } from '../../../ui/epoch.ts';
@@ -18,7 +18,7 @@ const NOTCH_HEIGHT = 3;
 
 /** Returns the fill of one part of a wait, in the bar and in its legend. */
 export const partFill = (
-  kind: WaitKind,
+  kind: WaitCategory,
   colour: string,
 ): { readonly colour: string; readonly opacity: number } =>
   ({
@@ -32,24 +32,24 @@ export const partFill = (
 
 /** Draws the bar that divides a wait, above the same times in its diagram. */
 export const drawBar = (
-  wait: RequestWait,
+  wait: RequestWaitBreakdown,
   xOf: (atMicros: Micros) => number,
   colour: string,
 ): readonly Shape[] => {
-  const widthOf = ({ fromMicros, toMicros }: RoundedStep): number =>
+  const widthOf = ({ fromMicros, toMicros }: StepWithRoundedDuration): number =>
     xOf(toMicros) - xOf(fromMicros);
-  const fill = (step: RoundedStep, height: number, tip: string): Shape => {
+  const fill = (step: StepWithRoundedDuration, height: number, tip: string): Shape => {
     const paint = partFill(step.kind, colour);
     const width = Math.max(1, widthOf(step));
     const outline = `M${xOf(step.fromMicros)} ${BAR_HEIGHT}h${width}v${-height}h${-width}Z`;
     return path(outline, paint.colour, { strokeWidth: 0, fillOpacity: paint.opacity, tip });
   };
-  const segments: (RoundedStep & { readonly tip: string })[] = [];
+  const segments: (StepWithRoundedDuration & { readonly tip: string })[] = [];
   const notches: Shape[] = [];
-  for (const step of roundSteps(wait)) {
+  for (const step of roundStepDurations(wait)) {
     const last = segments.at(-1);
     const { kind, micros, toMicros } = step;
-    const tip = describeStep(wait, step);
+    const tip = describeCriticalPathStep(wait, step);
     if (last && (kind === 'disk' || kind === 'queued') && widthOf(step) < MIN_SEGMENT_WIDTH) {
       segments[segments.length - 1] = { ...last, toMicros };
       notches.push(fill(step, NOTCH_HEIGHT, tip));
@@ -64,7 +64,7 @@ export const drawBar = (
   }
   const numbers = segments.flatMap((segment) => {
     const { fromMicros, micros, tip } = segment;
-    const text = [formatWait(micros), `${micros / 1_000}`].find(
+    const text = [formatWaitDuration(micros), `${micros / 1_000}`].find(
       (each) => micros > 0 && textWidth(each, FONT.small) + 4 <= widthOf(segment),
     );
     const x = xOf(fromMicros) + widthOf(segment) / 2;

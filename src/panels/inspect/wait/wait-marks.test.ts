@@ -1,6 +1,11 @@
 import { expect, it } from 'vitest';
-import { placeScenario } from '../../../narration/setup.ts';
-import { describeWait, listRounds, listWaitSteps, traceWait } from '../../../narration/waits.ts';
+import { scenarioForRegionPlacement } from '../../../narration/setup.ts';
+import {
+  describeClientWait,
+  listCriticalPathRounds,
+  listWaitStepsAsText,
+  traceRequestWait,
+} from '../../../narration/waits.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { systemSetupOf } from '../../../scenario/real-systems.ts';
 import { Run } from '../../../sim/run/run.ts';
@@ -27,9 +32,13 @@ const start = async (name, regions, leaderRegion = 'virginia', parameters = {}) 
     ['c1', 'virginia'],
   ]);
   const setup = { ...base, parameters: { ...base.parameters, ...parameters } };
-  const run = Run.start(protocol, placeScenario(protocol, setup, placement, leaderRegion), {
-    monitors: false,
-  });
+  const run = Run.start(
+    protocol,
+    scenarioForRegionPlacement(protocol, setup, placement, leaderRegion),
+    {
+      monitors: false,
+    },
+  );
   run.advanceTo(8_000_000);
   return run;
 };
@@ -40,13 +49,13 @@ const send = (run, operation, action) => {
   run.advanceTo(run.nowMicros + 100);
   if (action) run.intervene(action);
   run.advanceTo(run.nowMicros + 6_000_000);
-  return traceWait(run, run.operations.at(-1).id);
+  return traceRequestWait(run, run.operations.at(-1).id);
 };
 
 const shapesOf = (wait) =>
   layoutWait(wait, waitAxisOf([wait]), { width: 420, height: 220 }, 'green').sections[0].shapes;
 const textsOf = (wait) => shapesOf(wait).flatMap(({ text }) => text ?? []);
-const remarksOf = (wait) => describeWait(wait).remarks.join(' ');
+const remarksOf = (wait) => describeClientWait(wait).remarks.join(' ');
 
 it.each([
   ['three-phase-commit', transaction, ['VOTE-REQ', 'PRE-COMMIT']],
@@ -55,13 +64,13 @@ it.each([
   ['pbft', put, ['PRE-PREPARE', 'PREPARE', 'COMMIT']],
 ])('names the rounds of %s', async (name, operation, rounds) => {
   const wait = send(await start(name, WORLD), operation);
-  expect(listRounds(wait).map((round) => round.name)).toEqual(rounds);
+  expect(listCriticalPathRounds(wait).map((round) => round.name)).toEqual(rounds);
   expect(textsOf(wait)).toEqual(expect.arrayContaining(rounds));
 });
 
 it('tells a forwarded write from its replication and from the news of its commit', async () => {
   const wait = send(await start('raft/etcd', WORLD, 'tokyo'), put);
-  expect(listRounds(wait).map(({ name }) => name)).toEqual([
+  expect(listCriticalPathRounds(wait).map(({ name }) => name)).toEqual([
     'Forward',
     'AppendEntries',
     'commit index',
@@ -96,7 +105,7 @@ it('follows a write that only a later exchange carries, but knows nothing of it 
   const { request, spread } = send(run, put);
   expect(spread.message.fromMicros).toBeGreaterThan(request.completedAtMicros);
   run.seekTo(spread.atMicros - 1);
-  expect(traceWait(run, request.id).spread).toBeNull();
+  expect(traceRequestWait(run, request.id).spread).toBeNull();
 });
 
 it('adds nothing for a read, or a write that a second region had before the reply', async () => {
@@ -117,8 +126,8 @@ it.each([
 ])('shows the crash and its successor in %s', async (name, election, sentence) => {
   const wait = send(await start(name, TWO), put, { kind: 'kill', node: 'n1' });
   expect(textsOf(wait)).toEqual(expect.arrayContaining(['crashed', election]));
-  expect(listWaitSteps(wait)).toContain('n1 crashed at 0.1 ms');
-  expect(listWaitSteps(wait).at(-1)).toMatch(sentence);
+  expect(listWaitStepsAsText(wait)).toContain('n1 crashed at 0.1 ms');
+  expect(listWaitStepsAsText(wait).at(-1)).toMatch(sentence);
 });
 
 it.each([
@@ -141,5 +150,5 @@ it('shows no outage that ended before the request or began after its diagram', a
   run.intervene({ kind: 'resume', node: 'n2' });
   const { request } = send(run, put);
   run.intervene({ kind: 'kill', node: 'n2' });
-  expect(traceWait(run, request.id).outages).toEqual([]);
+  expect(traceRequestWait(run, request.id).outages).toEqual([]);
 });

@@ -8,15 +8,15 @@ import {
   type TextShape,
 } from '../../../figures/shapes.ts';
 import { FONT, textWidth } from '../../../figures/text.ts';
-import { formatWait } from '../../../narration/results.ts';
+import { formatWaitDuration } from '../../../narration/results.ts';
 import {
   describeElection,
   describeOutage,
-  describeSkips,
-  describeSpread,
-  electionName,
-  listRounds,
-  type RequestWait,
+  describeSingleRegionWindow,
+  describeSkippedServers,
+  electionShortName,
+  listCriticalPathRounds,
+  type RequestWaitBreakdown,
 } from '../../../narration/waits.ts';
 import { cssColour } from '../../../ui/epoch.ts';
 import { spaceOut } from './place-notes.ts';
@@ -45,12 +45,12 @@ const notesAlong = (
 
 /** Names each round under its part of the bar, where no arrow passes. */
 export const roundMarks = (
-  wait: RequestWait,
+  wait: RequestWaitBreakdown,
   { colour, left, right, xOf }: WaitPlot,
 ): readonly Mark[] => {
-  const rounds = listRounds(wait).map(({ fromMicros, name, toMicros }) => {
+  const rounds = listCriticalPathRounds(wait).map(({ fromMicros, name, toMicros }) => {
     const [start, end] = [xOf(fromMicros) + 1, xOf(toMicros) - 1];
-    const tip = `${name}: ${formatWait(toMicros - fromMicros)}`;
+    const tip = `${name}: ${formatWaitDuration(toMicros - fromMicros)}`;
     return {
       bracket: path(`M${start} ${BAR_HEIGHT}v3H${Math.max(start, end)}v-3`, colour, { tip }),
       name: label(name, (start + end) / 2, BAR_HEIGHT + 11, { colour: INK, tip }),
@@ -68,7 +68,7 @@ export const roundMarks = (
 };
 
 /** Shades a lane while its node is down or paused, with a cross where it crashed. */
-export const outageMarks = (wait: RequestWait, plot: WaitPlot): readonly Mark[] => {
+export const outageMarks = (wait: RequestWaitBreakdown, plot: WaitPlot): readonly Mark[] => {
   const { hasLane, left, right, xOf, yOf } = plot;
   const isSkipped = (node: string): boolean => wait.skips.some(({ server }) => server === node);
   const outages = wait.outages
@@ -98,7 +98,7 @@ export const outageMarks = (wait: RequestWait, plot: WaitPlot): readonly Mark[] 
             ),
       };
     });
-  const style = { colour: cssColour('bad'), tip: describeSkips(wait) ?? '' };
+  const style = { colour: cssColour('bad'), tip: describeSkippedServers(wait) ?? '' };
   const cutOff = wait.skips
     .filter(({ reason, server }) => reason === 'cut-off' && hasLane(server))
     .map(({ server }) => ({
@@ -110,7 +110,7 @@ export const outageMarks = (wait: RequestWait, plot: WaitPlot): readonly Mark[] 
 
 /** Puts a diamond where a server became the leader. */
 export const electionMarks = (
-  wait: RequestWait,
+  wait: RequestWaitBreakdown,
   { hasLane, right, xOf, yOf }: WaitPlot,
 ): readonly Mark[] =>
   wait.elections
@@ -122,12 +122,15 @@ export const electionMarks = (
         shapes: [
           path(`M${x} ${y - 6}l6 6l-6 6l-6 -6Z`, INK, { strokeWidth: 0, fillOpacity: 1, tip }),
         ],
-        notes: notesAround(electionName(election), { x, y }, { colour: INK, tip }),
+        notes: notesAround(electionShortName(election), { x, y }, { colour: INK, tip }),
       };
     });
 
 /** Continues the bar for the time in which an acknowledged write is in one region, and marks its arrival in another. */
-export const spreadMarks = (wait: RequestWait, { colour, xOf, yOf }: WaitPlot): readonly Mark[] => {
+export const spreadMarks = (
+  wait: RequestWaitBreakdown,
+  { colour, xOf, yOf }: WaitPlot,
+): readonly Mark[] => {
   const { micros, request, spread } = wait;
   if (spread === null) return [];
   const [start, x, y] = [
@@ -135,7 +138,7 @@ export const spreadMarks = (wait: RequestWait, { colour, xOf, yOf }: WaitPlot): 
     xOf(spread.atMicros),
     yOf(spread.node),
   ];
-  const tip = describeSpread(wait) ?? '';
+  const tip = describeSingleRegionWindow(wait) ?? '';
   const text = [`only in ${spread.firstRegion}`, '1 region'].find(
     (each) => textWidth(each, FONT.small) + 4 <= x - start,
   );
@@ -153,7 +156,7 @@ export const spreadMarks = (wait: RequestWait, { colour, xOf, yOf }: WaitPlot): 
 
 /** Says on an empty lane when its first message arrives, since that is beyond the axis. */
 export const arrivalNotes = (
-  { nodes, request }: RequestWait,
+  { nodes, request }: RequestWaitBreakdown,
   lines: readonly MessageLine[],
   { right, yOf }: WaitPlot,
 ): readonly (readonly TextShape[])[] =>
@@ -162,5 +165,5 @@ export const arrivalNotes = (
     if (own.length === 0 || own.some(({ isClipped }) => !isClipped)) return [];
     const micros =
       Math.min(...own.map(({ message }) => message.toMicros)) - request.invokedAtMicros;
-    return [label(`arrives at ${formatWait(micros)} →`, right, yOf(id))];
+    return [label(`arrives at ${formatWaitDuration(micros)} →`, right, yOf(id))];
   });

@@ -8,7 +8,7 @@ import {
   type TextShape,
 } from '../../../figures/shapes.ts';
 import { FONT, textWidth } from '../../../figures/text.ts';
-import { describeWaitMessage, type WaitMessage } from '../../../narration/waits.ts';
+import { describeWaitMessage, type MessageDuringWait } from '../../../narration/waits.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import { cssColour } from '../../../ui/epoch.ts';
@@ -31,7 +31,7 @@ export interface WaitPlot {
 
 /** A message's line, cut off where the axis ends. */
 export type MessageLine = LineToAvoid & {
-  readonly message: WaitMessage;
+  readonly message: MessageDuringWait;
   readonly isClipped: boolean;
 };
 
@@ -45,7 +45,7 @@ export const pointAlong = (
 });
 
 /** Returns the line of a message, as far as it has travelled. */
-export const lineOf = (message: WaitMessage, { right, xOf, yOf }: WaitPlot): MessageLine => {
+export const lineOf = (message: MessageDuringWait, { right, xOf, yOf }: WaitPlot): MessageLine => {
   const start = { x: xOf(message.fromMicros), y: yOf(message.from) };
   const end = {
     x: xOf(message.toMicros),

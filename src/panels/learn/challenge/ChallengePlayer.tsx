@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { LinkedChallenge } from '../../../course/challenges/address.ts';
 import type { Game } from '../../../course/challenges/game.ts';
 import { challengeKey } from '../../../course/work.ts';
-import { isForecasting, isWaitingForNarrator } from '../../../narration/index.ts';
+import { isLookaheadPending, isWaitingForNarrator } from '../../../narration/index.ts';
 import { type ChallengeAttempt, createAttempt } from '../../../session/challenge/attempt.ts';
 import { captionSince } from '../../../session/challenge/caption.ts';
 import { keepMovesInAddress } from '../../../session/challenge/shared-moves.ts';
@@ -88,7 +88,7 @@ interface CaptionProps {
 const Caption = ({ briefing, children, game, view }: CaptionProps) => {
   const isBusy = useSession(
     ({ run }) =>
-      view.isGliding() || (run !== null && (isWaitingForNarrator(run) || isForecasting(run))),
+      view.isGliding() || (run !== null && (isWaitingForNarrator(run) || isLookaheadPending(run))),
   );
   usePending(isBusy);
   const text = useSession(({ mode, run }) => {

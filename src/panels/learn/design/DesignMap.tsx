@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { DESIGN_OPTIONS } from '../../../course/design/design-options.ts';
 import type { DesignReport } from '../../../course/design/judge-design.ts';
 import { DESIGN_SIZES, type LearnerDesign } from '../../../course/design/problem.ts';
-import { type FailureCell, formatLatency } from '../../../narration/failures.ts';
+import { type FailureTableCell, formatLatency } from '../../../narration/failures.ts';
 import {
   addServer,
   moveServer,
@@ -44,7 +44,7 @@ const formatTime = (micros: number | null | undefined): string => {
   return micros === null ? 'fails' : formatLatency(micros);
 };
 
-const UserTimes = ({ cell }: { readonly cell: FailureCell | undefined }) => (
+const UserTimes = ({ cell }: { readonly cell: FailureTableCell | undefined }) => (
   <div className={styles['users']} data-tip="The times that users here get while nothing fails">
     <Users role="img" aria-label="Users" />
     <dl>

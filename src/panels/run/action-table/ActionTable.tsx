@@ -1,7 +1,7 @@
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { formatCount } from '../../../kit/presentation/words.ts';
-import type { ActionRow, PairResultCell } from '../../../narration/pairs.ts';
-import { formatWait } from '../../../narration/results.ts';
+import type { PairActionRow, PairResultCell } from '../../../narration/pairs.ts';
+import { formatWaitDuration } from '../../../narration/results.ts';
 import { keysOf } from '../../../sim/clients/operation.ts';
 import { PresentIcon } from '../../../ui/icons.tsx';
 import { Prose } from '../../common/Prose.tsx';
@@ -36,7 +36,9 @@ const ResultCell = ({ cell, children, scaleMicros }: ResultCellProps) => {
     <td data-slow={isSlow}>
       {text && <b data-tone={tone}>{answer?.values ? <bdi translate="no">{text}</bdi> : text}</b>}{' '}
       {waitMicros !== undefined && (
-        <span className={styles['time']}>{`${waitWordOf(cell)}${formatWait(waitMicros)}`}</span>
+        <span
+          className={styles['time']}
+        >{`${waitWordOf(cell)}${formatWaitDuration(waitMicros)}`}</span>
       )}{' '}
       {request && waitMicros !== undefined && (
         <span
@@ -57,7 +59,7 @@ const isAnswered = ({ answer }: PairResultCell): boolean =>
   answer !== undefined && answer.reply !== 'none';
 
 /** Returns the longest wait for a reply. A client that gave up would dwarf the others, so its bar is cut short. */
-const findScale = (rows: readonly ActionRow[]): number => {
+const findScale = (rows: readonly PairActionRow[]): number => {
   const cells = rows.flatMap((row) => row.cells.flatMap((cell) => (cell?.request ? cell : [])));
   const longest = (some: readonly PairResultCell[]): number =>
     Math.max(1, ...some.map(({ waitMicros = 0 }) => waitMicros));
@@ -70,7 +72,7 @@ const RowTitle = ({
   row: { action, client, title },
 }: {
   readonly hasOneKey: boolean;
-  readonly row: ActionRow;
+  readonly row: PairActionRow;
 }) =>
   hasOneKey && action.kind === 'operation' && action.operation.kind === 'put' ? (
     <>
@@ -85,9 +87,9 @@ const RowTitle = ({
 
 interface ActionTableProps {
   readonly titles: readonly string[];
-  readonly rows: readonly ActionRow[];
+  readonly rows: readonly PairActionRow[];
   /** Shows the waits of a row's request, or goes back to its action. */
-  readonly onChoose?: (row: ActionRow) => void;
+  readonly onChoose?: (row: PairActionRow) => void;
   /** Opens one cluster alone at a cell's request. */
   readonly onOpenAlone?: ((side: number, cell: PairResultCell) => void) | undefined;
   /** Follows the last row. */

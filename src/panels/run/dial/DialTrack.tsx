@@ -1,12 +1,12 @@
 import type { KeyboardEvent, PointerEvent } from 'react';
 import {
-  type Dial,
-  formatStrength,
-  markOf,
-  nameLinks,
-  SEEDS,
-  strengthsOf,
-  type Zone,
+  type DialResultZone,
+  dialStrengthsOf,
+  dialTimeoutMarkOf,
+  formatDialStrength,
+  type NetworkFaultDial,
+  nameDialLinks,
+  SEEDS_PER_DIAL_STRENGTH,
 } from '../../../narration/dial.ts';
 import { clamp } from '../../../sim/data/arithmetic.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -27,18 +27,19 @@ const KEY_STEPS: Readonly<Record<string, number>> = {
 /** About this many characters fit below a snap point on a phone. */
 const BRIEF_SNAP_POINT_CHARACTERS = 6;
 
-const SAMPLE = `This is a sample of ${SEEDS} runs at each step`;
+const SAMPLE = `This is a sample of ${SEEDS_PER_DIAL_STRENGTH} runs at each step`;
 
-const describeZone = ({ detail, label }: Zone): string => `${label}${detail && `: ${detail}`}`;
+const describeZone = ({ detail, label }: DialResultZone): string =>
+  `${label}${detail && `: ${detail}`}`;
 
 interface DialTrackProps {
   readonly run: Run;
-  readonly dial: Dial;
+  readonly dial: NetworkFaultDial;
   readonly band: Band;
   /** The handle's strength, its snap point and its zone. A story's strength may lie between two snap points. */
   readonly value: number;
   readonly snapPoint: number;
-  readonly zone: Zone | undefined;
+  readonly zone: DialResultZone | undefined;
   readonly isBrief: boolean;
   readonly takesFocus: boolean;
   /** Moves the handle. Null puts it back. */
@@ -62,8 +63,8 @@ export const DialTrack = (props: DialTrackProps) => {
     value,
     zone,
   } = props;
-  const strengths = strengthsOf(run.scenario, dial.axis);
-  const mark = markOf(run, dial);
+  const strengths = dialStrengthsOf(run.scenario, dial.axis);
+  const mark = dialTimeoutMarkOf(run, dial);
   const moveTo = (index: number): void =>
     onMove(strengths[clamp(index, 0, strengths.length - 1)] ?? 0);
   const follow = ({ clientX, currentTarget, pointerId }: PointerEvent): void => {
@@ -85,7 +86,7 @@ export const DialTrack = (props: DialTrackProps) => {
     event.preventDefault();
   };
   const spoken = [
-    formatStrength(dial.axis, value),
+    formatDialStrength(dial.axis, value),
     mark && snapPoint === mark.snapPoint - Number(mark.isBefore) && mark.text,
     band.isWhole ? zone && describeZone(zone) : 'Finding its effect',
   ];
@@ -96,7 +97,7 @@ export const DialTrack = (props: DialTrackProps) => {
       data-whole={band.isWhole}
       role="slider"
       tabIndex={0}
-      aria-label={`${dial.axis === 'loss' ? 'Loss' : dial.ends.length > 0 ? 'Extra delay' : 'Longest extra delay'} on ${nameLinks(dial)}`}
+      aria-label={`${dial.axis === 'loss' ? 'Loss' : dial.ends.length > 0 ? 'Extra delay' : 'Longest extra delay'} on ${nameDialLinks(dial)}`}
       aria-description={SAMPLE}
       aria-valuemin={0}
       aria-valuemax={strengths.length - 1}
@@ -130,7 +131,7 @@ export const DialTrack = (props: DialTrackProps) => {
           style={{ gridColumn: index + 1 }}
           data-held={index === snapPoint}
         >
-          <span>{formatStrength(dial.axis, index === snapPoint ? value : each, isBrief)}</span>
+          <span>{formatDialStrength(dial.axis, index === snapPoint ? value : each, isBrief)}</span>
         </span>
       ))}
       {band.zones.map((each) => (

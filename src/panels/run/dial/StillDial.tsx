@@ -1,4 +1,10 @@
-import { type Dial, nameLinks, SEEDS, strengthOf, strengthsOf } from '../../../narration/dial.ts';
+import {
+  currentDialStrengthOf,
+  dialStrengthsOf,
+  type NetworkFaultDial,
+  nameDialLinks,
+  SEEDS_PER_DIAL_STRENGTH,
+} from '../../../narration/dial.ts';
 import { useSession } from '../../../session/store.ts';
 import { DialTrack } from './DialTrack.tsx';
 import styles from './NetworkDial.module.css';
@@ -7,19 +13,19 @@ import { useZones } from './use-zones.ts';
 const ignore = (): void => {};
 
 /** The dial of the surrounding session on paper. */
-export const StillDial = ({ dial }: { readonly dial: Dial }) => {
+export const StillDial = ({ dial }: { readonly dial: NetworkFaultDial }) => {
   const band = useZones(dial);
   const run = useSession((state) => state.run);
-  const value = useSession((state) => (state.run ? strengthOf(state.run, dial) : 0));
+  const value = useSession((state) => (state.run ? currentDialStrengthOf(state.run, dial) : 0));
   if (run === null) return null;
-  const snapPoint = strengthsOf(run.scenario, dial.axis).findLastIndex((each) => each <= value);
+  const snapPoint = dialStrengthsOf(run.scenario, dial.axis).findLastIndex((each) => each <= value);
   return (
     <div className={styles['still']} data-loading={band.isWhole ? undefined : true} inert>
       <p>
         <b>
-          {dial.axis === 'loss' ? 'Loss' : 'Delay'} on {nameLinks(dial)}
+          {dial.axis === 'loss' ? 'Loss' : 'Delay'} on {nameDialLinks(dial)}
         </b>
-        {band.zones.length > 0 && ` · A sample: ${SEEDS} runs at each step`}
+        {band.zones.length > 0 && ` · A sample: ${SEEDS_PER_DIAL_STRENGTH} runs at each step`}
       </p>
       <DialTrack
         {...{ band, dial, snapPoint, run, value }}

@@ -1,5 +1,9 @@
 import type { PointerEvent } from 'react';
-import { cellAt, formatWaits, groupAdjacent } from '../../../narration/moments.ts';
+import {
+  formatClientWaitInCell,
+  groupAdjacent,
+  momentBandCellAt,
+} from '../../../narration/moments.ts';
 import type { HeldAction } from '../../../session/moments/state.ts';
 import { focus } from '../../../ui/focus.ts';
 import styles from './Band.module.css';
@@ -64,10 +68,11 @@ export const Band = ({ held, isWide, view: { band, ownIndex, spoken } }: BandPro
           style={{ gridColumn: `span ${cell.snapPoints.length}` }}
           data-tone={cell.tone}
           data-grave={cell.isGrave}
-          data-held={cell === cellAt(band, held.index)}
+          data-held={cell === momentBandCellAt(band, held.index)}
         >
           <span>
-            <b>{cell.label}</b> {(isWide || !cell.detail) && <small>{formatWaits(cell)}</small>}
+            <b>{cell.label}</b>{' '}
+            {(isWide || !cell.detail) && <small>{formatClientWaitInCell(cell)}</small>}
           </span>{' '}
           <small>{cell.detail}</small>
         </span>

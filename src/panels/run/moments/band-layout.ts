@@ -1,4 +1,8 @@
-import { type BandCell, cellAt, groupAdjacent } from '../../../narration/moments.ts';
+import {
+  groupAdjacent,
+  type MomentBandCell,
+  momentBandCellAt,
+} from '../../../narration/moments.ts';
 import { clamp } from '../../../sim/data/arithmetic.ts';
 
 /** A snap point is about as wide as a character of a cell, or two of a phase. */
@@ -6,7 +10,7 @@ const CHARACTERS_PER_SNAP_POINT = 2;
 const CELL_CHARACTERS = { least: 7, most: 22 } as const;
 
 /** Returns the room that a cell needs, so that a brief window can be read and hit. A narrow band wraps at each word. */
-const textWidthOf = ({ detail, label }: BandCell, isWide: boolean): number => {
+const textWidthOf = ({ detail, label }: MomentBandCell, isWide: boolean): number => {
   const lines = isWide ? [label, detail] : `${label} ${detail}`.split(' ');
   const longest = Math.max(...lines.map(({ length }) => length));
   return clamp(longest, CELL_CHARACTERS.least, CELL_CHARACTERS.most);
@@ -14,7 +18,7 @@ const textWidthOf = ({ detail, label }: BandCell, isWide: boolean): number => {
 
 /** Returns the relative width of each snap point. A wide band also gives each phase room for its name. */
 export const snapPointWidthsOf = (
-  band: readonly BandCell[],
+  band: readonly MomentBandCell[],
   isWide: boolean,
 ): readonly number[] => {
   const needs = groupAdjacent(
@@ -43,11 +47,11 @@ export const snapPointAtFraction = (widths: readonly number[], share: number): n
 
 /** Returns the snap point to which a key moves the handle: an arrow by cell, or with Shift by snap point. Null for any other key. */
 export const snapPointAfterKey = (
-  band: readonly BandCell[],
+  band: readonly MomentBandCell[],
   index: number,
   { key, shiftKey }: Pick<KeyboardEvent, 'key' | 'shiftKey'>,
 ): number | null => {
-  const { firstIndex = 0, snapPoints = [] } = cellAt(band, index) ?? {};
+  const { firstIndex = 0, snapPoints = [] } = momentBandCellAt(band, index) ?? {};
   const lastIndex = band.flatMap((cell) => cell.snapPoints).length - 1;
   switch (key) {
     case 'ArrowLeft':

@@ -1,18 +1,18 @@
 import {
-  type BandCell,
-  bandOf,
-  cellAt,
   type JudgedSnapPoint,
+  type MomentBandCell,
   type MovableAction,
-  shortenBand,
+  momentBandCellAt,
+  momentBandOf,
+  shortenMomentBand,
 } from '../../../narration/moments.ts';
-import { formatInSentence } from '../../../narration/results.ts';
+import { formatSummaryInSentence } from '../../../narration/results.ts';
 import { capitalised } from '../../../scenario/wording.ts';
 import type { HeldAction } from '../../../session/moments/state.ts';
 
 /** The cells and the words of a ruler, with the handle at one snap point. */
 export interface RulerView {
-  readonly band: readonly BandCell[];
+  readonly band: readonly MomentBandCell[];
   readonly ownIndex: number;
   readonly when: string;
   /** The line below the action's name. A narrow band leaves its details to this. */
@@ -32,16 +32,16 @@ export const rulerViewOf = (
   isWide: boolean,
 ): RulerView | null => {
   if (ruler === null) return null;
-  const band = bandOf(ruler);
-  const cell = cellAt(band, index);
+  const band = momentBandOf(ruler);
+  const cell = momentBandCellAt(band, index);
   const snapPoint = ruler.snapPoints[index];
   if (cell === undefined || snapPoint === undefined) return null;
-  const result = capitalised(formatInSentence(cell));
+  const result = capitalised(formatSummaryInSentence(cell));
   const warning = warnOf(action, snapPoint);
   const subject = `Result of “${action.request.name}”`;
   const about = action.kind === 'request' ? `${subject} and this` : subject;
   return {
-    band: isWide ? band : shortenBand(band),
+    band: isWide ? band : shortenMomentBand(band),
     ownIndex: ruler.ownIndex,
     when: snapPoint.when,
     note: warning || (isWide ? about : result),

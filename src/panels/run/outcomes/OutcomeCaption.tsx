@@ -1,8 +1,8 @@
 import {
-  awaitsCaptions,
-  captionOf,
-  currentOutcome,
-  isForecasting,
+  captionOfStop,
+  currentCaptionStop,
+  isLookaheadPending,
+  isWaitingForCaptions,
   isWaitingForNarrator,
   pausedCaptionOf,
 } from '../../../narration/index.ts';
@@ -31,20 +31,20 @@ export const OutcomeCaption = ({ fallback = '' }: { readonly fallback?: string }
   const playCaption = useSession((state) => state.playCaption);
   const session = useContextSession();
   const isMoving = useSession(({ mode }) => mode === 'playing' && session.playback.isDriven());
-  const outcome = run === null || isSeeking ? null : currentOutcome(run);
+  const outcome = run === null || isSeeking ? null : currentCaptionStop(run);
   // Read this through a store selector, so that a change counts as a state change. React drops the effects of a render
   // in which no state has changed.
   const isComputing = useSession(
-    () => run !== null && (isWaitingForNarrator(run) || isForecasting(run)),
+    () => run !== null && (isWaitingForNarrator(run) || isLookaheadPending(run)),
   );
   usePending(isComputing);
-  const isLoading = useSession(() => run !== null && awaitsCaptions(run));
+  const isLoading = useSession(() => run !== null && isWaitingForCaptions(run));
   const heldCaption = useSession(({ held }) => held?.shown?.caption);
   const caption =
     heldCaption ??
     playCaption ??
     (outcome && run
-      ? explainOnce((isMoving ? captionOf : pausedCaptionOf)(outcome, run), outcome, run)
+      ? explainOnce((isMoving ? captionOfStop : pausedCaptionOf)(outcome, run), outcome, run)
       : fallback);
   const text = useSession((state) => addressViewer(caption, outcome, state));
   const isPresenting = usePageLayout((layout) => layout.isPresenting);

@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest';
 import { setUpExperiment } from '../../../narration/experiments/set-up.ts';
 import { loadNarrator } from '../../../narration/index.ts';
-import { ALLOWS_NOTHING, resultStyleOfKind } from '../../../narration/model/report.ts';
-import { outcomesOf, violationsOf } from '../../../narration/outcomes/run-outcomes.ts';
-import { episodeAt } from '../../../narration/stops/narrator.ts';
+import { ALLOWS_NO_VIOLATION, resultStyleOfKind } from '../../../narration/model/report.ts';
+import {
+  narratedOutcomesOf,
+  violationOutcomesOf,
+} from '../../../narration/outcomes/run-outcomes.ts';
+import { episodeOfLastActionAt } from '../../../narration/stops/narrator.ts';
 import { ruleStory } from '../../../protocols/testing/conformance.ts';
 import { libraryRun, runOf } from '../../../protocols/testing/scenario-runs.ts';
 import { twoPhaseCommit } from '../../../protocols/two-phase-commit/index.ts';
@@ -67,7 +70,7 @@ test.each([0, 2_500_000, 29_999_999, 95_000_000, 3_600_000_000])(
 );
 
 const firstViolationIn = (run) => {
-  const [first] = violationsOf(run);
+  const [first] = violationOutcomesOf(run);
   return [first.label, outcomeColour(first, () => null)];
 };
 
@@ -80,7 +83,7 @@ test('a broken guarantee is red, and an anomaly that the protocol allows is ambe
 });
 
 test.each(['refused', 'aborted'])('a request that is %s is grey, like its row', (kind) => {
-  expect(resultStyleOfKind('unsuccessful', ALLOWS_NOTHING).tone).toBe('neutral');
+  expect(resultStyleOfKind('unsuccessful', ALLOWS_NO_VIOLATION).tone).toBe('neutral');
   expect(outcomeColour(outcome(kind, 100, 'x=1'), () => 'var(--value-1)')).toBe('var(--soft)');
 });
 
@@ -116,7 +119,7 @@ test('the votes of a transaction get a mark, and its commit only one', async () 
     title: 'Commit',
     setup: ['c1 transaction b=1 c=1 to n1', { waitMillis: 200 }],
   });
-  const added = withPhases(outcomesOf(run), episodeAt(run).stops).map(
+  const added = withPhases(narratedOutcomesOf(run), episodeOfLastActionAt(run).stops).map(
     ({ phase }) => phase?.step.id,
   );
   expect(added).toContain('vote-yes');

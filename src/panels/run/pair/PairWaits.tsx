@@ -1,7 +1,11 @@
 import { useEffect, useRef } from 'react';
-import { type ActionRow, describeCost, type PairResultCell } from '../../../narration/pairs.ts';
-import { formatWait } from '../../../narration/results.ts';
-import { traceWait } from '../../../narration/waits.ts';
+import {
+  describeRequestMessageCost,
+  type PairActionRow,
+  type PairResultCell,
+} from '../../../narration/pairs.ts';
+import { formatWaitDuration } from '../../../narration/results.ts';
+import { traceRequestWait } from '../../../narration/waits.ts';
 import type { Session } from '../../../session/store.ts';
 import { waitColourOf } from '../../../session/view/shown-wait.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -16,7 +20,7 @@ import { paletteOf } from '../caption/mention-colours.ts';
 import styles from './PairWaits.module.css';
 
 interface PairWaitsProps {
-  readonly row: ActionRow;
+  readonly row: PairActionRow;
   readonly sessions: readonly Session[];
   readonly titles: readonly string[];
   /** The largest scale factor. Both diagrams use a smaller one if they would not otherwise fit. */
@@ -43,10 +47,10 @@ export const PairWaits = ({
     const state = store.getState();
     const { run } = state;
     const cell = row.cells[side];
-    const wait = run && cell?.request && traceWait(run, cell.request.id);
+    const wait = run && cell?.request && traceRequestWait(run, cell.request.id);
     if (!wait) return [];
     const colour = cssColour(waitColourOf(state, wait), paletteOf(state));
-    return { cell, colour, side, wait, cost: describeCost(run, wait.request) };
+    return { cell, colour, side, wait, cost: describeRequestMessageCost(run, wait.request) };
   });
   const axis = waitAxisOf(sides.map(({ wait }) => wait));
   const section = useRef<HTMLElement>(null);
@@ -90,7 +94,7 @@ export const PairWaits = ({
           >
             <div className={styles['name']}>
               <b>
-                {titles[side]}: {formatWait(wait.micros)}
+                {titles[side]}: {formatWaitDuration(wait.micros)}
               </b>
               <p className={styles['note']}>
                 {[cost.delays, cost.messages].filter(Boolean).join('. ')}.
@@ -114,7 +118,7 @@ export const PairWaits = ({
       {sides.map(({ colour, side, wait }) => (
         <div key={side} className={styles['cluster']}>
           <b className={styles['name']}>
-            {titles[side]}: {formatWait(wait.micros)}
+            {titles[side]}: {formatWaitDuration(wait.micros)}
           </b>
           <WaitSummary wait={wait} colour={colour} />
         </div>

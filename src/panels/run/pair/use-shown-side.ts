@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo, useState } from 'react';
-import { findOneSidedStop, tourOf } from '../../../narration/pairs.ts';
+import { findStopAboutOneCluster, preparedPairTourOf } from '../../../narration/pairs.ts';
 import { secondClusterOf } from '../../../session/branches/branches.ts';
 import { useSession } from '../../../session/store.ts';
 
@@ -7,8 +7,8 @@ import { useSession } from '../../../session/store.ts';
 export const useShownSide = (): readonly [string, (side: string) => void] => {
   const secondCluster = useSession(({ tree }) => secondClusterOf(tree));
   const [shown, setShown] = useState(secondCluster?.isInFront ? '1' : '0');
-  const tour = useMemo(() => tourOf(secondCluster), [secondCluster]);
-  const stop = useSession(({ run }) => findOneSidedStop(tour, run?.nowMicros ?? 0));
+  const tour = useMemo(() => preparedPairTourOf(secondCluster), [secondCluster]);
+  const stop = useSession(({ run }) => findStopAboutOneCluster(tour, run?.nowMicros ?? 0));
   useLayoutEffect(() => {
     if (stop) setShown(`${stop.side}`);
   }, [stop]);

@@ -1,6 +1,10 @@
 import { type ReactNode, useState } from 'react';
-import { awaitsResults } from '../../../narration/index.ts';
-import type { EventEntry, FoldEntry, HistoryEntry } from '../../../narration/results.ts';
+import { isWaitingForResults } from '../../../narration/index.ts';
+import type {
+  EventHistoryEntry,
+  FoldedRequestsEntry,
+  WhatHappenedEntry,
+} from '../../../narration/results.ts';
 import { latestMicrosOf } from '../../../session/playback/step-through.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
 import type { Micros } from '../../../sim/data/time.ts';
@@ -30,7 +34,7 @@ const ICONS = {
   violation: <CrossIcon />,
 };
 
-const EventRow = ({ entry, onStepThrough, servers }: RowProps<EventEntry>) => {
+const EventRow = ({ entry, onStepThrough, servers }: RowProps<EventHistoryEntry>) => {
   const { beganAtMicros, detail, epoch, title, type } = entry;
   return (
     <tr
@@ -58,7 +62,7 @@ const EventRow = ({ entry, onStepThrough, servers }: RowProps<EventEntry>) => {
   );
 };
 
-const FoldRow = ({ entry, ...shared }: RowProps<FoldEntry>) => {
+const FoldRow = ({ entry, ...shared }: RowProps<FoldedRequestsEntry>) => {
   const [isOpen, setIsOpen] = useState(false);
   const { beganAtMicros, entries, text, tone } = entry;
   return (
@@ -86,20 +90,20 @@ const FoldRow = ({ entry, ...shared }: RowProps<FoldEntry>) => {
   );
 };
 
-const Row = ({ entry, ...shared }: RowProps<HistoryEntry>) => {
+const Row = ({ entry, ...shared }: RowProps<WhatHappenedEntry>) => {
   if (entry.type === 'request') return <RequestRow entry={entry} {...shared} />;
   if (entry.type === 'fold') return <FoldRow entry={entry} {...shared} />;
   return <EventRow entry={entry} {...shared} />;
 };
 
-const showsHolders = (entry: HistoryEntry): boolean =>
+const showsHolders = (entry: WhatHappenedEntry): boolean =>
   entry.type === 'fold'
     ? entry.entries.some(showsHolders)
     : entry.type === 'request' && hasHolders(entry.row);
 
 interface HistoryTableProps {
   readonly run: Run;
-  readonly entries: readonly HistoryEntry[];
+  readonly entries: readonly WhatHappenedEntry[];
   readonly onStepThrough: (atMicros: Micros) => void;
   /** Whether the run has older rows that cannot be listed. */
   readonly omitsOlder: boolean;
@@ -154,7 +158,7 @@ export const HistoryTable = ({
         {omitsOlder && (
           <tr className={styles['omission']}>
             <td colSpan={2 + holderColumnsOf(servers)}>
-              {awaitsResults(run)
+              {isWaitingForResults(run)
                 ? 'Checking the earlier requests…'
                 : 'Older rows are left out. Rewind to see them.'}
             </td>

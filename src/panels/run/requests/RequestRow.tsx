@@ -1,9 +1,9 @@
 import { useEffect, useId, useState } from 'react';
 import {
-  formatRow,
-  harmOf,
-  type RequestEntry,
-  type RequestRow as Row,
+  formatRequestResultRow,
+  harmOfClaim,
+  type RequestHistoryEntry,
+  type RequestResultRow,
 } from '../../../narration/results.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
 import { useVerdicts } from '../../../session/verdicts/verdict-store.ts';
@@ -47,11 +47,11 @@ export interface RowProps<Entry> {
 
 interface CellProps {
   readonly run: Run;
-  readonly row: Row;
+  readonly row: RequestResultRow;
 }
 
 /** Returns whether a request produces a value that servers store, so that its row shows which servers have it. */
-export const hasHolders = ({ copies, result }: Row): boolean =>
+export const hasHolders = ({ copies, result }: RequestResultRow): boolean =>
   Boolean(result.holders ?? copies[0]);
 
 /** Returns the number of columns that show which servers store a request's value. */
@@ -96,7 +96,12 @@ const Holder = ({ id, row, run }: CellProps & { readonly id: NodeId }) => {
  * A row of the What happened table for one request, with its result, its reply and the servers that store its value.
  * Clicking the request expands a full explanation.
  */
-export const RequestRow = ({ entry, onStepThrough, run, servers }: RowProps<RequestEntry>) => {
+export const RequestRow = ({
+  entry,
+  onStepThrough,
+  run,
+  servers,
+}: RowProps<RequestHistoryEntry>) => {
   const { beganAtMicros, queued, row } = entry;
   const session = useContextSession();
   const [isOpen, setIsOpen] = useState(false);
@@ -136,7 +141,7 @@ export const RequestRow = ({ entry, onStepThrough, run, servers }: RowProps<Requ
               type="button"
               className={styles['mark']}
               aria-label={`Explain ${name}`}
-              aria-description={formatRow(row)}
+              aria-description={formatRequestResultRow(row)}
               aria-expanded={isOpen}
               aria-controls={isOpen ? detailsId : undefined}
               onClick={() => setIsOpen(!isOpen)}
@@ -160,7 +165,7 @@ export const RequestRow = ({ entry, onStepThrough, run, servers }: RowProps<Requ
                 <Prose text={formatReply(entry)} />
               </span>
             </span>
-            {harmOf(row) !== 'damage' && <SafeguardButton actionMicros={beganAtMicros} />}
+            {harmOfClaim(row) !== 'damage' && <SafeguardButton actionMicros={beganAtMicros} />}
             <WaitButton row={row} />
           </div>
         </th>

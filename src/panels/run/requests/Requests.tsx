@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { awaitsResults } from '../../../narration/index.ts';
+import { isWaitingForResults } from '../../../narration/index.ts';
 import { shortenHistory } from '../../../narration/results.ts';
 import { isSeekingFar } from '../../../session/history/run-reader.ts';
 import { useSession } from '../../../session/store.ts';
@@ -37,9 +37,9 @@ export const Requests = ({ isCompact }: RequestsProps) => {
   const stepThrough = useStepThrough();
   const isSeeking = useSession(({ pendingSeek }) => pendingSeek !== null);
   const snapPoint = useSession(({ held }) => held?.shown?.snapPoint);
-  if (run === null || isSeekingFar(run) || (isSeeking && awaitsResults(run))) return null;
+  if (run === null || isSeekingFar(run) || (isSeeking && isWaitingForResults(run))) return null;
   const all = historyEntriesOf(run);
-  const omitsOlder = awaitsResults(run) || omitsOlderRows(run, all);
+  const omitsOlder = isWaitingForResults(run) || omitsOlderRows(run, all);
   if (all.length === 0 && !omitsOlder) return null;
   const rowCount = showsAll || isWaitTab(view) ? ROWS[size] : Math.min(ROWS[size], rowRoom);
   const latest = snapPoint

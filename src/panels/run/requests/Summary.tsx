@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { awaitsResults, currentOutcome } from '../../../narration/index.ts';
-import { omittedFrom } from '../../../narration/results.ts';
+import { currentCaptionStop, isWaitingForResults } from '../../../narration/index.ts';
+import { sentencesOmittedFromHeadline } from '../../../narration/results.ts';
 import { pageLayout, usePageLayout } from '../../../session/page/layout.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
 import { addressViewer } from '../../../session/text/address-viewer.ts';
@@ -58,13 +58,13 @@ export const Summary = ({ hasButton }: { readonly hasButton: boolean }) => {
   const isPlaying = useSession(({ playCaption }) => playCaption !== null);
   const stepThrough = useStepThrough();
   if (run === null) return null;
-  const stop = isSeeking ? null : currentOutcome(run);
+  const stop = isSeeking ? null : currentCaptionStop(run);
   const address = (text: string): string => addressViewer(text, stop, session.store.getState());
-  const omitted = stop ? omittedFrom(stop) : [];
+  const omitted = stop ? sentencesOmittedFromHeadline(stop) : [];
   const spoken = stop && !isPlaying ? spokenAfter(run, stop).map(address) : [];
   if (omitted.length === 0 && !hasHistory(run)) return null;
   const rows =
-    anchor?.isConnected && !isSeeking && !awaitsResults(run) ? historyEntriesOf(run) : [];
+    anchor?.isConnected && !isSeeking && !isWaitingForResults(run) ? historyEntriesOf(run) : [];
   return (
     <>
       <span className="unseen">

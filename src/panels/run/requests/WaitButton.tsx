@@ -1,4 +1,4 @@
-import type { RequestRow } from '../../../narration/results.ts';
+import type { RequestResultRow } from '../../../narration/results.ts';
 import { pageLayout } from '../../../session/page/layout.ts';
 import { showWait } from '../../../session/page/side-view.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
@@ -7,7 +7,7 @@ import { requestOfTab } from '../../../session/view/wait-tab.ts';
 import styles from './Requests.module.css';
 
 /** A row's time, which opens what its client waited for. */
-export const WaitButton = ({ row: { name, request } }: { readonly row: RequestRow }) => {
+export const WaitButton = ({ row: { name, request } }: { readonly row: RequestResultRow }) => {
   const session = useContextSession();
   const time = useWaitTime(request);
   const isShown = useSession(

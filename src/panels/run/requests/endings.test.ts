@@ -1,7 +1,11 @@
 import { expect, it } from 'vitest';
-import { captionOf, currentOutcome, formatAsEarlier } from '../../../narration/index.ts';
+import {
+  captionOfStop,
+  currentCaptionStop,
+  formatAsPastSentence,
+} from '../../../narration/index.ts';
 import { shortenHistory } from '../../../narration/results.ts';
-import { harmAt } from '../../../narration/violations.ts';
+import { violationToMarkAt } from '../../../narration/violations.ts';
 import { freePlayOf } from '../../../protocols/free-play.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { readRunnableFile } from '../../../scenario/files/read-file.ts';
@@ -20,12 +24,12 @@ const resultOf = async (id: string, settings: string, ...script: string[]) => {
   const { run, session, settle } = await openFreePlay(protocol, undefined, scenario, atMicros);
   session.skipToEnding();
   settle();
-  const stop = currentOutcome(run());
+  const stop = currentCaptionStop(run());
   const [{ headline, tone }] = safetyLines(pageVerdictsOf(run()), new Set());
   return {
     stop,
     run: run(),
-    caption: captionOf(stop, run()),
+    caption: captionOfStop(stop, run()),
     verdict: `${tone} ${headline}`,
     rows: historyEntriesOf(run()).map(({ detail, row, title }) =>
       row ? `${row.name}: ${row.label} (${row.tone})` : `${title}: ${detail}`,
@@ -212,13 +216,13 @@ it.each([
     '1.06 s pause n3, c2 put x=2 to n4',
     '2.643578 s resume n3',
   );
-  expect([harmAt(run).isMild, verdict]).toEqual([isMild, line]);
+  expect([violationToMarkAt(run).isMild, verdict]).toEqual([isMild, line]);
 });
 
 it('dates a passing condition without “for now”', async () => {
   const { caption, stop } = await resultOf('raft', CLIENTS, '1.5 s link servers loss 0.8');
   expect(caption).toContain('For now');
-  expect(formatAsEarlier(stop, caption)).toMatch(/^Earlier, at [^:]*: (?!.*For now)[A-Zn]/);
+  expect(formatAsPastSentence(stop, caption)).toMatch(/^Earlier, at [^:]*: (?!.*For now)[A-Zn]/);
 });
 
 it.each(['n1>n2', 'n2>n1'])('tags a link that is lossy only as %s', async (link) => {

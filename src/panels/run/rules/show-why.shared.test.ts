@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { judgeRun } from '../../../check/run/judge-run.ts';
 import { findFinalHarm } from '../../../hunt/safeguards/final-harm.ts';
-import { delayOf } from '../../../narration/cluster/delay.ts';
+import { usualMessageDelayOf } from '../../../narration/cluster/delay.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
 import { comparisonLink } from '../../../scenario/links/comparison-link.ts';
 import { decodeLink } from '../../../scenario/links/link.ts';
@@ -37,7 +37,7 @@ export const tests: SharedTests = (protocol) => {
     expect(plan.endsOnHarm).toBe(true);
     const lateMicros = player.steps.at(-1)[1].atMicros - untilMicros;
     expect(lateMicros).toBeGreaterThanOrEqual(0);
-    expect(lateMicros).toBeLessThanOrEqual(REPLY_DELAYS * delayOf(altered.scenario));
+    expect(lateMicros).toBeLessThanOrEqual(REPLY_DELAYS * usualMessageDelayOf(altered.scenario));
     const safe = player.sides[0].session.playback.theRun();
     safe.seekTo(player.steps.at(-1)[0].atMicros);
     expect(statusOf(safe, harm.id)).not.toBe('violated');

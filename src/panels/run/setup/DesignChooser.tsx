@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import { type ComparableDesign, listDesigns } from '../../../narration/pairs.ts';
+import { type ComparableDesign, listComparableDesigns } from '../../../narration/pairs.ts';
 import { pageSession } from '../../../session/store.ts';
 import { compareWith } from '../../../session/two-clusters/choose-second-cluster.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -24,7 +24,7 @@ export const DesignChooser = ({
   kept,
   onClose,
 }: DesignChooserProps) => {
-  const [{ modes, stores, suggested }] = useState(() => listDesigns(kept));
+  const [{ modes, stores, suggested }] = useState(() => listComparableDesigns(kept));
   const close = (): void => {
     anchor.focus();
     onClose();

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import {
-  explainThreeRegions,
+  explainThreeRegionAdjustment,
   firstLeaderOf,
-  moveNode,
-  placementOf,
+  moveNodeToRegion,
+  regionPlacementOf,
   type ScenarioChanges,
   timeoutScaleOf,
 } from '../../../narration/setup.ts';
@@ -61,16 +61,16 @@ export const LeaderChooser = ({
 /** Chooses where the servers and clients are: a ready placement, or any other on the map. */
 export const RegionChooser = ({ protocol, scenario, onChoose }: RegionChooserProps) => {
   const scale = timeoutScaleOf(protocol, scenario);
-  const note = explainThreeRegions(protocol, scenario);
+  const note = explainThreeRegionAdjustment(protocol, scenario);
   const leader = useMemo(() => firstLeaderOf(protocol, scenario), [protocol, scenario]);
   return (
     <div className={styles['chooser']} role="group" aria-label="Regions">
       <Choices choices={regionChoicesOf(protocol, scenario)} onChoose={onChoose} />
       <WorldMap
-        placement={placementOf(scenario)}
+        placement={regionPlacementOf(scenario)}
         leader={leader}
         onMove={(id, region) =>
-          onChoose(placementChangesOf(moveNode(protocol, scenario, id, region)))
+          onChoose(placementChangesOf(moveNodeToRegion(protocol, scenario, id, region)))
         }
       />
       <p className={styles['source']}>

@@ -1,4 +1,8 @@
-import { needsScaling, type ScenarioChanges, scaleTimeouts } from '../../../narration/setup.ts';
+import {
+  needsLongerTimeouts,
+  type ScenarioChanges,
+  scaledTimeoutsChange,
+} from '../../../narration/setup.ts';
 import { applySetup } from '../../../session/setup/apply-setup.ts';
 import { wantedScenarioOf } from '../../../session/setup/wanted-scenario.ts';
 import { pageSession, useSession } from '../../../session/store.ts';
@@ -12,11 +16,11 @@ export const ScaleTimeouts = ({
 }) => {
   const protocol = useSession(({ run }) => run?.protocol);
   const scenario = useSession(wantedScenarioOf);
-  if (!protocol || !scenario || !needsScaling(protocol, scenario)) return null;
+  if (!protocol || !scenario || !needsLongerTimeouts(protocol, scenario)) return null;
   return (
     <Button
       tip="Fit the timeouts of all servers and clients to the network’s latency"
-      onClick={() => onScale(scaleTimeouts(protocol, scenario))}
+      onClick={() => onScale(scaledTimeoutsChange(protocol, scenario))}
     >
       Scale timeouts
     </Button>

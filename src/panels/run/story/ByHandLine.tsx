@@ -1,6 +1,6 @@
 import { useId } from 'react';
 import { formatCount } from '../../../kit/presentation/words.ts';
-import { listWaiting } from '../../../narration/by-hand.ts';
+import { listWaitingMessages } from '../../../narration/by-hand.ts';
 import {
   holdClients,
   holdsClients,
@@ -19,7 +19,7 @@ import styles from './ByHandLine.module.css';
 
 const dropMenu = (session: Session): MenuGroups => {
   const run = session.playback.theRun();
-  const messages = listWaiting(run).map(({ message }) => message);
+  const messages = listWaitingMessages(run).map(({ message }) => message);
   return [
     listMessageChoices(run.protocol, messages).map(({ label, value }) => ({
       label,
@@ -32,7 +32,7 @@ const dropMenu = (session: Session): MenuGroups => {
 export const ByHandLine = () => {
   const session = useContextSession();
   const switchId = useId();
-  const count = useSession(({ run }) => (run ? listWaiting(run).length : 0));
+  const count = useSession(({ run }) => (run ? listWaitingMessages(run).length : 0));
   const dropCount = useSession(({ run }) => (run ? listCrashDrops(run).length : 0));
   const hasClients = useSession(({ run }) => Boolean(run?.scenario.clients.length));
   const isHoldingClients = useSession(({ run }) => run !== null && holdsClients(run));

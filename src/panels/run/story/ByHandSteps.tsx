@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { listWaiting, nextMoveOf } from '../../../narration/by-hand.ts';
+import { listWaitingMessages, nextByHandMoveOf } from '../../../narration/by-hand.ts';
 import { hasLaterAction } from '../../../narration/index.ts';
 import { takeNextMove } from '../../../session/by-hand/commands.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
@@ -9,13 +9,13 @@ import { BACK, NEXT } from './step-choices.ts';
 /** Back, Deliver all and the next move. Children go before the last. */
 export const ByHandSteps = ({ children }: { readonly children?: ReactNode }) => {
   const session = useContextSession();
-  const hasWaiting = useSession(({ run }) => run !== null && listWaiting(run).length > 0);
+  const hasWaiting = useSession(({ run }) => run !== null && listWaitingMessages(run).length > 0);
   const label = useSession(
     ({ run }) =>
       run &&
       (hasLaterAction(run) || run.world.nextEventMicros() !== null
         ? NEXT.label
-        : nextMoveOf(run)?.label),
+        : nextByHandMoveOf(run)?.label),
   );
   return (
     <>

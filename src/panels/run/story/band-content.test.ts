@@ -3,10 +3,10 @@ import { setup } from 'xstate';
 import { defineProtocol, invariant } from '../../../kit/index.ts';
 import { withStateChanges } from '../../../kit/statechart/state-changes.ts';
 import {
-  awaitsResults,
+  isWaitingForResults,
   loadedExperiments,
   loadNarrator,
-  setAnimated,
+  setDrivenByFrameLoop,
 } from '../../../narration/index.ts';
 import { freePlayOf } from '../../../protocols/free-play.ts';
 import { gossip } from '../../../protocols/gossip/index.ts';
@@ -42,7 +42,7 @@ it('does not introduce the protocol while a link’s caption is being computed',
   });
   const fresh = Run.start(raft, { ...run().scenario, seed: 9 });
   fresh.advanceTo(1_100_000);
-  setAnimated(fresh, true);
+  setDrivenByFrameLoop(fresh, true);
   expect(bandContentOf({ ...pageSession.store.getState(), run: fresh }).text).toBe('');
 });
 
@@ -63,8 +63,8 @@ it('has a caption in every frame of Play while a long run’s results are comput
   while (pageSession.store.getState().pendingSeek !== null) pageSession.frame(16);
   const captions = [text()];
   pageSession.play();
-  expect(awaitsResults(run())).toBe(true);
-  while (awaitsResults(run())) {
+  expect(isWaitingForResults(run())).toBe(true);
+  while (isWaitingForResults(run())) {
     pageSession.frame(16);
     captions.push(text());
   }

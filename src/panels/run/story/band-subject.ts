@@ -1,4 +1,4 @@
-import { currentOutcome } from '../../../narration/index.ts';
+import { currentCaptionStop } from '../../../narration/index.ts';
 import { parseSubject } from '../../../scenario/stories/subject.ts';
 import { borrowedStepOf } from '../../../session/story/story-state.ts';
 import type { SubjectSource } from '../../../session/view/follow-subject.ts';
@@ -15,5 +15,7 @@ export const bandSubjectOf: SubjectSource = (state) => {
     const step = content.isGenerated ? undefined : borrowedStepOf(run);
     return step?.atMicros === run.nowMicros ? step.subject : parseSubject(content.text);
   }
-  return content.explainsPause || pendingSeek !== null ? undefined : currentOutcome(run)?.subject;
+  return content.explainsPause || pendingSeek !== null
+    ? undefined
+    : currentCaptionStop(run)?.subject;
 };

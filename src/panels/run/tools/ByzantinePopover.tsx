@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { membersOf } from '../../../narration/cluster.ts';
+import { clusterMembersOf } from '../../../narration/cluster.ts';
 import {
   behaviourChoices,
   defaultServer,
@@ -23,7 +23,7 @@ export const ByzantinePopover = ({ run, anchor, onClose }: ByzantinePopoverProps
   const session = useContextSession();
   const selection = useSession((state) => state.selection);
   const [node, setNode] = useState(() => defaultServer(run, selection));
-  const { servers } = membersOf(run.world);
+  const { servers } = clusterMembersOf(run.world);
   const current = servers.includes(node) ? run.world.node(node).behaviour : null;
   const choose = (behaviour: string | null): void => {
     if (behaviour !== current) session.intervene({ kind: 'betray', node, behaviour });

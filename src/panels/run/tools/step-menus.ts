@@ -1,4 +1,8 @@
-import { namedOperationsOf, nextOperation, usualWorkloads } from '../../../narration/cluster.ts';
+import {
+  namedOperationsOf,
+  nextDefaultOperation,
+  usualWorkloads,
+} from '../../../narration/cluster.ts';
 import { sendOperation } from '../../../session/actions/commands.ts';
 import { pageSession } from '../../../session/store.ts';
 import { argumentsOf, isCustomOperation } from '../../../sim/clients/custom-operation.ts';
@@ -31,16 +35,16 @@ export const stepMenu = (run: Run, client: NodeId): MenuGroups => {
       `${label} ${isCustomOperation(operation) ? argumentsOf(operation).join('=') : ''}`.trim(),
     onSelect: () => void sendOperation(run, operation, asked, 'stage', pageSession),
   });
-  const keyed = steps.filter(({ kind }) => keyOf(nextOperation(run, kind)) !== null);
+  const keyed = steps.filter(({ kind }) => keyOf(nextDefaultOperation(run, kind)) !== null);
   return [
     keyed.flatMap(({ key, kind, label }) =>
       (key === undefined ? keysOf(run, steps) : [key]).map((each) =>
-        item(label, nextOperation(run, kind, each)),
+        item(label, nextDefaultOperation(run, kind, each)),
       ),
     ),
     steps
       .filter((step) => !keyed.includes(step))
-      .map(({ kind, label }) => item(label, nextOperation(run, kind))),
+      .map(({ kind, label }) => item(label, nextDefaultOperation(run, kind))),
     [{ label: 'Other key or value…', onSelect: () => pageSession.draft('write', asked) }],
   ];
 };

@@ -1,4 +1,4 @@
-import { operationFor } from '../../../narration/cluster.ts';
+import { operationForButton } from '../../../narration/cluster.ts';
 import type { ToolArrangement } from '../../../session/actions/arrange-tools.ts';
 import type { NamedOperation } from '../../../sim/clients/operation.ts';
 import { behaviourNames } from '../../../sim/protocol/parts/byzantine.ts';
@@ -28,7 +28,10 @@ export const relativeWidth = (run: Run, { buttons, field }: ToolArrangement): nu
   const dataLetters = (named: NamedOperation): number => {
     if (named === field) return MONO_FACTOR * fieldLetters(named);
     // A number that grows must not rearrange the toolbar.
-    const { length } = argumentText(operationFor(run, named, null), named).replace(/\d+/g, '00');
+    const { length } = argumentText(operationForButton(run, named, null), named).replace(
+      /\d+/g,
+      '00',
+    );
     return length === 0 ? 0 : Math.min(length + 2, LETTERS.argument);
   };
   const hasOwnTools =

@@ -1,15 +1,15 @@
 import { useEffect, useRef, useState } from 'react';
 import {
-  type CaseResult,
-  type CaseTable,
-  cellsOf,
-  commonResult,
   explainNoCases,
   failureScopeOf,
-  formatMark,
+  formatCertaintyMark,
   linkToTrial,
-  listRepeats,
-  scenarioOf,
+  listRepeatedCellIndices,
+  resultSharedByAllCases,
+  scenarioOfTrial,
+  type TrialsWithSameResult,
+  type WhatIfTable,
+  whatIfCellsOf,
 } from '../../../narration/what-if.ts';
 import { chooseCase } from '../../../session/free-play/play-case.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
@@ -21,7 +21,7 @@ export interface AnswersProps extends Omit<GridProps, 'chosen' | 'onChoose'> {
   /** The current scenario. If it is one of the table's cases, that case is highlighted. */
   readonly scenario: Scenario;
   /** Plays a result's run on this page. If undefined, the explanation of the result links to the run instead. */
-  readonly onPlay?: ((table: CaseTable, result: CaseResult) => void) | undefined;
+  readonly onPlay?: ((table: WhatIfTable, result: TrialsWithSameResult) => void) | undefined;
 }
 
 const NO_CHOICE = 'The reason for the case that you choose appears here.';
@@ -32,8 +32,8 @@ const MUST_LEGEND =
  * Returns how many cells were revealed together with the last one, just before it, because they have the same
  * explanation.
  */
-const countRepeats = (table: CaseTable, revealed: readonly number[]): number => {
-  const repeats = listRepeats(table);
+const countRepeats = (table: WhatIfTable, revealed: readonly number[]): number => {
+  const repeats = listRepeatedCellIndices(table);
   const first = revealed.findLastIndex(
     (cell, index) => !repeats.includes(cell) || revealed[index - 1] !== cell - 1,
   );
@@ -46,7 +46,7 @@ export const Answers = ({ onPlay, scenario, ...props }: AnswersProps) => {
   const [picked, setPicked] = useState<Scenario>();
   const frame = useRef<HTMLDivElement>(null);
   const lastRevealed = revealed?.at(-1);
-  const isShown = cellsOf(table)[lastRevealed ?? -1]?.results[0] !== undefined;
+  const isShown = whatIfCellsOf(table)[lastRevealed ?? -1]?.results[0] !== undefined;
   // Scroll to the last revealed cell, which a presenter's remote control can reveal while it is out of view. Do not
   // scroll if the cell is hovered or focused, because the user chose it.
   useEffect(() => {
@@ -56,15 +56,15 @@ export const Answers = ({ onPlay, scenario, ...props }: AnswersProps) => {
   }, [lastRevealed, isShown]);
   if (table.rows.length === 0) return <p>{explainNoCases(table)}</p>;
   const chosen = chooseCase(picked ?? scenario, table, revealed);
-  const onChoose = (result: CaseResult): void => {
+  const onChoose = (result: TrialsWithSameResult): void => {
     if (onPlay) onPlay(table, result);
-    else setPicked(scenarioOf(table, result.trials[0]));
+    else setPicked(scenarioOfTrial(table, result.trials[0]));
     // Move the chosen cell to the end of `revealed`. Setting the list again also keeps the cells revealed if the chosen
     // case has different settings.
-    const index = cellsOf(table).findIndex(({ results }) => results.includes(result));
+    const index = whatIfCellsOf(table).findIndex(({ results }) => results.includes(result));
     if (revealed) onReveal([...revealed.filter((each) => each !== index), index]);
   };
-  const common = revealed ? null : commonResult(table);
+  const common = revealed ? null : resultSharedByAllCases(table);
   const grid = { ...props, chosen: chosen?.result, onChoose };
   // A table of failures omits the explanation, which is the last caption of the case's run anyway, so the grid gets all
   // the space.
@@ -86,7 +86,7 @@ export const Answers = ({ onPlay, scenario, ...props }: AnswersProps) => {
               {...grid}
               name="Every case"
               result={common}
-              mark={formatMark(...cellsOf(table))}
+              mark={formatCertaintyMark(...whatIfCellsOf(table))}
             />
           </div>
         </div>
@@ -100,7 +100,7 @@ export const Answers = ({ onPlay, scenario, ...props }: AnswersProps) => {
           />
         ) : (
           <p className={styles['hint']}>
-            {cellsOf(table).some(({ reason }) => reason?.must)
+            {whatIfCellsOf(table).some(({ reason }) => reason?.must)
               ? `${NO_CHOICE} ${MUST_LEGEND}`
               : NO_CHOICE}
           </p>

@@ -1,7 +1,7 @@
 import { type ComponentType, useCallback, useState } from 'react';
 import { buildDesign } from '../../../course/design/build-design.ts';
 import { PROBLEMS } from '../../../course/design/problems.ts';
-import { DEFAULT_QUESTION, decodeQuestion } from '../../../narration/what-if.ts';
+import { DEFAULT_WHAT_IF_QUESTION, decodeQuestion } from '../../../narration/what-if.ts';
 import { freePlayOf } from '../../../protocols/free-play.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { useAsync } from '../../common/use-async.ts';
@@ -33,7 +33,7 @@ const CaseFigure = ({ id, opening, problemId }: CaseFigureProps) => {
     useCallback(() => loadSetup(id, problemId), [id, problemId]),
   );
   const [job] = useState(createTableJob);
-  const [question, onAsk] = useState(decodeQuestion(opening) ?? DEFAULT_QUESTION);
+  const [question, onAsk] = useState(decodeQuestion(opening) ?? DEFAULT_WHAT_IF_QUESTION);
   const [revealed, onReveal] = useState<readonly number[] | undefined>([]);
   if (error !== undefined)
     return <p role="alert">The cases could not be loaded. Reload the page.</p>;

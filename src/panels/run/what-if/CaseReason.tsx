@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import {
-  formatCertainty,
-  formatSummary,
-  type StepRequest,
-  type WhatIfApi,
+  type DecidingStepRequest,
+  formatResultSummary,
+  formatWhetherPaperForcesResult,
+  type WhatIfWorkerApi,
 } from '../../../narration/what-if.ts';
 import type { ChosenCase } from '../../../session/free-play/play-case.ts';
 import { createJob, type LongComputation } from '../../../workers/job.ts';
@@ -11,8 +11,10 @@ import { Prose } from '../../common/Prose.tsx';
 import { useKeptJob } from '../../common/use-job.ts';
 import styles from './Cases.module.css';
 
-const findStep: LongComputation<StepRequest, never, string | null> = (request, { startWorker }) =>
-  startWorker<WhatIfApi>().call('findDecidingStep', request);
+const findStep: LongComputation<DecidingStepRequest, never, string | null> = (
+  request,
+  { startWorker },
+) => startWorker<WhatIfWorkerApi>().call('findDecidingStep', request);
 
 /**
  * Explains the chosen case of a What if table: whether it must end as it does, and which step decided the result. If
@@ -35,13 +37,13 @@ export const CaseReason = ({
   return (
     <div role="note" aria-label="Reason" className={styles['reason']}>
       <p className={styles['name']}>
-        {name}: {formatSummary(result)}
+        {name}: {formatResultSummary(result)}
         {repeatCount > 0 &&
           `, like the ${repeatCount === 1 ? 'case' : `${repeatCount} cases`} before it`}
       </p>
       {reason !== null && (
         <p data-spoken>
-          <b>{formatCertainty(reason)}</b> <Prose text={reason.text} />
+          <b>{formatWhetherPaperForcesResult(reason)}</b> <Prose text={reason.text} />
         </p>
       )}
       <p>

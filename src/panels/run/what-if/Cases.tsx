@@ -1,20 +1,20 @@
 import { type ReactNode, useCallback, useState } from 'react';
 import { hasManualTimeouts } from '../../../narration/setup.ts';
 import {
-  AUTOMATIC_CASES,
-  type CaseTable,
-  DEFAULT_QUESTION,
+  AUTOMATIC_TIMEOUTS_NOTE,
+  DEFAULT_WHAT_IF_QUESTION,
   describeTrials,
-  FAILURES_SCENE,
+  FAILURE_TABLE_DESCRIPTION,
   failureScopeOf,
-  findQuestion,
-  loadTables,
-  PLACED_CASES,
+  findProtocolQuestion,
+  loadWhatIfTables,
+  NEEDS_REGIONS_NOTE,
   supportedFollowUpsOf,
   supportsFailureTable,
-  tableRequestOf,
   WHAT_IF_FOLLOW_UPS,
   type WhatIfQuestion,
+  type WhatIfTable,
+  whatIfTableRequestOf,
 } from '../../../narration/what-if.ts';
 import type { Tables } from '../../../sim/protocol/tables.ts';
 import { isPlaced } from '../../../sim/scenario/regions.ts';
@@ -41,9 +41,9 @@ interface CasesProps extends Omit<AnswersProps, 'table'> {
    * Renders extra controls below the table. Its argument is undefined until the table's rows are known, and null if
    * computing the table failed.
    */
-  readonly children?: (table: CaseTable | null | undefined) => ReactNode;
+  readonly children?: (table: WhatIfTable | null | undefined) => ReactNode;
   /** Renders a map of the regions above a table of failures, for a page that has no stage to show them. */
-  readonly renderMap?: (table: CaseTable) => ReactNode;
+  readonly renderMap?: (table: WhatIfTable) => ReactNode;
   readonly onAsk: (question: WhatIfQuestion) => void;
 }
 
@@ -60,17 +60,17 @@ const LoadedCases = ({
 }: CasesProps & { readonly tables: Tables }) => {
   const { onReveal, protocol, revealed, scenario } = props;
   const hidesAnswers = revealed !== undefined;
-  const own = findQuestion(tables, asked);
+  const own = findProtocolQuestion(tables, asked);
   const hasFailures = supportsFailureTable(protocol, scenario);
   const scope = hasFailures ? failureScopeOf(asked) : undefined;
   const isUnknown = asked.id !== undefined && !own && !scope;
-  const question = isUnknown ? DEFAULT_QUESTION : asked;
+  const question = isUnknown ? DEFAULT_WHAT_IF_QUESTION : asked;
   const { error, progress, restart, result, status } = useKeptJob(job, {
-    ...tableRequestOf(protocol, scenario, question, tables),
+    ...whatIfTableRequestOf(protocol, scenario, question, tables),
     ...(isOutline && { isOutline }),
   });
   const table = result ?? progress;
-  const [latest, setLatest] = useState<CaseTable>();
+  const [latest, setLatest] = useState<WhatIfTable>();
   if (table !== undefined && table !== latest) setLatest(table);
   const role = table?.question.role ?? question.role ?? latest?.roles[0] ?? 'a server';
   const ask = (next: WhatIfQuestion): void => {
@@ -121,7 +121,8 @@ const LoadedCases = ({
             <span data-spoken="on-change">
               {hidesAnswers ? 'Predict a case, then choose it.' : invitation}
             </span>{' '}
-            {scope && `${FAILURES_SCENE} ${isPlaced(scenario) ? '' : PLACED_CASES} `}
+            {scope &&
+              `${FAILURE_TABLE_DESCRIPTION} ${isPlaced(scenario) ? '' : NEEDS_REGIONS_NOTE} `}
             {!own && !scope && (
               <>
                 Afterwards,{' '}
@@ -140,7 +141,7 @@ const LoadedCases = ({
                 .{' '}
               </>
             )}
-            {hasManualTimeouts(protocol, scenario) && AUTOMATIC_CASES}
+            {hasManualTimeouts(protocol, scenario) && AUTOMATIC_TIMEOUTS_NOTE}
           </div>
           <Button
             className={styles['hide'] ?? ''}
@@ -163,7 +164,9 @@ const LoadedCases = ({
 /** A question with editable words, and the table that answers it in a scenario's setup. */
 export const Cases = (props: CasesProps) => {
   const { children, protocol } = props;
-  const { error, value: tables } = useAsync(useCallback(() => loadTables(protocol), [protocol]));
+  const { error, value: tables } = useAsync(
+    useCallback(() => loadWhatIfTables(protocol), [protocol]),
+  );
   if (tables) return <LoadedCases {...props} tables={tables} />;
   return (
     <>

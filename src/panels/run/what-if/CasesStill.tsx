@@ -1,16 +1,16 @@
 import { type ReactNode, useCallback, useState } from 'react';
 import {
-  DEFAULT_QUESTION,
+  DEFAULT_WHAT_IF_QUESTION,
   decodeQuestion,
   explainNoCases,
   failureScopeOf,
-  findQuestion,
+  findProtocolQuestion,
   initialWhatIfQuestion,
   linkToTrial,
-  loadTables,
-  questionOf,
+  loadWhatIfTables,
   supportsFailureTable,
-  tableRequestOf,
+  whatIfQuestionOf,
+  whatIfTableRequestOf,
 } from '../../../narration/what-if.ts';
 import { goTo } from '../../../session/routing/opening.ts';
 import { useSession } from '../../../session/store.ts';
@@ -30,20 +30,26 @@ interface CasesStillProps extends Pick<Run, 'protocol' | 'scenario'> {
 /** A What if table on paper. Each answer links to its run. */
 export const CasesStill = ({ children, protocol, scenario }: CasesStillProps) => {
   const [job] = useState(createTableJob);
-  const loaded = useAsync(useCallback(() => loadTables(protocol), [protocol]));
+  const loaded = useAsync(useCallback(() => loadWhatIfTables(protocol), [protocol]));
   const tables = loaded.value;
   const asked = useSession(({ whatIf }) => whatIf);
   const question =
     (asked === null ? null : decodeQuestion(asked)) ??
-    questionOf(scenario) ??
+    whatIfQuestionOf(scenario) ??
     initialWhatIfQuestion(protocol);
   const isKnown =
     question.id === undefined ||
-    (tables && findQuestion(tables, question)) ||
+    (tables && findProtocolQuestion(tables, question)) ||
     (supportsFailureTable(protocol, scenario) && failureScopeOf(question));
   const { error = loaded.error, result: table } = useKeptJob(
     job,
-    tables && tableRequestOf(protocol, scenario, isKnown ? question : DEFAULT_QUESTION, tables),
+    tables &&
+      whatIfTableRequestOf(
+        protocol,
+        scenario,
+        isKnown ? question : DEFAULT_WHAT_IF_QUESTION,
+        tables,
+      ),
   );
   if (error !== undefined) return <ErrorMessage text={`The cases could not be run. ${error}`} />;
   if (table === undefined) return <p data-loading>Running the cases…</p>;

@@ -1,13 +1,13 @@
 import {
-  DEFAULT_QUESTION,
+  DEFAULT_WHAT_IF_QUESTION,
   FAILURE_SCOPES,
   FAULT_IDS,
-  FAULTS,
-  failureQuestion,
   failureScopeOf,
-  findQuestion,
-  formatOwnQuestion,
-  formatQuestion,
+  findProtocolQuestion,
+  formatProtocolQuestion,
+  formatWhatIfQuestion,
+  regionOrServerFailureQuestion,
+  WHAT_IF_FAULTS,
   type WhatIfQuestion,
 } from '../../../narration/what-if.ts';
 import type { Tables } from '../../../sim/protocol/tables.ts';
@@ -52,24 +52,26 @@ interface QuestionLineProps extends Pick<WordProps, 'onAsk'> {
 export const QuestionLine = (props: QuestionLineProps) => {
   const { hasFailures, hasOneQuestion, onAsk, question, role, roles, tables } = props;
   const scope = failureScopeOf(question);
-  const own = findQuestion(tables, question);
+  const own = findProtocolQuestion(tables, question);
   const ownChoices = tables.questions.map(
-    (each): Choice => [formatOwnQuestion(each), { ...DEFAULT_QUESTION, id: each.id }],
+    (each): Choice => [formatProtocolQuestion(each), { ...DEFAULT_WHAT_IF_QUESTION, id: each.id }],
   );
-  const failures = (hasFailures && !scope ? FAILURE_SCOPES.map(failureQuestion) : []).map(
-    (each): Choice => [formatQuestion(each), each],
-  );
+  const failures = (
+    hasFailures && !scope ? FAILURE_SCOPES.map(regionOrServerFailureQuestion) : []
+  ).map((each): Choice => [formatWhatIfQuestion(each), each]);
   const others =
     own || scope
       ? [
           [
-            scope ? 'What if a server crashes during a request?' : formatQuestion(DEFAULT_QUESTION),
-            DEFAULT_QUESTION,
+            scope
+              ? 'What if a server crashes during a request?'
+              : formatWhatIfQuestion(DEFAULT_WHAT_IF_QUESTION),
+            DEFAULT_WHAT_IF_QUESTION,
           ] as const,
         ]
-      : FAULT_IDS.map((fault): Choice => [FAULTS[fault], { ...question, fault }]);
+      : FAULT_IDS.map((fault): Choice => [WHAT_IF_FAULTS[fault], { ...question, fault }]);
   const subjects = scope
-    ? FAILURE_SCOPES.map((each): Choice => [`a ${each}`, failureQuestion(each)])
+    ? FAILURE_SCOPES.map((each): Choice => [`a ${each}`, regionOrServerFailureQuestion(each)])
     : roles.map((each): Choice => [each, { ...question, role: each }]);
   const questions = hasOneQuestion ? [] : [failures, ownChoices, others];
   return (
@@ -87,7 +89,7 @@ export const QuestionLine = (props: QuestionLineProps) => {
         </>
       )}{' '}
       <Word tip="Choose another question" groups={questions} onAsk={onAsk}>
-        {own?.words[1] ?? (scope ? 'fails' : FAULTS[question.fault])}
+        {own?.words[1] ?? (scope ? 'fails' : WHAT_IF_FAULTS[question.fault])}
       </Word>
       ?
     </div>

@@ -1,12 +1,16 @@
 import { useLayoutEffect, useMemo } from 'react';
-import { type CaseTable, cellsOf, listRepeats } from '../../../narration/what-if.ts';
+import {
+  listRepeatedCellIndices,
+  type WhatIfTable,
+  whatIfCellsOf,
+} from '../../../narration/what-if.ts';
 import { controls } from '../../../session/page/controls.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
 import { useAction } from '../../common/use-async.ts';
 
 interface TableControlsProps {
-  readonly table: CaseTable | null | undefined;
+  readonly table: WhatIfTable | null | undefined;
   readonly protocol: Protocol;
   readonly revealed: readonly number[] | undefined;
 }
@@ -30,8 +34,12 @@ export const TableControls = (props: TableControlsProps) => {
   const { table } = props;
   const { error, run } = useAction();
   const title = table?.title ?? '';
-  const cellCount = table ? cellsOf(table).length : table === null ? 0 : Number.POSITIVE_INFINITY;
-  const repeats = useMemo(() => (table ? listRepeats(table) : []), [table]);
+  const cellCount = table
+    ? whatIfCellsOf(table).length
+    : table === null
+      ? 0
+      : Number.POSITIVE_INFINITY;
+  const repeats = useMemo(() => (table ? listRepeatedCellIndices(table) : []), [table]);
   useLayoutEffect(() => {
     controls.setState({ table: { title, cellCount, repeats } });
     return () => controls.setState({ table: null });
@@ -40,7 +48,7 @@ export const TableControls = (props: TableControlsProps) => {
   return (
     <div className="desk-only">
       <MenuButton
-        disabled={!table || cellsOf(table).some(({ results }) => results.length === 0)}
+        disabled={!table || whatIfCellsOf(table).some(({ results }) => results.length === 0)}
         groups={() => [
           (['svg', 'png'] as const).map((format) => ({
             label: `Download as ${format.toUpperCase()}`,

@@ -2,11 +2,11 @@ import { memo, useEffect } from 'react';
 import {
   decodeQuestion,
   encodeQuestion,
-  failureQuestion,
   initialWhatIfQuestion,
-  questionOf,
+  regionOrServerFailureQuestion,
   supportsFailureTable,
   type WhatIfQuestion,
+  whatIfQuestionOf,
 } from '../../../narration/what-if.ts';
 import { registerGlobal } from '../../../runtime/stores.ts';
 import { playCase } from '../../../session/free-play/play-case.ts';
@@ -21,7 +21,7 @@ import { TableControls } from './TableControls.tsx';
 import { createTableJob } from './table-job.ts';
 
 const job = registerGlobal(createTableJob());
-const REGION_FAILS = failureQuestion('region');
+const REGION_FAILS = regionOrServerFailureQuestion('region');
 
 /**
  * The What if tab. If the run is one of a table's cases, the tab opens with that table's question. Otherwise a cluster
@@ -31,7 +31,7 @@ const REGION_FAILS = failureQuestion('region');
 export const WhatIfView = memo(({ protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>) => {
   const session = useContextSession();
   const asked = useSession((state) => state.whatIf);
-  const chosen = (asked === null ? null : decodeQuestion(asked)) ?? questionOf(scenario);
+  const chosen = (asked === null ? null : decodeQuestion(asked)) ?? whatIfQuestionOf(scenario);
   const opensFailures =
     chosen === null && isPlaced(scenario) && supportsFailureTable(protocol, scenario);
   const question = opensFailures ? REGION_FAILS : (chosen ?? initialWhatIfQuestion(protocol));

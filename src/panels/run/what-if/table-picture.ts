@@ -2,15 +2,15 @@ import type { FigureLayout } from '../../../figures/layout.ts';
 import { box, boxWidth, INK, label, type Shape } from '../../../figures/shapes.ts';
 import { FONT, textWidth, wrapText } from '../../../figures/text.ts';
 import { resultStyleOfSummary } from '../../../narration/results.ts';
-import { placementOf } from '../../../narration/setup.ts';
+import { regionPlacementOf } from '../../../narration/setup.ts';
 import {
-  type CaseTable,
-  cellsOf,
-  formatDetail,
-  formatMark,
-  formatSummary,
+  formatCellDetail,
+  formatCertaintyMark,
+  formatResultSummary,
   hasColumnHeadings,
   type WhatIfCell,
+  type WhatIfTable,
+  whatIfCellsOf,
 } from '../../../narration/what-if.ts';
 import { inProductWords, withProductSettings } from '../../../session/setup/product-settings.ts';
 import { shownSetupOf } from '../../../session/setup/shown-setup.ts';
@@ -32,7 +32,7 @@ const SLACK = 1.2;
 const HEADING = { size: FONT.normal, isBold: true, colour: INK } as const;
 
 const layOutTable = (
-  table: CaseTable,
+  table: WhatIfTable,
   boxesOf: (cell: WhatIfCell) => readonly FigureBox[],
 ): FigureLayout => {
   const { columns, rows, scene } = table;
@@ -42,7 +42,7 @@ const layOutTable = (
   const pitch = Math.max(
     MIN_COLUMN_WIDTH,
     widest(columns),
-    ...cellsOf(table)
+    ...whatIfCellsOf(table)
       .flatMap(boxesOf)
       .map((each) => SLACK * boxWidth(each) + GAP),
   );
@@ -86,12 +86,12 @@ const layOutTable = (
 };
 
 /** Returns a sentence that lists the settings and regions on which a table of failures depends. */
-const describeSetup = (protocol: Protocol, { setup }: CaseTable): string => {
+const describeSetup = (protocol: Protocol, { setup }: WhatIfTable): string => {
   const settings = withProductSettings(protocol, setup, shownSetupOf(protocol, setup).settings)
     .filter(({ kind }) => kind === 'parameter' || kind === 'leader')
     .map((setting) => inProductWords(protocol, setup, setting))
     .map(({ label, value }) => (label ? `${label}: ${value}` : value));
-  const nodes = Object.entries(placementOf(setup)).map(
+  const nodes = Object.entries(regionPlacementOf(setup)).map(
     ([id, region]) => `${id} in ${formatRegion(region)}`,
   );
   return `${[...settings, nodes.join(', ')].join('; ')}.`;
@@ -102,18 +102,18 @@ const describeSetup = (protocol: Protocol, { setup }: CaseTable): string => {
  * picture and its description.
  */
 export const tablePicture = (
-  table: CaseTable,
+  table: WhatIfTable,
   protocol: Protocol,
   revealed: readonly number[] | undefined,
 ): ExportablePicture => {
-  const cells = cellsOf(table);
+  const cells = whatIfCellsOf(table);
   const isHidden = (cell: WhatIfCell): boolean => revealed?.includes(cells.indexOf(cell)) === false;
   const boxesOf = (cell: WhatIfCell): readonly FigureBox[] =>
     isHidden(cell)
       ? [{ text: '?', colour: 'neutral' }]
       : cell.results.map((result) => ({
           text: result.label,
-          details: [formatDetail(result), formatMark(cell)].filter(Boolean),
+          details: [formatCellDetail(result), formatCertaintyMark(cell)].filter(Boolean),
           colour: resultStyleOfSummary(result).tone,
           style: resultStyleOfSummary(result).isGrave ? 'filled' : 'tinted',
         }));
@@ -124,7 +124,7 @@ export const tablePicture = (
     title: `${shownSetupOf(protocol, table.setup).system ?? protocol.title}: ${table.title}`,
     description: cells.map(
       (cell) =>
-        `${cell.name}: ${isHidden(cell) ? 'hidden' : cell.results.map(formatSummary).join(', or ')}`,
+        `${cell.name}: ${isHidden(cell) ? 'hidden' : cell.results.map(formatResultSummary).join(', or ')}`,
     ),
     layOut: () => layOutTable({ ...table, scene }, boxesOf),
   };

@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { episodeAt } from '../../../narration/stops/narrator.ts';
-import { findDecidingStep } from '../../../narration/what-if/deciding-step.ts';
-import { fillTable } from '../../../narration/what-if/fill-table.ts';
+import { episodeOfLastActionAt } from '../../../narration/stops/narrator.ts';
+import { findDecidingStepCaption } from '../../../narration/what-if/deciding-step.ts';
+import { fillWhatIfTable } from '../../../narration/what-if/fill-table.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { writeNow } from '../../../session/actions/instant-requests.ts';
 import { applySetup } from '../../../session/setup/apply-setup.ts';
@@ -20,10 +20,10 @@ const View = () => (
 );
 
 const openTable = async () => {
-  const fill = vi.fn((request, report) => fillTable(protocol, request, report));
+  const fill = vi.fn((request, report) => fillWhatIfTable(protocol, request, report));
   stubWorkers({
     fillTable: fill,
-    findDecidingStep: (request) => findDecidingStep(protocol, request),
+    findDecidingStep: (request) => findDecidingStepCaption(protocol, request),
   });
   const play = await openFreePlay(protocol);
   const page = mount(
@@ -36,7 +36,7 @@ const openTable = async () => {
 };
 
 const endingKinds = (run) =>
-  episodeAt(run)
+  episodeOfLastActionAt(run)
     .stops.at(-1)
     .ending.claims.map(({ kind }) => kind);
 

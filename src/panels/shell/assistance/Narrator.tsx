@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { isForecasting } from '../../../narration/index.ts';
+import { isLookaheadPending } from '../../../narration/index.ts';
 import { pageSession } from '../../../session/store.ts';
 import { Prose } from '../../common/Prose.tsx';
 import { readPage } from './read-page.ts';
@@ -27,7 +27,7 @@ const followPage = (speak: (text: string) => void): (() => void) => {
     timer = 0;
     const state = pageSession.store.getState();
     if (state.pendingSeek !== null || state.mode === 'scrubbing') return;
-    if (state.run !== null && isForecasting(state.run)) return;
+    if (state.run !== null && isLookaheadPending(state.run)) return;
     const page = readPage(state);
     if (signatureOf(page) !== signature) {
       signature = signatureOf(page);

@@ -1,5 +1,5 @@
 import { type FormEvent, type RefObject, useRef, useState } from 'react';
-import { nextRead } from '../../../narration/cluster.ts';
+import { nextDefaultRead } from '../../../narration/cluster.ts';
 import { sendOperation } from '../../../session/actions/commands.ts';
 import { defaultWrite } from '../../../session/actions/default-request.ts';
 import { defaultServerText, routeRequest } from '../../../session/actions/request-routing.ts';
@@ -59,7 +59,7 @@ const DraftDialog = ({ run, draft }: { readonly run: Run; readonly draft: Operat
   const session = useContextSession();
   const kinds = choicesFor(draft.kind, run.protocol.operations);
   const [form, setForm] = useState<OperationForm>(() =>
-    formOf(draft.operation ?? (draft.kind === 'write' ? defaultWrite(run) : nextRead(run))),
+    formOf(draft.operation ?? (draft.kind === 'write' ? defaultWrite(run) : nextDefaultRead(run))),
   );
   const [client, setClient] = useState(draft.asked.client ?? ANYONE);
   const [to, setTo] = useState(draft.asked.server ?? ANYONE);

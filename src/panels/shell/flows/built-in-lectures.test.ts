@@ -7,7 +7,7 @@ import { listBuiltInLectures } from '../../../course/lecture/library.ts';
 import { fitsInFile } from '../../../course/lecture/omitted.ts';
 import { textSlidesOf } from '../../../course/lecture/text-slides.ts';
 import { loadCourse } from '../../../course/load-course.ts';
-import { tourOf } from '../../../narration/pairs.ts';
+import { preparedPairTourOf } from '../../../narration/pairs.ts';
 import { readView } from '../../../scenario/links/view.ts';
 import { secondClusterOf } from '../../../session/branches/branches.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
@@ -59,7 +59,7 @@ it.each(lectures)('asks before it shows in every run of $title', async (lecture)
     await show(index);
     expect(state().notices, title).toEqual([]);
     const { end, question, tab } = readView(address);
-    const tour = tourOf(secondClusterOf(state().tree));
+    const tour = preparedPairTourOf(secondClusterOf(state().tree));
     // An excerpt would drift if its story or pair were retimed.
     if (end)
       expect(

@@ -2,7 +2,7 @@
 
 import { createElement } from 'react';
 import { afterEach, expect, it } from 'vitest';
-import { WRITTEN_STOPS } from '../../../narration/pairs/written-stops.ts';
+import { PREPARED_PAIR_CAPTIONS } from '../../../narration/pairs/written-stops.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
 import { isSlideRequested, openSlide } from '../../../session/lecture/slides.ts';
 import { step } from '../../../session/page/step-key.ts';
@@ -26,8 +26,8 @@ const caption = () =>
 const showsTable = () =>
   !document.querySelector('[aria-label="What happened"]').closest('[hidden]');
 const textsOf = (id) => [
-  ...WRITTEN_STOPS[id].stops.map(([, text]) => text),
-  WRITTEN_STOPS[id].conclusion,
+  ...PREPARED_PAIR_CAPTIONS[id].stops.map(([, text]) => text),
+  PREPARED_PAIR_CAPTIONS[id].conclusion,
 ];
 const fingerprints = () =>
   [state().run, state().companion.clock.secondRun()].map((run) => run.fingerprint());
@@ -75,20 +75,23 @@ const leaveAndReturn = async () => {
   expect(fingerprints()).toEqual(before);
 };
 
-it.each(Object.keys(WRITTEN_STOPS))('the remote plays %s to its table, and back', async (id) => {
-  const texts = textsOf(id);
-  await present();
-  await lecture(`#/pair/${id}`);
-  await eventually(caption).toBe(texts[0]);
-  await expectCaptions('next', texts.slice(1, -1));
-  expect(showsTable()).toBe(false);
-  await expectCaptions('back', [texts.at(-3)]);
-  await expectCaptions('next', texts.slice(-2));
-  expect(showsTable()).toBe(true);
-  await leaveAndReturn();
-  await expectCaptions('back', texts.toReversed().slice(1));
-  expect(showsTable()).toBe(false);
-});
+it.each(Object.keys(PREPARED_PAIR_CAPTIONS))(
+  'the remote plays %s to its table, and back',
+  async (id) => {
+    const texts = textsOf(id);
+    await present();
+    await lecture(`#/pair/${id}`);
+    await eventually(caption).toBe(texts[0]);
+    await expectCaptions('next', texts.slice(1, -1));
+    expect(showsTable()).toBe(false);
+    await expectCaptions('back', [texts.at(-3)]);
+    await expectCaptions('next', texts.slice(-2));
+    expect(showsTable()).toBe(true);
+    await leaveAndReturn();
+    await expectCaptions('back', texts.toReversed().slice(1));
+    expect(showsTable()).toBe(false);
+  },
+);
 
 it('Back returns to the table of a pair in which the lecturer has crashed a server', async () => {
   await present();

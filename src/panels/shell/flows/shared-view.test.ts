@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { act } from '@testing-library/react';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { turnActions } from '../../../narration/dial.ts';
-import { isForecasting, isWaitingForNarrator } from '../../../narration/stops/narrator.ts';
+import { actionsToSetDial } from '../../../narration/dial.ts';
+import { isLookaheadPending, isWaitingForNarrator } from '../../../narration/stops/narrator.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { openDial } from '../../../session/network/open-dial.ts';
 import { openSetup, openWholeRun } from '../../../session/page/column.ts';
@@ -65,7 +65,7 @@ const settle = async () => {
   for (let quiet = 0; quiet < 3; ) {
     const before = JSON.stringify(screen());
     await act(() => vi.dynamicImportSettled());
-    const isBusy = isForecasting(run()) || isWaitingForNarrator(run());
+    const isBusy = isLookaheadPending(run()) || isWaitingForNarrator(run());
     quiet = isBusy || JSON.stringify(screen()) !== before ? 0 : quiet + 1;
   }
 };
@@ -82,7 +82,7 @@ const openSeededRun = async (id, seed) => {
     play.follow();
   }
   play.session.interveneAll(
-    turnActions(play.run(), { axis: 'extraDelayMicros', ends: [] }, 25_000),
+    actionsToSetDial(play.run(), { axis: 'extraDelayMicros', ends: [] }, 25_000),
   );
   play.follow();
   const { hash } = await linkTo(play.session.currentPlace());

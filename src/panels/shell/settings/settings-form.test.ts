@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { rebaseScenario } from '../../../narration/setup/rebase.ts';
+import { applySettingsToScenario } from '../../../narration/setup/rebase.ts';
 import { chord } from '../../../protocols/chord/index.ts';
 import { cops } from '../../../protocols/cops/index.ts';
 import { raft } from '../../../protocols/raft/index.ts';
@@ -68,26 +68,26 @@ describe('the run settings', () => {
       clientSettings: { ...form.clientSettings, attempts: 2 },
     });
     expect(clientSettings).toEqual({ attempts: 2 });
-    expect(rebaseScenario(scenario, changes).diskMicros).toEqual([1_000, 9_000]);
-    expect(rebaseScenario(scenario, changesOf(raft, form))).toEqual(scenario);
+    expect(applySettingsToScenario(scenario, changes).diskMicros).toEqual([1_000, 9_000]);
+    expect(applySettingsToScenario(scenario, changesOf(raft, form))).toEqual(scenario);
     const uneven: Scenario = {
       ...scenario,
       network: { spread: 'pareto' },
       clientSettings: { nextServer: 'random' },
     };
-    expect(rebaseScenario(uneven, changesOf(raft, formOf(raft, uneven)))).toEqual(uneven);
+    expect(applySettingsToScenario(uneven, changesOf(raft, formOf(raft, uneven)))).toEqual(uneven);
   });
 
   it('apply one setting to all disks, and keep a scenario’s disks if they differ', () => {
     const failing = changesOf(raft, { ...form, nodes: 2, disks: { queue: true, failure: 0.1 } });
     const each = { failure: 0.1, queue: true };
-    const rebuilt = rebaseScenario(scenario, failing);
+    const rebuilt = applySettingsToScenario(scenario, failing);
     expect(rebuilt.diskSettings).toEqual({ n1: each, n2: each });
     expect(formOf(raft, rebuilt).disks).toEqual(each);
     const uneven: Scenario = { ...scenario, diskSettings: { n2: { queue: true }, n5: each } };
     expect(formOf(raft, uneven).disks).toBe('kept');
     const fewer = changesOf(raft, { ...formOf(raft, uneven), nodes: 3 });
-    expect(rebaseScenario(uneven, fewer).diskSettings).toEqual({ n2: { queue: true } });
+    expect(applySettingsToScenario(uneven, fewer).diskSettings).toEqual({ n2: { queue: true } });
   });
 
   it('reject a reversed latency range and contradictory parameters', () => {
@@ -120,7 +120,7 @@ it.each([
 ])('draws one region around each data centre after the change %j', (change) => {
   const playground = { ...scenarioOf(cops, 'playground'), untilMicros: 1_000 };
   const edited = updateForm(cops, formOf(cops, playground), change);
-  const run = runOf(cops, rebaseScenario(playground, changesOf(cops, edited)));
+  const run = runOf(cops, applySettingsToScenario(playground, changesOf(cops, edited)));
   for (let server = 1; server <= edited.nodes; server++) {
     const region = run.scenario.regions?.names.findIndex(({ nodes }) =>
       nodes.includes(`n${server}`),

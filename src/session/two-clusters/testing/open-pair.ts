@@ -1,8 +1,8 @@
 import {
+  buildPairActionTable,
   type ComparableDesign,
-  compareActions,
-  describeRows,
-  listActions,
+  captionForPairRows,
+  listActionsWithResults,
   nameClusters,
 } from '../../../narration/pairs.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
@@ -22,7 +22,7 @@ export const openForPair = async (id: string, settings: Partial<Scenario> = {}) 
   const second = createSecondSession(first);
   linkSessions(first, second);
   const runs = () => [first.playback.theRun(), second.playback.theRun()] as const;
-  const rows = () => compareActions(runs().map((run) => listActions(run)));
+  const rows = () => buildPairActionTable(runs().map((run) => listActionsWithResults(run)));
   const settle = (): void => {
     while (
       first.playback.isDriven() ||
@@ -36,7 +36,7 @@ export const openForPair = async (id: string, settings: Partial<Scenario> = {}) 
     runs,
     rows,
     settle,
-    caption: () => describeRows(rows(), nameClusters(...runs()), runs()),
+    caption: () => captionForPairRows(rows(), nameClusters(...runs()), runs()),
     async compare(other: string, parameters: ComparableDesign['parameters'] = {}): Promise<void> {
       await compareWith(first, { protocol: other, parameters, title: other });
       settle();

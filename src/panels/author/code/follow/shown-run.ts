@@ -1,6 +1,6 @@
 /* Turns a run, and the places of its step in the source, into the plain data that the editor draws. */
 import { activePaths } from '../../../../kit/statechart/state-values.ts';
-import { descriptionOf, membersOf } from '../../../../narration/cluster.ts';
+import { clusterMembersOf, nodeDescriptionOf } from '../../../../narration/cluster.ts';
 import type { NodeId } from '../../../../sim/data/identifiers.ts';
 import { stateValueOf } from '../../../../sim/machine/statechart.ts';
 import type { NodeState } from '../../../../sim/run/record.ts';
@@ -59,9 +59,9 @@ export const tokensOf = (
   { protocol, world }: Run,
   acting: NodeId | null,
 ): readonly EditorServerToken[] =>
-  membersOf(world).servers.map((server) => {
+  clusterMembersOf(world).servers.map((server) => {
     const { state, status } = world.node(server);
-    const description = descriptionOf(protocol, state);
+    const description = nodeDescriptionOf(protocol, state);
     return {
       server,
       colour: nodeColour(description),

@@ -1,6 +1,6 @@
 import { upperFirst } from 'es-toolkit/string';
 import { type CSSProperties, useEffect, useMemo, useRef } from 'react';
-import { descriptionOf } from '../../../../narration/cluster.ts';
+import { nodeDescriptionOf } from '../../../../narration/cluster.ts';
 import type { FollowedStep, Following } from '../../../../session/follow/followed-step.ts';
 import type { StepDescription } from '../../../../session/inspector/describe-step.ts';
 import { unsentEffectsOf } from '../../../../session/inspector/unsent-messages.ts';
@@ -32,7 +32,7 @@ const REASONS = {
 
 const Token = ({ record, run }: { readonly record: EventRecord; readonly run: Run }) => {
   const state = record.after?.context ? record.after : record.before;
-  const description = state && descriptionOf(run.protocol, state);
+  const description = state && nodeDescriptionOf(run.protocol, state);
   return (
     <span
       className={tokenStyles['token']}

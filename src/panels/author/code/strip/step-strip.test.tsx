@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { deliveryOf, stopTime } from '../../../../narration/by-hand.ts';
-import { captionOf, currentOutcome, loadNarrator } from '../../../../narration/index.ts';
+import { actionsToStopTime, deliveryActionOf } from '../../../../narration/by-hand.ts';
+import { captionOfStop, currentCaptionStop, loadNarrator } from '../../../../narration/index.ts';
 import { freePlayOf } from '../../../../protocols/free-play.ts';
 import { loadSource } from '../../../../sandbox/protocol/register.ts';
 import { goToLineRun } from '../../../../session/follow/walk-code.ts';
@@ -83,12 +83,12 @@ const deliver = (from: string, type: string): void => {
   const found = run()
     .world.messages()
     .find((each) => each.from === from && each.message.type === type);
-  perform(() => pageSession.intervene(deliveryOf(found)));
+  perform(() => pageSession.intervene(deliveryActionOf(found)));
 };
 
 const openVotes = (): void => {
   open(10_001);
-  perform(() => pageSession.interveneAll(stopTime(run())));
+  perform(() => pageSession.interveneAll(actionsToStopTime(run())));
   deliver('n1', 'Ask');
   deliver('n1', 'Ask');
 };
@@ -96,7 +96,7 @@ const openVotes = (): void => {
 it('says in the caption’s words why a message was ignored, with all its fields and the false condition', () => {
   openVotes();
   deliver('n3', 'Vote');
-  expect(captionOf(currentOutcome(run()), run())).toContain(
+  expect(captionOfStop(currentCaptionStop(run()), run())).toContain(
     'It ignores the message in “asking”, because the guard is false.',
   );
   expect(strip().textContent).toMatch(/n1 Received Vote granted=false remark=r{80} term=1 from n3/);

@@ -1,11 +1,11 @@
 import {
-  followsPhases,
-  formatAsEarlier,
-  hasAccount,
+  formatAsPastSentence,
   hasHappened,
+  isNarratedAsWholeScript,
+  isSteppedByPhase,
   loadNarrator,
-  MOST_EVENTS_READ,
-  stopsOf,
+  MAX_EVENTS_READ_BACK,
+  stopsAroundPosition,
 } from '../../../../narration/index.ts';
 import { hasFreeActions, isFreePlay } from '../../../../protocols/free-play.ts';
 import type { View } from '../../../../scenario/links/view.ts';
@@ -25,8 +25,8 @@ import { describeRunBefore, keepLatestActions, MAX_PAGES } from './latest-steps.
 
 /** Returns whether a run is open-ended, so that it has no final result at which a printout could end. */
 const isPlayground = (run: Run): boolean =>
-  !followsPhases(run) ||
-  !(isFreePlay(run.scenario) || hasAccount(run) || run.scenario.script.length > 0);
+  !isSteppedByPhase(run) ||
+  !(isFreePlay(run.scenario) || isNarratedAsWholeScript(run) || run.scenario.script.length > 0);
 
 /**
  * Returns a session's latest steps in time order. It returns at most `MAX_PAGES + 1`, so that the caller can tell
@@ -51,12 +51,12 @@ const listLatestSteps = async (played: Session, signal: AbortSignal): Promise<Ru
 const describeMoment = ({ playback, store }: Session, moment: RunMoment): RunStep => {
   const run = playback.theRun();
   const step = { ...moment, subject: undefined, isAction: false };
-  const stop = stopsOf(run).findLast((each) => hasHappened(each, run));
+  const stop = stopsAroundPosition(run).findLast((each) => hasHappened(each, run));
   if (stop === undefined) return { ...step, text: run.protocol.summary };
   const text = addressViewer(stop.text, stop, store.getState(), true);
   return stop.atMicros === run.nowMicros
     ? { ...step, text, subject: stop.subject }
-    : { ...step, text: formatAsEarlier(stop, text) };
+    : { ...step, text: formatAsPastSentence(stop, text) };
 };
 
 const listSteps = async (run: Run, signal: AbortSignal) => {
@@ -92,7 +92,7 @@ export const loadRunPages = async (
   const entries = kept.map((step) => ({ ...step, scenario }));
   const stills = await openStills(run.protocol, entries, shown, signal);
   // True if the run is so long that only its recent outcomes were read. The earlier part is then reported as left out.
-  const isUnread = !followsPhases(run) && run.eventCount > MOST_EVENTS_READ;
+  const isUnread = !isSteppedByPhase(run) && run.eventCount > MAX_EVENTS_READ_BACK;
   return {
     pages: stills.map(({ atMicros, subject, text, view }) => ({
       atMicros,

@@ -1,5 +1,5 @@
 import { formatCount } from '../../../../kit/presentation/words.ts';
-import { nameClusters, tourOf, withRepair } from '../../../../narration/pairs.ts';
+import { nameClusters, preparedPairTourOf, withTourRepair } from '../../../../narration/pairs.ts';
 import type { SecondCluster } from '../../../../scenario/links/second-cluster-link.ts';
 import type { ComparisonPlayer } from '../../../../session/comparison/player.ts';
 import { beginningOf } from '../../../../session/lecture/beginning.ts';
@@ -26,8 +26,8 @@ export const loadPairPrintout = async (
   given: SecondCluster,
   signal: AbortSignal,
 ): Promise<Printout> => {
-  const secondCluster = withRepair(given);
-  const tour = tourOf(secondCluster);
+  const secondCluster = withTourRepair(given);
+  const tour = preparedPairTourOf(secondCluster);
   const names = nameClusters(run, secondCluster);
   const titles = names.map(({ title }) => title);
   const atMicros = tour?.stops[0]?.atMicros ?? beginningOf(run, run.nowMicros) ?? run.nowMicros;

@@ -1,4 +1,4 @@
-import { violationsOf } from '../../../../narration/index.ts';
+import { violationOutcomesOf } from '../../../../narration/index.ts';
 import { type RunHistory, wholeHistoryOf } from '../../../../session/history/run-history.ts';
 import { listModifications } from '../../../../session/text/disabled-rules.ts';
 import type { Run } from '../../../../sim/run/run.ts';
@@ -43,7 +43,14 @@ export const pictureOf = (
     nowMicros: run.nowMicros,
     untilMicros: knownUntilMicros,
     flags: collectFlags(
-      { protocol, scenario: run.scenario, records, broken, violations: violationsOf(run), history },
+      {
+        protocol,
+        scenario: run.scenario,
+        records,
+        broken,
+        violations: violationOutcomesOf(run),
+        history,
+      },
       area.window,
     ),
     epochWord: protocol.epochWord,

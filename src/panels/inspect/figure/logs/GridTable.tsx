@@ -1,5 +1,5 @@
 import { type CSSProperties, memo } from 'react';
-import { explainUncommitted } from '../../../../narration/text.ts';
+import { explainUncommittedEntry } from '../../../../narration/text.ts';
 import { tellInCaption } from '../../../../session/branches/tell-in-caption.ts';
 import { pageSession, useSession } from '../../../../session/store.ts';
 import { useIsAsking } from '../../../../session/story/use-is-asking.ts';
@@ -60,7 +60,7 @@ interface CellProps {
 }
 
 const explainEntry = ({ id, entry }: NonNullable<CellProps['subject']>): void => {
-  const wait = explainUncommitted(pageSession.playback.theRun(), id, entry);
+  const wait = explainUncommittedEntry(pageSession.playback.theRun(), id, entry);
   pageSession.select({ kind: 'node', id });
   if (wait !== null) tellInCaption(pageSession, `${wait.question} ${wait.answer}`);
 };

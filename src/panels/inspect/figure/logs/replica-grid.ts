@@ -2,11 +2,11 @@ import { compareReplicas, type ReplicaComparison } from '../../../../check/repli
 import { SNAPSHOT } from '../../../../kit/copies/holdings.ts';
 import { figureInput, nodeHeading } from '../../../../kit/figures/input.ts';
 import {
-  holdingsOf,
-  lastEntries,
-  logsOf,
+  copiesOutsideLogsOf,
+  lastLogEntries,
+  serverLogsOf,
   stateOnDisk,
-  valuesOf,
+  storedCopiesOf,
 } from '../../../../narration/cluster.ts';
 import type { Copy, HeldLog } from '../../../../sim/protocol/copies.ts';
 import type { FigureBox, FigureHeading, GridDiagram } from '../../../../sim/protocol/figure.ts';
@@ -119,11 +119,11 @@ const serversOf = (run: Run, input: FigureInput): readonly Server[] =>
         typeof colour === 'object' && 'epoch' in colour
           ? { ...heading, detail: `${detail}, ${protocol.epochWord} ${colour.epoch}` }
           : heading,
-      logs: state ? logsOf(protocol, state) : [],
-      values: state ? valuesOf(protocol, state) : new Map(),
+      logs: state ? serverLogsOf(protocol, state) : [],
+      values: state ? copiesOutsideLogsOf(protocol, state) : new Map(),
       shares: ({ isVariable, place }) =>
         place.kind === 'key'
-          ? holdingsOf(protocol, last).ownsKey?.(place.key) === true
+          ? storedCopiesOf(protocol, last).ownsKey?.(place.key) === true
           : !isVariable,
     };
   });
@@ -146,7 +146,7 @@ const entryGrid = (servers: readonly Server[], name: string): GridDiagram => {
   const logs = servers.map((server) => server.logs.find((log) => (log.name ?? '') === name));
   const indices = [
     ...new Set(
-      logs.flatMap((log) => [...lastEntries(log).map(({ index }) => index), log?.length ?? 0]),
+      logs.flatMap((log) => [...lastLogEntries(log).map(({ index }) => index), log?.length ?? 0]),
     ),
   ]
     .filter((index) => index > 0)

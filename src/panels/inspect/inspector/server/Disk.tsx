@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { diskText } from '../../../../narration/text.ts';
+import { formatDiskSettings } from '../../../../narration/text.ts';
 import { useContextSession } from '../../../../session/store.ts';
 import type { NodeId } from '../../../../sim/data/identifiers.ts';
 import type { NodeView } from '../../../../sim/protocol/world-view.ts';
@@ -52,7 +52,7 @@ const Writing = ({ node: { disk, id }, servers }: DiskProps) => {
   return (
     <details open={isOpen} onToggle={(event) => setIsOpen(event.currentTarget.open)}>
       <summary className={styles['parts']}>
-        Write settings: {diskText({ latencyMicros, ...unusual })}
+        Write settings: {formatDiskSettings({ latencyMicros, ...unusual })}
       </summary>
       {isOpen && (
         <SettingsForm

@@ -1,4 +1,4 @@
-import { descriptionOf } from '../../../../narration/cluster.ts';
+import { nodeDescriptionOf } from '../../../../narration/cluster.ts';
 import { withCurrentRules } from '../../../../sim/world/late-rules.ts';
 import type { NodePanelProps } from '../panel-props.ts';
 import { Section } from '../Section.tsx';
@@ -7,7 +7,7 @@ import { FieldTree } from './FieldTree.tsx';
 
 /** A server as authors need it: the fields that a story can ask about, and the state of its machine. */
 export const Snapshot = ({ run, node: { state, status } }: NodePanelProps) => {
-  const { fields } = descriptionOf(run.protocol, withCurrentRules(run, state));
+  const { fields } = nodeDescriptionOf(run.protocol, withCurrentRules(run, state));
   const aside = status === 'down' ? 'before the crash' : undefined;
   return (
     <>

@@ -3,8 +3,8 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import { loadListing } from '../../../../kit/algorithm/parse.ts';
 import { loadCharts } from '../../../../kit/statechart/load-charts.ts';
-import { nextWrite } from '../../../../narration/cluster/next-operation.ts';
-import { namedOperationsOf, operationFor } from '../../../../narration/cluster.ts';
+import { nextDefaultWrite } from '../../../../narration/cluster/next-operation.ts';
+import { namedOperationsOf, operationForButton } from '../../../../narration/cluster.ts';
 import { freePlayOf } from '../../../../protocols/free-play.ts';
 import { loadProtocol } from '../../../../protocols/index.ts';
 import { listingFor } from '../../../../session/algorithm/find-line.ts';
@@ -28,7 +28,7 @@ const request = async (id: string, settings = {}) => {
     hasSideView: true,
   };
   run.advanceTo(1_000_000);
-  const operation = nextWrite(run);
+  const operation = nextDefaultWrite(run);
   if (operation) run.intervene({ kind: 'operation', client: 'c1', operation });
   const panelOf = (node) => <ServerPanel {...loaded} run={run} node={run.world.node(node)} />;
   const until = (matches) => {
@@ -149,7 +149,7 @@ describe('the step', () => {
 
   it('keeps the first-marker rule, and says where the initiator’s own report went', async () => {
     const { read, run, until } = await request('snapshot');
-    const operation = operationFor(run, namedOperationsOf(run.protocol)[0], 'n1');
+    const operation = operationForButton(run, namedOperationsOf(run.protocol)[0], 'n1');
     run.intervene({ kind: 'operation', client: 'c1', operation });
     until(({ effects, node }) => node === 'n1' && effects.some(({ id }) => id === 'report'));
     expect(read('n1', firstRanks(4))).toContain('if s is not recorded then record(s)');

@@ -1,4 +1,4 @@
-import { stopsOf } from '../../../../narration/index.ts';
+import { stopsAroundPosition } from '../../../../narration/index.ts';
 import type { Session } from '../../../../session/store.ts';
 import { stopAfter } from '../../../../session/story/story-state.ts';
 import type { RunDiagram } from '../model.ts';
@@ -14,7 +14,7 @@ export const goToColumn = (
   const run = session.playback.theRun();
   const stopMicros = (
     stopAfter(run, run.nowMicros - 1) ??
-    stopsOf(run).find(({ atMicros }) => atMicros >= run.nowMicros)
+    stopsAroundPosition(run).find(({ atMicros }) => atMicros >= run.nowMicros)
   )?.atMicros;
   if (stopMicros === undefined || stopMicros > run.knownUntilMicros) return;
   if (run.events.countUntil(stopMicros) <= nextEvent) session.seekTo(stopMicros);

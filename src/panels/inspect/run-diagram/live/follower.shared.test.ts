@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { complete } from '../../../../narration/index.ts';
+import { runToCompletion } from '../../../../narration/index.ts';
 import { randomRun } from '../../../../protocols/testing/every-folder/folders.ts';
 import { randomSearch } from '../../../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../../../protocols/testing/every-folder/selected.ts';
@@ -61,7 +61,9 @@ export const tests: SharedTests = (protocol) => {
           }
           while (!follower.step());
           const { diagram } = follower;
-          expect(diagram).toEqual(complete(buildInSteps(readMoment(run), diagram.firstEvent)));
+          expect(diagram).toEqual(
+            runToCompletion(buildInSteps(readMoment(run), diagram.firstEvent)),
+          );
         }
       }
     },

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { complete } from '../../../../narration/index.ts';
+import { runToCompletion } from '../../../../narration/index.ts';
 import { raft } from '../../../../protocols/raft/index.ts';
 import { storyRun } from '../../../../protocols/testing/scenario-runs.ts';
 import { Run } from '../../../../sim/run/run.ts';
@@ -65,6 +65,6 @@ it('reads each event once as the run grows, also among many heartbeats', () => {
   run.advanceTo(9_000_000);
   const moment = readMoment(run);
   const between = vi.spyOn(run.records, 'between');
-  complete(buildUpTo(moment, tracer));
+  runToCompletion(buildUpTo(moment, tracer));
   expect(between.mock.calls).toEqual([[eventCount, run.eventCount]]);
 });

@@ -1,7 +1,7 @@
 /** Checks of diagrams against a run's records. Each returns the problems that it finds. */
 import type { FigureLayout } from '../../../../figures/layout.ts';
 import type { FigurePoint } from '../../../../figures/shapes.ts';
-import { Deliveries, proofOf } from '../../../../narration/index.ts';
+import { LastDeliveryPerLink, quorumProofOf } from '../../../../narration/index.ts';
 import { effectsByKind } from '../../../../sim/machine/effects-by-kind.ts';
 import type { SequenceDiagram } from '../../../../sim/protocol/figure.ts';
 import { type EventRecord, messageIdOf } from '../../../../sim/run/record.ts';
@@ -147,7 +147,7 @@ export const listQuorumGaps = (run: Run, diagram: RunDiagram): readonly (readonl
     marks.flatMap((mark) => ('text' in mark ? `${mark.node} ${mark.event}` : [])),
   );
   const arrived = new Set(marks.flatMap((mark) => (mark.kind === 'delivered' ? mark.message : [])));
-  const deliveries = new Deliveries();
+  const deliveries = new LastDeliveryPerLink();
   return eventsOf(run).flatMap((event) => {
     const { after, before, effects, index, node } = event;
     if (event.kind === 'deliver') deliveries.take(event.message);
@@ -155,7 +155,7 @@ export const listQuorumGaps = (run: Run, diagram: RunDiagram): readonly (readonl
     const types = notes.flatMap(({ quorum }) => quorum ?? []);
     if (!node || !before || !after || !types[0] || !boxes.has(`${node} ${index}`)) return [];
     const counts = [
-      ...(proofOf(run.protocol, event, notes, deliveries)?.meters ?? []),
+      ...(quorumProofOf(run.protocol, event, notes, deliveries)?.meters ?? []),
       ...notes
         .flatMap((note) => run.protocol.quorumPairing?.completed(note, before, after) ?? [])
         .flatMap((tally) => tally.counts),

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
-import type { RequestWait } from '../../../../narration/waits.ts';
+import type { RequestWaitBreakdown } from '../../../../narration/waits.ts';
 import { WaitDiagram } from '../../../inspect/wait/WaitDiagram.tsx';
 import { waitAxisOf } from '../../../inspect/wait/wait-axis.ts';
 
 /** The diagram of what a request waited for, shown with an exercise's answer about that request. */
-export const AnswerWait = ({ wait }: { readonly wait: RequestWait }) => {
+export const AnswerWait = ({ wait }: { readonly wait: RequestWaitBreakdown }) => {
   const axis = useMemo(() => waitAxisOf([wait]), [wait]);
   return <WaitDiagram wait={wait} axis={axis} zoom={1} />;
 };
