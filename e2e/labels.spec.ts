@@ -3,7 +3,10 @@ import { storedCopiesAt } from '../src/narration/cluster/copies.ts';
 import { narratedOutcomesOf } from '../src/narration/outcomes/run-outcomes.ts';
 import { loadProtocol, protocols } from '../src/protocols/index.ts';
 import { encodeLink } from '../src/scenario/links/encode-link.ts';
-import { EXPERIMENTS, performExperiment } from '../src/session/testing/standard-experiments.ts';
+import {
+  performExperiment,
+  STANDARD_EXPERIMENTS,
+} from '../src/session/testing/standard-experiments.ts';
 import { isServerId } from '../src/sim/data/identifiers.ts';
 import { isSoak } from '../src/sim/testing/soak.ts';
 import { openWithServers, writeTwentyTimes } from '../src/stage/testing/twenty-writes.ts';
@@ -21,7 +24,7 @@ const SIZES = [
 /** Returns links to a write's first outcome, and to the last moments of the crash and the partition. */
 const linksOf = async (id: string) => {
   const protocol = await loadProtocol(id);
-  return EXPERIMENTS.map((experiment) => {
+  return STANDARD_EXPERIMENTS.map((experiment) => {
     const { run, pausesMicros } = performExperiment(protocol, experiment);
     const outcomes = narratedOutcomesOf(run);
     const outcome = outcomes.findLast(({ proof }) => proof) ?? outcomes.at(-1);

@@ -1,5 +1,5 @@
 /* The script at the end of index.html. It shows the home page's first frame, which the build has rendered. */
-import { readStored } from '../session/storage/local.ts';
+import { readLocalStorage } from '../session/storage/local.ts';
 import { keepEarlyInput, UNTIL_LIVE } from './early-input.ts';
 import { fitScene } from './fit-scene.ts';
 
@@ -9,7 +9,7 @@ type Condition = readonly [query: string, matches: boolean];
 const isHome = (): boolean => /^#?\/?$/.test(location.hash);
 
 const hasOpenPanel = (): boolean =>
-  /"is(Dock|Side)Open":true/.test(readStored('quorate.layout') ?? '');
+  /"is(Dock|Side)Open":true/.test(readLocalStorage('quorate.layout') ?? '');
 
 /** Whether the page will open as the build rendered it: at home, with Raft and the default panels. */
 const opensAsRendered = (): boolean => {

@@ -39,8 +39,8 @@ const connectToScorm = async (): Promise<void> => {
 
 /** Reports scores to a SPLICE platform, if the page around this frame is one. */
 const connectToSplice = async (hash: string): Promise<void> => {
-  const { connectSplice } = await import('../session/course/splice.ts');
-  await connectSplice(window.parent, hash);
+  const { connectSpliceProtocol } = await import('../session/course/splice.ts');
+  await connectSpliceProtocol(window.parent, hash);
 };
 
 /** Starts the router, and resolves when it has opened the first page. */

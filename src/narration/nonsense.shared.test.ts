@@ -9,9 +9,9 @@ import type { SharedTests } from '../protocols/testing/every-folder/shared-runs.
 import { counterexampleOf } from '../scenario/stories/counterexample.ts';
 import { optionOrder } from '../scenario/stories/option-order.ts';
 import { timeoutNotices } from '../scenario/timeout-notices.ts';
-import { writeNow } from '../session/actions/instant-requests.ts';
+import { sendDefaultWrite } from '../session/actions/instant-requests.ts';
 import { shownSetupOf } from '../session/setup/shown-setup.ts';
-import { storyAfter } from '../session/story/story-state.ts';
+import { nextStoryAfter } from '../session/story/story-state.ts';
 import { garbleProtocol, withGarbledNotes } from '../session/testing/garble.ts';
 import { openFreePlay } from '../session/testing/open-free-play.ts';
 import { walkAtRandom } from '../session/testing/walks.ts';
@@ -64,7 +64,7 @@ const tabsOf = (figures, run) => {
 /** Returns everything that depends on which of the library's stories a scenario is. */
 const identityOf = (protocol, scenario) => ({
   id: libraryIdOf(protocol, scenario),
-  next: storyAfter(protocol.scenarios, { ...scenario, afterwards: '' })?.id,
+  next: nextStoryAfter(protocol.scenarios, { ...scenario, afterwards: '' })?.id,
   options: scenario.captions?.map(
     ({ ask }) => ask && optionOrder(protocol.scenarios, scenario, ask),
   ),
@@ -75,7 +75,7 @@ const identityOf = (protocol, scenario) => ({
 /** A random walk can miss the normal case. */
 const walkOneWrite = async (protocol, onStop) => {
   const play = await openFreePlay(protocol, onStop);
-  writeNow(undefined, play.session);
+  sendDefaultWrite(undefined, play.session);
   play.follow();
   return play;
 };

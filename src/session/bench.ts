@@ -4,7 +4,7 @@ import { freePlayOf } from '../protocols/free-play.ts';
 import { seconds } from '../sim/data/time.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
 import { sendOperation } from './actions/commands.ts';
-import { writeNow } from './actions/instant-requests.ts';
+import { sendDefaultWrite } from './actions/instant-requests.ts';
 import { createSession } from './store.ts';
 import { historyEntriesOf } from './view/request-rows.ts';
 
@@ -18,7 +18,7 @@ const MAX_MILLIS = 180_000;
  * simulated frames. With `crashes`, the count begins a second earlier, with a crash of the leader. Returns null if the
  * protocol takes no requests.
  */
-export const countPlayMillis = async (
+export const measurePlayDurationMillis = async (
   protocol: Protocol,
   crashes: boolean,
 ): Promise<number | null> => {
@@ -51,7 +51,7 @@ export const countPlayMillis = async (
  * Opens free play after some earlier writes. Returns a function that plays one more write to its ending, computing the
  * rows of "What happened" as the page does.
  */
-export const prepareWrite = async (
+export const prepareWriteBenchmark = async (
   protocol: Protocol,
   earlierWrites: number,
 ): Promise<() => void> => {
@@ -76,7 +76,7 @@ export const prepareWrite = async (
   );
   while (session.store.getState().pendingSeek !== null) session.frame(FRAME_MILLIS);
   return () => {
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     session.play();
     do {
       const { eventCount } = run();

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { formatList } from '../kit/presentation/words.ts';
 import { isWaitingForCaptions } from '../narration/index.ts';
-import { parseServerNumbers, withTheirClients } from '../session/network/create-partition.ts';
+import { parseServerNumbers, withAdjacentClients } from '../session/network/create-partition.ts';
 import {
   type Session,
   type SessionState,
@@ -27,7 +27,7 @@ const promptOf = (state: SessionState, session: Session): string | null => {
   if (side.length === 0) {
     return `Drag a line across the stage, or type the node numbers of one side and press Enter. ${formatShortcut(CANCEL)} cancels.`;
   }
-  const all = withTheirClients(new Set(side), session);
+  const all = withAdjacentClients(new Set(side), session);
   const others = [...servers, ...view.members.clients].filter((id) => !all.has(id));
   return `Press Enter to partition ${formatList([...all])} from ${formatList(others)}. ${formatShortcut(CANCEL)} cancels.`;
 };

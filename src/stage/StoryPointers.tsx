@@ -2,7 +2,7 @@ import { memo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { type CutLinks, linkKey } from '../narration/cluster.ts';
 import { useSession } from '../session/store.ts';
-import { pointersAt } from '../session/story/pointers.ts';
+import { storyHighlightsAt } from '../session/story/pointers.ts';
 import { endsOfMessage } from '../sim/data/identifiers.ts';
 import type { Pointer } from '../sim/scenario/scenario.ts';
 import { cardOf } from './layout/client-placement.ts';
@@ -20,7 +20,7 @@ interface StoryPointersProps {
 
 /** Outlines the nodes, links and messages that the caption highlights. */
 export const StoryPointers = memo(({ layout, cuts }: StoryPointersProps) => {
-  const pointers = useSession(useShallow(pointersAt));
+  const pointers = useSession(useShallow(storyHighlightsAt));
   return (
     <g className={styles['pointers']}>
       {pointers.map((pointer) => (

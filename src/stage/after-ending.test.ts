@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { raft } from '../protocols/raft/index.ts';
-import { writeNow } from '../session/actions/instant-requests.ts';
+import { sendDefaultWrite } from '../session/actions/instant-requests.ts';
 import { partitionServers } from '../session/network/create-partition.ts';
 import { openFreePlay } from '../session/testing/open-free-play.ts';
 import { isIdleRetry } from './messages/idle-retry.ts';
@@ -11,11 +11,11 @@ import { stageViewOf } from './use-stage.ts';
 /** Commits a write, cuts off the leader n3 with n4, and goes to the majority's election. */
 const electAnother = async () => {
   const play = await openFreePlay(raft);
-  writeNow(undefined, play.session);
+  sendDefaultWrite(undefined, play.session);
   play.follow();
   partitionServers(['n3', 'n4'], play.session);
   play.follow();
-  const writeToMinority = () => writeNow({ client: null, server: 'n3' }, play.session);
+  const writeToMinority = () => sendDefaultWrite({ client: null, server: 'n3' }, play.session);
   return { ...play, state: play.session.store.getState, writeToMinority };
 };
 

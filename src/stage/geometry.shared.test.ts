@@ -8,7 +8,7 @@ import {
 import { freePlayOf } from '../protocols/free-play.ts';
 import { isRegistered } from '../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../protocols/testing/every-folder/shared-runs.ts';
-import { readyPartitions } from '../session/network/sides.ts';
+import { presetPartitions } from '../session/network/sides.ts';
 import type { NodeId } from '../sim/data/identifiers.ts';
 import { underRules } from '../sim/protocol/under-rules.ts';
 import { Run } from '../sim/run/run.ts';
@@ -135,7 +135,7 @@ export const tests: SharedTests = (protocol, runs) => {
       run.advanceTo(opensAtMicros);
       const view = new StageViewBuilder().build(run);
       const opened = layOut(run, view, screen);
-      const faults = readyPartitions(run, null).flatMap(({ servers }) => {
+      const faults = presetPartitions(run, null).flatMap(({ servers }) => {
         const joined = layOut(run, view, screen, servers.at(-1));
         expect([...joined.layout.points].slice(0, -1)).toEqual([...opened.layout.points]);
         return [opened, joined].flatMap((picture) => [

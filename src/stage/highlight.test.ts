@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { raft } from '../protocols/raft/index.ts';
-import { CausalWatcher } from '../session/view/causal-highlight.ts';
+import { CausalHighlightTracker } from '../session/view/causal-highlight.ts';
 import { milliseconds } from '../sim/data/time.ts';
 import { type MessageInFlight, messageIdOf } from '../sim/run/record.ts';
 import { Run } from '../sim/run/run.ts';
@@ -44,7 +44,7 @@ const lightOf = (
   message: string | null = null,
   watcher = new HighlightTracker(),
 ) => {
-  const lit = new CausalWatcher().highlightFor(run, event, direction);
+  const lit = new CausalHighlightTracker().highlightFor(run, event, direction);
   if (lit === null) throw new Error('There is no such event.');
   return watcher.highlightFor(run, lit, message);
 };
@@ -76,7 +76,7 @@ describe('the causes of an event', () => {
 describe('the effects of an event', () => {
   it('are highlighted further as the run advances, and less as it rewinds', () => {
     const watcher = new HighlightTracker();
-    const lit = new CausalWatcher().highlightFor(run, asks, 'future');
+    const lit = new CausalHighlightTracker().highlightFor(run, asks, 'future');
     if (lit === null) throw new Error('There is no such event.');
     const litNodes = (): readonly string[] => [...watcher.highlightFor(run, lit, null).nodes];
     run.seekToEvent(asks + 1);
@@ -113,7 +113,7 @@ describe('a selected message', () => {
 describe('the highlight', () => {
   it('keeps its identity while it is unchanged', () => {
     const watcher = new HighlightTracker();
-    const lit = new CausalWatcher().highlightFor(run, arrival, 'past');
+    const lit = new CausalHighlightTracker().highlightFor(run, arrival, 'past');
     if (lit === null) throw new Error('There is no such event.');
     const before = watcher.highlightFor(run, lit, null);
     run.advanceTo(milliseconds(700));

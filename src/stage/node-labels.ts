@@ -1,6 +1,10 @@
 import { formatList } from '../kit/presentation/words.ts';
 import type { ClusterSummary } from '../session/view/cluster-summary.ts';
-import { MAX_SLOTS, type StorageCell, type StorageColumn } from '../session/view/columns.ts';
+import {
+  MAX_SLOTS_PER_ROW,
+  type StorageCell,
+  type StorageColumn,
+} from '../session/view/columns.ts';
 import type { NodeId } from '../sim/data/identifiers.ts';
 import type { Copy } from '../sim/protocol/copies.ts';
 import type { Topology } from '../sim/protocol/topology.ts';
@@ -73,9 +77,9 @@ const crowdRoleOf = (looks: readonly NodeAppearance[]): string | undefined => {
 const describeData = (id: NodeId, columns: readonly StorageColumn[]): string =>
   columns
     .filter(({ cells }) => cells.has(id))
-    .slice(0, MAX_SLOTS)
+    .slice(0, MAX_SLOTS_PER_ROW)
     .sort((a, b) => a.order - b.order)
-    .flatMap(({ cells }) => cells.get(id)?.copies.slice(-MAX_SLOTS).map(copyText) ?? [])
+    .flatMap(({ cells }) => cells.get(id)?.copies.slice(-MAX_SLOTS_PER_ROW).map(copyText) ?? [])
     .join(', ');
 
 const findColumn = (

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { copiesInFlight, copiesWrittenByRequest, nextDefaultWrite } from '../narration/cluster.ts';
 import { freePlayOf } from '../protocols/free-play.ts';
 import type { SharedTests } from '../protocols/testing/every-folder/shared-runs.ts';
-import { colouredValue, colourOfCopy } from '../session/view/cluster-summary.ts';
+import { colourOfCopy, valueThatColoursCopy } from '../session/view/cluster-summary.ts';
 import { draw, pick } from '../sim/data/random.ts';
 import { Run } from '../sim/run/run.ts';
 import { cssColour } from '../ui/epoch.ts';
@@ -23,7 +23,7 @@ const coloursIn = (run: Run, { clients, messages, palette, summary }: StageView)
     ...messages.flatMap((message) => copiesInFlight(run, message)),
   ]
     .flatMap((copy) =>
-      copy ? colouredValue({ ...copy, colour: colourOfCopy(summary, copy) }) : [],
+      copy ? valueThatColoursCopy({ ...copy, colour: colourOfCopy(summary, copy) }) : [],
     )
     .sort()
     .map((value) => [value, cssColour({ value }, palette)] as const);

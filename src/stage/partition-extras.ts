@@ -1,5 +1,5 @@
 // The code that only a partition or a hash ring needs, which loads after the simulator.
-export { changeSide } from '../session/network/change-side.ts';
+export { interventionsToChangeSide } from '../session/network/change-side.ts';
 export { partitionZones } from './partitions/partition-zones.ts';
 export { withLinksInZones } from './partitions/route-links.ts';
 export { gatherClients } from './partitions/stray-clients.ts';

@@ -4,7 +4,7 @@ import {
   type NarrationStop,
 } from '../narration/index.ts';
 import type { SessionState } from '../session/state.ts';
-import { borrowedStepOf } from '../session/story/story-state.ts';
+import { freePlayStepOfCaption } from '../session/story/story-state.ts';
 import { isSameValue } from '../sim/data/same-value.ts';
 
 /**
@@ -17,7 +17,7 @@ export const describedOutcome = ({
   subject,
 }: SessionState): NarrationStop | null => {
   if (run === null || pendingSeek !== null) return null;
-  const step = borrowedStepOf(run);
+  const step = freePlayStepOfCaption(run);
   const outcome = step && isSameValue(subject, step.subject) ? step : currentCaptionStop(run);
   if (outcome === null) return null;
   const isNamed = outcome.node !== null && subject.nodes.includes(outcome.node);

@@ -17,7 +17,7 @@ import { whatIfTableRequestOf } from '../narration/what-if/table.ts';
 import { freePlayOf } from '../protocols/free-play.ts';
 import { openFreePlay } from '../session/testing/open-free-play.ts';
 import { captionOfPair } from '../session/two-clusters/pair-view.ts';
-import { runErrorOf } from '../session/verdicts/run-error.ts';
+import { userCodeErrorOf } from '../session/verdicts/run-error.ts';
 import { messageIdOf } from '../sim/run/record.ts';
 import { parseStory } from '../story/parse-story.ts';
 import { vocabularyOf } from '../story/vocabulary.ts';
@@ -103,7 +103,7 @@ describe.each([
       text: expect.stringMatching(ERROR),
     });
     session.openDialog('verdicts');
-    expect(runErrorOf(session.store.getState())).toMatch(ERROR);
+    expect(userCodeErrorOf(session.store.getState())).toMatch(ERROR);
     expect(captionOfPair([run()], [], [{ title: 'Mine' }], true)).toMatch(/^Mine: n\d failed/);
   });
 
@@ -153,7 +153,7 @@ describe.each(['ack', 'retry', 'invariant'])('an exception in “%s”', (site) 
 
 it('takes the verdict’s place where Play meets it, and not before', async () => {
   const { session, settle } = await open('ack', WRITE);
-  const error = () => runErrorOf(session.store.getState());
+  const error = () => userCodeErrorOf(session.store.getState());
   expect(error()).toBeUndefined();
   session.play();
   while (session.store.getState().mode !== 'paused') session.frame(100);

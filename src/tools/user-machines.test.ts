@@ -14,9 +14,9 @@ import { fillWhatIfTable } from '../narration/what-if/fill-table.ts';
 import { DEFAULT_WHAT_IF_QUESTION } from '../narration/what-if/question.ts';
 import { whatIfCellsOf, whatIfTableRequestOf } from '../narration/what-if/table.ts';
 import { protocols } from '../protocols/index.ts';
-import { stepThroughEnding } from '../session/free-play/actions.ts';
+import { rewindToStepsBeforeEnding } from '../session/free-play/actions.ts';
 import { openFreePlay } from '../session/testing/open-free-play.ts';
-import { describeScreen, playToRest } from '../session/testing/split-transcript.ts';
+import { describeScreen, playUntilCaptionSettles } from '../session/testing/split-transcript.ts';
 import { pick, split } from '../sim/data/random.ts';
 import { Run } from '../sim/run/run.ts';
 import { parseStory } from '../story/parse-story.ts';
@@ -211,7 +211,7 @@ describe('the ending of a user’s machine', () => {
   it.each([BLOCKED, `${BLOCKED}\n9 s restart n1`])(
     'names the stuck servers: %s',
     async (actions) => {
-      expect(playToRest(await open(COMMIT, actions)).at(-1)).toContain(
+      expect(playUntilCaptionSettles(await open(COMMIT, actions)).at(-1)).toContain(
         'n2 and n3 stay in “prepared”, waiting for COMMIT or ABORT.',
       );
     },
@@ -309,13 +309,13 @@ describe('a violation in a user’s protocol', () => {
 
   it('is named once, even if its label repeats its title', async () => {
     const source = RING.replace('Two holders', 'Exclusion');
-    expect(playToRest(await open(source, '400 ms pause n1'))).toContainEqual(
+    expect(playUntilCaptionSettles(await open(source, '400 ms pause n1'))).toContainEqual(
       expect.stringMatching(/^Paused: “Exclusion” is violated after [^.]*\.$/),
     );
   });
 
   it('begins Play’s caption with its label', async () => {
-    const captions = playToRest(await open(RING, '400 ms pause n1'));
+    const captions = playUntilCaptionSettles(await open(RING, '400 ms pause n1'));
     expect(captions).toContainEqual(expect.stringMatching(/^Two holders: “Exclusion” is violated/));
     expect(captions.at(-1)).toMatch(/^Two holders: this run has violated “Exclusion”/);
   });
@@ -333,7 +333,7 @@ describe('a partition in a user’s protocol', () => {
       'row: Two primaries, violates “One primary”',
     ]);
     expect(startOfStepsToEnding(run(), stop())).toBe(0);
-    stepThroughEnding(session);
+    rewindToStepsBeforeEnding(session);
     expect(follow()).toEqual(captions);
   });
 

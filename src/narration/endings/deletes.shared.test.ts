@@ -3,7 +3,7 @@ import { lostWritesOf } from '../../check/durability/run-lost-writes.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
-import { createPick } from '../../session/testing/walks.ts';
+import { createRandomPicker } from '../../session/testing/walks.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { streamKey } from '../../sim/data/random.ts';
 import { seconds } from '../../sim/data/time.ts';
@@ -44,7 +44,7 @@ export const tests: SharedTests = async (protocol) => {
     { count: 1, cost: 20 },
     async (seeds) => {
       for (const seed of seeds) {
-        const pick = createPick(streamKey(seed, protocol.id));
+        const pick = createRandomPicker(streamKey(seed, protocol.id));
         const run = Run.start(protocol, { ...scenario, seed });
         const clients = run.world.nodeIds.filter((id) => !isServerId(id));
         const send = (kind: string, waitMicros: number): void => {

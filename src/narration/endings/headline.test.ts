@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
-import { writeNow } from '../../session/actions/instant-requests.ts';
+import { sendDefaultWrite } from '../../session/actions/instant-requests.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
-import { holderStateOf, requestRowsOf } from '../../session/view/request-rows.ts';
+import { requestRowsOf, serverChipStateOf } from '../../session/view/request-rows.ts';
 import { MAX_HEADLINE_CHARACTERS } from '../model/stop.ts';
 import { headlineOf, sentencesOmittedFromHeadline } from './headline.ts';
 
@@ -77,7 +77,7 @@ it('says that the logs have diverged after a write on each side, and gives each 
   session.intervene({ kind: 'partition', groups: [['n2', 'n3', 'c1']] });
   follow();
   for (const server of ['n3', 'n4']) {
-    writeNow({ client: null, server }, session);
+    sendDefaultWrite({ client: null, server }, session);
     follow();
   }
   expect(headlineOf(stop())).toMatch(/^The logs have diverged.* x=2 is committed/);
@@ -90,11 +90,11 @@ it('says that the logs have diverged after a write on each side, and gives each 
 
 it('keeps a row current while its write spreads', async () => {
   const { next, run, session } = await openFreePlay(raft);
-  writeNow(undefined, session);
+  sendDefaultWrite(undefined, session);
   const afterNext = () => {
     next();
     const [row] = requestRowsOf(run());
-    return [row.tone, ...['n3', 'n1'].map((id) => holderStateOf(run(), row, id))];
+    return [row.tone, ...['n3', 'n1'].map((id) => serverChipStateOf(run(), row, id))];
   };
   expect(afterNext()).toEqual(['neutral', 'held', null]);
   expect(afterNext()).toEqual(['neutral', 'held', 'held']);

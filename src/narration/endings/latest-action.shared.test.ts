@@ -4,8 +4,12 @@ import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { checkStop } from '../../session/testing/check-stop.ts';
 import { sendMainRequest } from '../../session/testing/main-request.ts';
-import { type FreePlay, openFreePlay } from '../../session/testing/open-free-play.ts';
-import { createPick, drawSetup, type Pick } from '../../session/testing/walks.ts';
+import { openFreePlay, type TestFreePlaySession } from '../../session/testing/open-free-play.ts';
+import {
+  createRandomPicker,
+  generateRandomSetup,
+  type RandomPicker,
+} from '../../session/testing/walks.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { streamKey } from '../../sim/data/random.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -32,7 +36,10 @@ const REGRESSION_SEEDS = {
 const checkFiles = import.meta.glob('../../protocols/*/testing/claims.testing.ts');
 
 /** Draws a fault of each kind at the running servers. There are none once only one is left. */
-const drawFaults = ({ run }: FreePlay, pick: Pick): Record<string, readonly Intervention[]> => {
+const drawFaults = (
+  { run }: TestFreePlaySession,
+  pick: RandomPicker,
+): Record<string, readonly Intervention[]> => {
   const { world } = run();
   const up = world.nodeIds.filter((id) => isServerId(id) && world.node(id).status === 'up');
   const from = pick(up);
@@ -71,7 +78,7 @@ export const tests: SharedTests = async (protocol) => {
     { count: 1, cost: 30, regressions: REGRESSION_SEEDS[protocol.id] },
     async (seeds) => {
       for (const seed of seeds) {
-        const pick = createPick(streamKey(seed, protocol.id));
+        const pick = createRandomPicker(streamKey(seed, protocol.id));
         const captions: string[] = [];
         const check = (stop: NarrationStop, run: Run): void => {
           captions.push(headlineOf(stop));
@@ -81,7 +88,7 @@ export const tests: SharedTests = async (protocol) => {
             if (fate.request.outcome === 'open')
               expect(resultWordOf(fate)).not.toMatch(/^(will be )?(lost|discarded)/);
         };
-        const play = await openFreePlay(protocol, check, drawSetup(protocol, pick));
+        const play = await openFreePlay(protocol, check, generateRandomSetup(protocol, pick));
         try {
           play.follow();
           for (let count = 0; count < 3; count++) {
@@ -113,7 +120,7 @@ export const tests: SharedTests = async (protocol) => {
     { count: 1, cost: 10 },
     async (seeds) => {
       for (const seed of seeds) {
-        const pick = createPick(streamKey(seed, protocol.id));
+        const pick = createRandomPicker(streamKey(seed, protocol.id));
         const play = await openFreePlay(protocol);
         const draw = (): readonly Intervention[] => {
           const { crash: _, ...faults } = drawFaults(play, pick);

@@ -1,12 +1,16 @@
 import { assert, describe, expect, it } from 'vitest';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { raft } from '../../protocols/raft/index.ts';
-import { nextStepOf } from '../../session/free-play/next-step.ts';
+import { nextFreePlayStepOf } from '../../session/free-play/next-step.ts';
 import { createSession } from '../../session/store.ts';
 import { computeCommentary } from '../../session/story/commentary.ts';
 import { shownStopsOf } from '../../session/story/question-context.ts';
-import { checkFacts } from '../../session/testing/changed-runs.ts';
-import { HALF_QUORUMS, startScript, writeWith } from '../../session/testing/changed-scripts.ts';
+import { checkNotesOfChangedRun } from '../../session/testing/changed-runs.ts';
+import {
+  changedRaftWriteScript,
+  SPLIT_PAXOS_DELIVERIES,
+  startScript,
+} from '../../session/testing/changed-scripts.ts';
 import { withoutStoryId } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import {
@@ -30,7 +34,7 @@ describe('the account of a changed script', () => {
   it('folds deliveries under Next and Back, ends with what broke and offers the original', async () => {
     const session = createSession();
     const { isDriven, theRun } = session.playback;
-    session.open((await startScript(HALF_QUORUMS)).protocol, HALF_QUORUMS, 0, {
+    session.open((await startScript(SPLIT_PAXOS_DELIVERIES)).protocol, SPLIT_PAXOS_DELIVERIES, 0, {
       isPausePressed: true,
     });
     const stops = episodeOfLastActionAt(theRun())?.stops ?? [];
@@ -39,17 +43,17 @@ describe('the account of a changed script', () => {
       while (session.store.getState().pendingSeek !== null || isDriven()) session.frame(100);
       expect([previousStop(theRun()), currentCaptionStop(theRun())]).toEqual([stops[index], stop]);
     }
-    expect(stops.length).toBeLessThan(HALF_QUORUMS.script.length);
+    expect(stops.length).toBeLessThan(SPLIT_PAXOS_DELIVERIES.script.length);
     expect(stops.filter(({ decidingEvent }) => decidingEvent)).toHaveLength(4);
     expect(stops.at(-1)?.text).toMatch(/^“Agreement” is violated/);
     expect(stops[0]?.text).toContain('“The promises that end phase 1” is now');
     expect(stops.at(-2)?.text).toContain('With your change, n1 learns the value B.');
-    expect(nextStepOf(theRun()).kind).toBe('original');
-    checkFacts(theRun());
+    expect(nextFreePlayStepOf(theRun()).kind).toBe('original');
+    checkNotesOfChangedRun(theRun());
   });
 
   it('lists only the learners of a learned value', async () => {
-    const ending = episodeOfLastActionAt(await startScript(HALF_QUORUMS))?.stops.at(-1);
+    const ending = episodeOfLastActionAt(await startScript(SPLIT_PAXOS_DELIVERIES))?.stops.at(-1);
     expect(ending?.ending?.allClaims[0]?.result).toMatchObject({
       label: 'Learned',
       holders: { running: ['n3'] },
@@ -59,7 +63,7 @@ describe('the account of a changed script', () => {
   it('ends with the verdict under a workload too', async () => {
     const workload = { everyMicros: [500_000, 600_000], keys: ['x'], operations: ['put'] } as const;
     const scenario = {
-      ...writeWith({ 'enough-copies': 'false' }),
+      ...changedRaftWriteScript({ 'enough-copies': 'false' }),
       script: [],
       clients: [{ workload }],
     };
@@ -67,7 +71,7 @@ describe('the account of a changed script', () => {
   });
 
   it('leads the deciding step with its effect, and leaves the values to the listing', async () => {
-    const told = await tell(writeWith(SAME_TERM));
+    const told = await tell(changedRaftWriteScript(SAME_TERM));
     expect(told.filter((text) => text.includes('your change'))).toEqual([
       expect.stringMatching(/^With your change, n\d forgets that votedFor was n\d/),
     ]);
@@ -76,7 +80,7 @@ describe('the account of a changed script', () => {
 
   it('shows under Play what it shows under Next, and pauses at what broke', async () => {
     const session = createSession();
-    session.open((await startScript(HALF_QUORUMS)).protocol, HALF_QUORUMS, 0, {
+    session.open((await startScript(SPLIT_PAXOS_DELIVERIES)).protocol, SPLIT_PAXOS_DELIVERIES, 0, {
       play: true,
       isPausePressed: true,
     });
@@ -92,12 +96,14 @@ describe('the account of a changed script', () => {
   });
 
   it('tells the step that blocks a stalled request', async () => {
-    const told = await tell(writeWith({ 'acknowledged-index': 'entries' }));
+    const told = await tell(changedRaftWriteScript({ 'acknowledged-index': 'entries' }));
     expect(told.join(' ')).toMatch(/to write x=.*With your change/);
   });
 
   it('folds endless elections, and says that the cluster stops answering', async () => {
-    const texts = await tell(writeWith({ 'outdated-log': '(lastLogTerm, lastLogIndex) ≤ last' }));
+    const texts = await tell(
+      changedRaftWriteScript({ 'outdated-log': '(lastLogTerm, lastLogIndex) ≤ last' }),
+    );
     expect(texts.length).toBeLessThanOrEqual(20);
     expect(texts.at(-1)).toMatch(/^The changed algorithm stops answering/);
   });
@@ -106,19 +112,19 @@ describe('the account of a changed script', () => {
     ['that the change has not mattered', { 'restart-vote': 'none' }, 'decided as the paper does'],
     ['which blank has halted the run', { 'next-term': 'currentTerm - 5' }, 'next-term'],
   ])('ends by saying %s', async (_, changes, words) => {
-    expect((await tell(writeWith(changes))).at(-1)).toContain(words);
+    expect((await tell(changedRaftWriteScript(changes))).at(-1)).toContain(words);
   });
 });
 
 describe('a changed algorithm', () => {
   it('shows both results under Play', async () => {
-    const run = await startScript(writeWith(SAME_TERM));
+    const run = await startScript(changedRaftWriteScript(SAME_TERM));
     run.advanceTo(500_000);
     expect(playCaptionsSince(run, null).at(-1)?.text).toContain(BOTH_RESULTS);
   });
 
   it('draws the servers that were counted, but no size that a formula has replaced', async () => {
-    const run = await startScript(HALF_QUORUMS);
+    const run = await startScript(SPLIT_PAXOS_DELIVERIES);
     run.advanceTo(45_000);
     expect(outcomeLogOf(run).quorums.past).toMatchObject([
       { status: 'complete', counts: [{ needed: 2 }] },

@@ -1,8 +1,12 @@
 import { assert, describe, expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { drawSeeds } from '../../protocols/testing/every-folder/random-search.ts';
-import { checkChangedStop, checkFacts, drawChanges } from '../../session/testing/changed-runs.ts';
-import { createPick, walkAtRandom } from '../../session/testing/walks.ts';
+import {
+  checkChangedStop,
+  checkNotesOfChangedRun,
+  generateFormulaChanges,
+} from '../../session/testing/changed-runs.ts';
+import { createRandomPicker, walkAtRandom } from '../../session/testing/walks.ts';
 import { isChanged } from '../../sim/changes/changes.ts';
 import { Run } from '../../sim/run/run.ts';
 import { withoutOrigin } from '../../sim/scenario/origin.ts';
@@ -20,7 +24,7 @@ describe.each(['raft', 'paxos', 'two-phase-commit', 'abd'])('%s with random chan
   it.for(SEEDS)('tells only facts in walk %i, and in its account', async (seed, { skip }) => {
     const protocol = await loadProtocol(id);
     assert(protocol);
-    const changes = drawChanges(protocol, createPick(seed));
+    const changes = generateFormulaChanges(protocol, createRandomPicker(seed));
     const show = (text: string): unknown =>
       process.env['QUORATE_SHOW_WALKS'] && process.stdout.write(`${text}\n`);
     show(`# ${id} ${seed} ${JSON.stringify(changes)}`);
@@ -40,7 +44,7 @@ describe.each(['raft', 'paxos', 'two-phase-commit', 'abd'])('%s with random chan
       { changes },
     );
     const { nowMicros, scenario } = play.run();
-    checkFacts(play.run());
+    checkNotesOfChangedRun(play.run());
 
     const script = Run.start(protocol, { ...withoutOrigin(scenario), untilMicros: nowMicros });
     const stops = episodeOfLastActionAt(script)?.stops ?? [];

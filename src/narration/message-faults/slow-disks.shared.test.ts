@@ -3,7 +3,7 @@ import { randomSearch } from '../../protocols/testing/every-folder/random-search
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { sendOperation } from '../../session/actions/commands.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
-import { createPick } from '../../session/testing/walks.ts';
+import { createRandomPicker } from '../../session/testing/walks.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { streamKey } from '../../sim/data/random.ts';
 import { sentencesOf } from '../../text/prose.ts';
@@ -71,7 +71,7 @@ export const tests: SharedTests = async (protocol) => {
 
   /** Slows some disks and sends a request. Returns the ending, and the request as it stands there. */
   const request = async (seed, micros) => {
-    const pick = createPick(streamKey(seed, protocol.id));
+    const pick = createRandomPicker(streamKey(seed, protocol.id));
     const { follow, run, session } = await openFreePlay(protocol);
     const servers = run().world.nodeIds.filter(isServerId);
     const slow = pick([servers, [pick(servers)], servers.slice(Math.floor(servers.length / 3))]);

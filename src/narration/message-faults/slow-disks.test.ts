@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { writeNow } from '../../session/actions/instant-requests.ts';
+import { sendDefaultWrite } from '../../session/actions/instant-requests.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
-import { holderStateOf, requestRowsOf } from '../../session/view/request-rows.ts';
+import { requestRowsOf, serverChipStateOf } from '../../session/view/request-rows.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { headlineOf } from '../endings/headline.ts';
 import { requestResultsOf } from '../endings/result-history.ts';
@@ -20,7 +20,7 @@ const write = async (id, nodes, { micros = seconds(2), faults = [], parameters =
   const settings = { latencyMicros: [micros, micros] };
   session.interveneAll([...nodes.map((node) => ({ kind: 'setDisk', node, settings })), ...faults]);
   follow();
-  writeNow(undefined, session);
+  sendDefaultWrite(undefined, session);
   const { play, stops } = episodeOfLastActionAt(run());
   const captions = stops.map(headlineOf);
   return { captions, ending: captions.at(-1), play, run: run(), stops };
@@ -98,6 +98,6 @@ it('marks no server in a request’s row while it is writing the request', async
   const { run, stops } = await write('two-phase-commit', ['n3', 'n4']);
   run.seekTo(stops[2].atMicros);
   const [row] = requestRowsOf(run);
-  const marks = ['n2', 'n3', 'n4'].map((id) => holderStateOf(run, row, id));
+  const marks = ['n2', 'n3', 'n4'].map((id) => serverChipStateOf(run, row, id));
   expect(marks).toEqual(['held', null, null]);
 });

@@ -5,7 +5,7 @@ import { raft } from '../../protocols/raft/index.ts';
 import { twoPhaseCommit } from '../../protocols/two-phase-commit/index.ts';
 import { zab } from '../../protocols/zab/index.ts';
 import { readScenarioFile } from '../../scenario/files/read-file.ts';
-import { writeNow } from '../../session/actions/instant-requests.ts';
+import { sendDefaultWrite } from '../../session/actions/instant-requests.ts';
 import { explainMessage } from '../../session/messages/explain-message.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
@@ -17,7 +17,7 @@ import { predictMessageOutcome } from './foresee.ts';
 
 const delayAppend = async (byMicros) => {
   const play = await openFreePlay(raft);
-  writeNow(undefined, play.session);
+  sendDefaultWrite(undefined, play.session);
   play.next();
   const sent = play
     .run()
@@ -38,7 +38,7 @@ it.each([100_000, 20_000_000])(
   async (micros) => {
     const play = await delayAppend(micros);
     expect(play.stop().text).toMatch(/“AppendEntries x=1” from n3 to n2 is delayed/);
-    writeNow(undefined, play.session);
+    sendDefaultWrite(undefined, play.session);
     const captions = walk(play);
     expect(captions).toMatch(/n2[^.]* stores? x=2/);
     expect(captions).toMatch(
@@ -110,7 +110,7 @@ it.each([
   [zab, 'propose', ['prev', 'zxid', 'change'], /replies with “ACK/],
 ])('shows the parameters and the change on a card (%#)', async (protocol, type, names, change) => {
   const play = await openFreePlay(protocol);
-  writeNow(undefined, play.session);
+  sendDefaultWrite(undefined, play.session);
   play.next();
   const listing = await loadListing(protocol);
   const cards = play

@@ -3,7 +3,10 @@ import { compareReplicas } from '../../check/replicas/comparison.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { checkClaim, checkProof, checkReplicas } from '../../session/testing/check-claims.ts';
-import { EXPERIMENTS, performExperiment } from '../../session/testing/standard-experiments.ts';
+import {
+  performExperiment,
+  STANDARD_EXPERIMENTS,
+} from '../../session/testing/standard-experiments.ts';
 import { narratedOutcomesOf } from './run-outcomes.ts';
 
 export const appliesTo = isRegistered;
@@ -16,7 +19,7 @@ export const tests: SharedTests = (protocol) => {
     expect(protocol.replicaData).toBeDefined();
   });
 
-  test.each(EXPERIMENTS)(
+  test.each(STANDARD_EXPERIMENTS)(
     'every claim of the %s experiment is true of the servers',
     (experiment) => {
       const { run, pausesMicros } = performExperiment(protocol, experiment);

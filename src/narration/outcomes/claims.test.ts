@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { compareReplicas } from '../../check/replicas/comparison.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { writeNow } from '../../session/actions/instant-requests.ts';
+import { sendDefaultWrite } from '../../session/actions/instant-requests.ts';
 import { checkReplicas } from '../../session/testing/check-claims.ts';
 import { openPlayground } from '../../session/testing/open-playground.ts';
 import { performExperiment } from '../../session/testing/standard-experiments.ts';
@@ -106,7 +106,7 @@ test.each(['raft', 'primary-backup', 'multi-paxos', 'zab', 'viewstamped-replicat
 
 test('a caption is withdrawn once it is false', async () => {
   const { session, run, next } = await openPlayground('raft');
-  writeNow(undefined, session);
+  sendDefaultWrite(undefined, session);
   for (let stops = 0; stops < 8 && currentCaptionStop(run()).kind !== 'converged'; stops++) next();
   const outcome = currentCaptionStop(run());
   expect(captionOfStop(outcome, run())).toMatch(/converged: all 5 have x=\d/);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
-import { writeNow } from '../../session/actions/instant-requests.ts';
+import { sendDefaultWrite } from '../../session/actions/instant-requests.ts';
 import { openPlayground } from '../../session/testing/open-playground.ts';
 import { nextDefaultWrite } from '../cluster/next-operation.ts';
 import { currentCaptionStop } from '../stops/current-stop.ts';
@@ -13,7 +13,7 @@ export const tests: SharedTests = ({ id }) => {
     const { session, next, run } = await openPlayground(id);
     if (nextDefaultWrite(run()) === null) skip();
     const startMicros = run().nowMicros;
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     const replyMicros = () =>
       run().operations.find(({ invokedAtMicros }) => invokedAtMicros === startMicros)
         ?.completedAtMicros ?? Number.POSITIVE_INFINITY;

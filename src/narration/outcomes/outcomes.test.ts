@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readNow, writeNow } from '../../session/actions/instant-requests.ts';
+import { sendDefaultRead, sendDefaultWrite } from '../../session/actions/instant-requests.ts';
 import { openPlayground } from '../../session/testing/open-playground.ts';
 import { currentLeader } from '../cluster/leader.ts';
 import { currentCaptionStop } from '../stops/current-stop.ts';
@@ -47,9 +47,9 @@ test('a write to an isolated leader waits, the replicas diverge, and a heal make
   session.intervene({ kind: 'partition', groups: [[id]] });
   expect(caption()).toContain(`the side with ${id} cannot elect or commit`);
   follow(2);
-  writeNow(at(id), session);
+  sendDefaultWrite(at(id), session);
   expect(follow(3)).toMatch(/has had no reply to its request to write x=1\. .*cut/);
-  writeNow(at(currentLeader(run()).id), session);
+  sendDefaultWrite(at(currentLeader(run()).id), session);
   follow(4);
   const texts = narratedOutcomesOf(run())
     .map(({ text }) => text)
@@ -70,11 +70,11 @@ test('a cluster without a quorum says that it is blocked, and why', async () => 
 test('final losses merge into one sentence, and a read that misses the write is called stale', async () => {
   const { session, follow, at } = await openQuiet('send-to-all');
   session.intervene({ kind: 'partition', groups: [['n1']] });
-  writeNow(at('n1'), session);
+  sendDefaultWrite(at('n1'), session);
   expect(follow().match(/.*are lost.*/g)).toEqual([
     expect.stringMatching(/2 messages .*from n1 to n. and n. are lost, and will not be sent again/),
   ]);
-  readNow(at('n2'), session);
+  sendDefaultRead(at('n2'), session);
   expect(follow()).toMatch(
     /reads no value for x from n2\. This is a stale read: the write x=1 had/,
   );

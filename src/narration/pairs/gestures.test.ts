@@ -2,7 +2,10 @@ import { beforeAll, expect, it } from 'vitest';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { twoPhaseCommit } from '../../protocols/two-phase-commit/index.ts';
 import { routeNewClient } from '../../session/actions/request-routing.ts';
-import { createPick, serversThatAre } from '../../session/testing/hasty-run.ts';
+import {
+  createRegressionRandomPicker,
+  serversWithStatus,
+} from '../../session/testing/hasty-run.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import { dropOutgoingMessages } from '../cluster/broadcast.ts';
@@ -45,24 +48,24 @@ const GESTURES = {
   requests: (run) => [write(run), write(run)],
   newClient(run, pick) {
     const client = `c${run.scenario.clients.length}`;
-    const [to] = serversThatAre(run, 'up');
+    const [to] = serversWithStatus(run, 'up');
     if (!to || run.operations.some((each) => each.client === client)) return [];
     // The page plans the cuts before the client exists.
     const { clients } = run.scenario;
     const without = Run.start(run.protocol, { ...run.scenario, clients: clients.slice(0, -1) });
     without.advanceTo(run.nowMicros);
-    const { before } = routeNewClient(without, pick(serversThatAre(run, 'up')));
+    const { before } = routeNewClient(without, pick(serversWithStatus(run, 'up')));
     return [...before, write(run, client)];
   },
   crash: (run, pick) =>
-    serversThatAre(run, 'up')
+    serversWithStatus(run, 'up')
       .slice(pick([-1, -2]))
       .flatMap((node) => ({ kind: 'kill', node })),
   interrupt: (run) =>
-    serversThatAre(run, 'up').includes('n1')
+    serversWithStatus(run, 'up').includes('n1')
       ? [...dropOutgoingMessages(run.world, 'n1', ['n2']), { kind: 'kill', node: 'n1' }]
       : [],
-  restart: (run) => serversThatAre(run, 'down').map((node) => ({ kind: 'restart', node })),
+  restart: (run) => serversWithStatus(run, 'down').map((node) => ({ kind: 'restart', node })),
   cut: (run) =>
     run.world.cutLinks().length > 0
       ? []
@@ -85,7 +88,7 @@ const GESTURES = {
 
 /** Takes random gestures, half of them at the instant of the one before, and returns the run and what was done. */
 const playGestures = (seed) => {
-  const pick = createPick(`${seed} gestures`);
+  const pick = createRegressionRandomPicker(`${seed} gestures`);
   const run = start([{ byHand: true }]);
   const done = [];
   while (done.length < 8) {

@@ -4,15 +4,15 @@ import { regressionSeedsOf } from '../../protocols/testing/every-folder/conforma
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
-import { setTraffic } from '../../session/free-play/actions.ts';
-import { trafficOf } from '../../session/free-play/traffic.ts';
+import { setBackgroundTraffic } from '../../session/free-play/actions.ts';
+import { backgroundWorkloadOf } from '../../session/free-play/traffic.ts';
 import { findChartMismatch } from '../../session/testing/check-chart.ts';
-import { checkLink } from '../../session/testing/check-link.ts';
-import { checkOrder } from '../../session/testing/check-order.ts';
+import { checkSharedLinkStops } from '../../session/testing/check-link.ts';
+import { checkStopOrder } from '../../session/testing/check-order.ts';
 import { checkStop } from '../../session/testing/check-stop.ts';
-import { drawPlacement } from '../../session/testing/draw-placement.ts';
-import { resultOf } from '../../session/testing/experiment-result.ts';
-import { listRuleLines } from '../../session/testing/list-rules.ts';
+import { generateRandomPlacement } from '../../session/testing/draw-placement.ts';
+import { measureExperimentResult } from '../../session/testing/experiment-result.ts';
+import { listProtectingRuleLines } from '../../session/testing/list-rules.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { walkAtRandom, walkExperiment, walkToolbar } from '../../session/testing/walks.ts';
 import { seconds } from '../../sim/data/time.ts';
@@ -48,7 +48,7 @@ export const tests: SharedTests = async (protocol, runs) => {
         checkStop(stop, run, checks);
       });
       for (const chart of charts) expect(findChartMismatch(play.run(), chart)).toBeNull();
-      checkOrder(play.run(), shown, phases, startCounts);
+      checkStopOrder(play.run(), shown, phases, startCounts);
       return { ...play, shown };
     } catch (error) {
       error.message += `\n${shown.map(lineOf).join('\n')}`;
@@ -82,13 +82,14 @@ export const tests: SharedTests = async (protocol, runs) => {
       lines.push(
         `# ${title}: ${question}`,
         ...shown.map(lineOf),
-        ...(await listRuleLines(run())),
+        ...(await listProtectingRuleLines(run())),
         '',
       );
       expect(session.store.getState().actionError).toBeNull();
       expect.soft(shown[0].text).toContain(scene);
       expect(run().interventions.filter(({ skipped }) => skipped)).toEqual([]);
-      if (isBuiltIn) expect.soft(resultOf(run(), shown, expects), title).toEqual(expects);
+      if (isBuiltIn)
+        expect.soft(measureExperimentResult(run(), shown, expects), title).toEqual(expects);
     }
     const { shown } = await checked((see) => walkToolbar(protocol, see));
     lines.push('# The toolbar', ...shown.map(lineOf), '');
@@ -107,7 +108,7 @@ export const tests: SharedTests = async (protocol, runs) => {
       process.stdout.write(
         `# ${protocol.id} ${seed} ${JSON.stringify({ nodes, parameters, rulesOff })}\n${shown.map(lineOf).join('\n')}\n`,
       );
-    await checkLink(run(), shown);
+    await checkSharedLinkStops(run(), shown);
   };
 
   if (protocol.regionsParameter === undefined)
@@ -115,7 +116,8 @@ export const tests: SharedTests = async (protocol, runs) => {
       'claims only what is true in a random placement',
       { count: 1, cost: 30, regressions: regressionSeedsOf(protocol, 'placedWalks') },
       async (seeds) => {
-        for (const seed of seeds) await checkWalk(seed, false, drawPlacement(protocol, seed));
+        for (const seed of seeds)
+          await checkWalk(seed, false, generateRandomPlacement(protocol, seed));
       },
     );
 
@@ -150,17 +152,20 @@ export const tests: SharedTests = async (protocol, runs) => {
     },
   );
 
-  it.runIf(trafficOf(protocol))('announces every request of the other traffic', async () => {
-    const { session, run } = await openFreePlay(protocol);
-    setTraffic(session, true);
-    run().advanceTo(run().nowMicros + seconds(1) + trafficOf(protocol).everyMicros[1]);
-    const announced = narratedOutcomesOf(run()).filter(({ text }) =>
-      text.startsWith('Meanwhile, c'),
-    );
-    expect(announced.length).toBeGreaterThan(0);
-    expect(announced.map(({ event }) => event)).toEqual(
-      run().operations.map(({ invokedByEvent }) => invokedByEvent),
-    );
-    expect(announced.filter(({ isRoutine }) => isRoutine)).toEqual([]);
-  });
+  it.runIf(backgroundWorkloadOf(protocol))(
+    'announces every request of the other traffic',
+    async () => {
+      const { session, run } = await openFreePlay(protocol);
+      setBackgroundTraffic(session, true);
+      run().advanceTo(run().nowMicros + seconds(1) + backgroundWorkloadOf(protocol).everyMicros[1]);
+      const announced = narratedOutcomesOf(run()).filter(({ text }) =>
+        text.startsWith('Meanwhile, c'),
+      );
+      expect(announced.length).toBeGreaterThan(0);
+      expect(announced.map(({ event }) => event)).toEqual(
+        run().operations.map(({ invokedByEvent }) => invokedByEvent),
+      );
+      expect(announced.filter(({ isRoutine }) => isRoutine)).toEqual([]);
+    },
+  );
 };

@@ -5,7 +5,7 @@ import { mentionsExactly, withChangedNumbers } from '../../protocols/testing/not
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
 import { stepEventOf } from '../../protocols/testing/step-event.ts';
 import { checkStepFacts } from '../../session/testing/check-facts.ts';
-import { shownClaim } from '../../session/testing/check-stop.ts';
+import { claimForProtocolChecks } from '../../session/testing/check-stop.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { loadNarrator } from '../episodes/load-narrator.ts';
@@ -72,7 +72,7 @@ export const tests: SharedTests = async (protocol, runs) => {
         );
         const sentence = phase.sentence({ ...note, cluster, nodes: [note.node], notes: [note] });
         if (sentence === null) return [];
-        const claim = shownClaim(run, { ...sentence, value: phase.subject?.(note) });
+        const claim = claimForProtocolChecks(run, { ...sentence, value: phase.subject?.(note) });
         try {
           checkStepFacts(checks, { id, sentence }, [note.record], claim);
         } catch (error) {

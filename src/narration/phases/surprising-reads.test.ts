@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { crdt } from '../../protocols/crdt/index.ts';
 import { dynamo } from '../../protocols/dynamo/index.ts';
-import { takeTurn } from '../../session/free-play/actions.ts';
+import { performExperimentTurn } from '../../session/free-play/actions.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 
 /** Opens free play, and returns functions that take an action and advance to its ending, or by a time. */
 const open = async (protocol: Protocol) => {
   const { follow, look, run, session } = await openFreePlay(protocol);
-  const act = (action: string): void => takeTurn(session, { prompt: '', action });
+  const act = (action: string): void => performExperimentTurn(session, { prompt: '', action });
   return {
     endingOf(action: string): string {
       act(action);

@@ -6,8 +6,8 @@ import { raft } from '../../protocols/raft/index.ts';
 import { sendToAll } from '../../protocols/send-to-all/index.ts';
 import { twoPhaseCommit } from '../../protocols/two-phase-commit/index.ts';
 import { viewstampedReplication } from '../../protocols/viewstamped-replication/index.ts';
-import { readNow, writeNow } from '../../session/actions/instant-requests.ts';
-import { startExperiment, takeTurn } from '../../session/free-play/actions.ts';
+import { sendDefaultRead, sendDefaultWrite } from '../../session/actions/instant-requests.ts';
+import { performExperimentTurn, startExperiment } from '../../session/free-play/actions.ts';
 import { pressNext } from '../../session/free-play/next-step.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { outcomeSentence } from '../../session/text/announcements.ts';
@@ -19,7 +19,7 @@ const at = (server) => ({ client: null, server });
 
 const crashAfterCommit = async (protocol, node) => {
   const play = await openFreePlay(protocol);
-  writeNow(undefined, play.session);
+  sendDefaultWrite(undefined, play.session);
   for (let presses = 0; presses < 3; presses++) play.next();
   expect(play.stop().phase.id).toBe('commit');
   play.session.intervene({ kind: 'kill', node });
@@ -78,13 +78,13 @@ it('tells a cut between servers that a request follows at once', async () => {
     { kind: 'cut', from: 'n1', to: 'n2' },
     { kind: 'cut', from: 'n2', to: 'n1' },
   ]);
-  writeNow(undefined, session);
+  sendDefaultWrite(undefined, session);
   expect(stop().text).toMatch(/^Links cut: n1 – n2\. c1 asks/);
 });
 
 it('tells a redirect before the leader acts', async () => {
   const { next, session, stop } = await openFreePlay(raft);
-  writeNow(at('n1'), session);
+  sendDefaultWrite(at('n1'), session);
   expect(next()).toMatch(/^n1 cannot serve .* redirects c\d to n3\.$/);
   next();
   expect(stop().phase.id).toBe('append');
@@ -101,7 +101,7 @@ describe('an ending', () => {
       const { follow, run, session } = await openFreePlay(protocol);
       session.intervene({ kind: fault, node });
       follow();
-      writeNow(undefined, session);
+      sendDefaultWrite(undefined, session);
       follow();
       session.intervene({ kind: repair, node });
       const texts = follow();
@@ -118,7 +118,7 @@ describe('an ending', () => {
   it('reports the writes of both sides, the lost one first', async () => {
     const { follow, session, stop } = await openFreePlay(multiMaster);
     session.intervene({ kind: 'partition', groups: [['n1', 'c1']] });
-    for (const server of ['n1', 'n2']) writeNow(at(server), session);
+    for (const server of ['n1', 'n2']) sendDefaultWrite(at(server), session);
     expect(follow().at(-1)).toMatch(/x=1 .* x=2 /);
     session.intervene({ kind: 'heal' });
     follow();
@@ -133,7 +133,7 @@ describe('an ending', () => {
 
   it('mentions both of two requests with the same fate', async () => {
     const { follow, session } = await openFreePlay(raft);
-    for (const server of ['n3', 'n1']) readNow(at(server), session);
+    for (const server of ['n3', 'n1']) sendDefaultRead(at(server), session);
     expect(follow().at(-1)).toMatch(
       /c1’s request to read x returned no value. c2’s request to read x/,
     );
@@ -143,7 +143,7 @@ describe('an ending', () => {
     const { follow, next, run, session } = await openFreePlay(twoPhaseCommit, undefined, {
       rulesOff: ['two-phase-commit/force-vote'],
     });
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     for (let presses = 0; presses < 3; presses++) next();
     for (const kind of ['kill', 'restart']) {
       session.intervene({ kind, node: 'n3' });
@@ -156,7 +156,7 @@ describe('an ending', () => {
 
   it('reports a request whose own ending an action cut off', async () => {
     const { follow, run, session } = await openFreePlay(raft);
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     follow();
     session.seekTo(run().nowMicros - 1);
     expect(run().operations[0].outcome).toBe('ok');
@@ -167,7 +167,7 @@ describe('an ending', () => {
 
 it('has the same violations after going back', async () => {
   const { follow, next, run, session } = await openFreePlay(bimodal);
-  writeNow(undefined, session);
+  sendDefaultWrite(undefined, session);
   for (let presses = 0; presses < 3; presses++) next();
   session.previousMoment();
   follow();
@@ -199,7 +199,7 @@ describe('a last step after which nothing moves', () => {
 it('lets Result pass a violation, which the ending then names', async () => {
   const { session, settle, stop } = await openFreePlay(sendToAll);
   session.intervene({ kind: 'partition', groups: [['n3']] });
-  writeNow(at('n1'), session);
+  sendDefaultWrite(at('n1'), session);
   settle();
   session.skipToEnding();
   settle();
@@ -244,11 +244,11 @@ describe('an experiment', () => {
     const { follow, session, stop } = await partition();
     const { turn } = stop();
     for (const server of ['n3', 'n4', 'n5']) {
-      writeNow(at(server), session);
+      sendDefaultWrite(at(server), session);
       follow();
       expect(stop().turn).toEqual(turn);
     }
-    takeTurn(session, turn);
+    performExperimentTurn(session, turn);
     expect(follow().at(-1)).toMatch(/x=4 .*Your turn: write on the other side/);
   });
 

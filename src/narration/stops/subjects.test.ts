@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
-import { writeNow } from '../../session/actions/instant-requests.ts';
+import { sendDefaultWrite } from '../../session/actions/instant-requests.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 
 const afterWrite = async (id: string, presses: number) => {
   const play = await openFreePlay(await loadProtocol(id));
   play.follow();
-  writeNow(undefined, play.session);
+  sendDefaultWrite(undefined, play.session);
   play.settle();
   for (let left = presses; left > 0; left--) play.next();
   return play;

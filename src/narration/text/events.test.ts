@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { isEmphasised } from '../../session/history/moment-narration.ts';
-import { intervened, message, plainProtocol, record } from '../../session/testing/records.ts';
+import { isEventEmphasised } from '../../session/history/moment-narration.ts';
+import {
+  createEventRecord,
+  createInterventionRecord,
+  createTestMessage,
+  minimalTestProtocol,
+} from '../../session/testing/records.ts';
 import type { ClientContext } from '../../sim/clients/client.ts';
 import type { Operation } from '../../sim/clients/operation.ts';
 import type { AnyEffect } from '../../sim/machine/effect.ts';
@@ -31,12 +36,12 @@ const waiting = (operation: Operation, target = 'n2', asksAll = false) => ({
 const put = { kind: 'put', key: 'x', value: '7' } as const;
 
 const client = (effects: readonly AnyEffect[], operation: Operation = put) =>
-  record('deliver', 0, {
+  createEventRecord('deliver', 0, {
     node: 'c1',
     before: waiting(operation),
     after: waiting(operation),
     effects,
-    message: message('n2', 'c1', 1, 0),
+    message: createTestMessage('n2', 'c1', 1, 0),
   });
 
 const completed = (more: Partial<Extract<AnyEffect, { kind: 'complete' }>>) =>
@@ -53,25 +58,28 @@ const completed = (more: Partial<Extract<AnyEffect, { kind: 'complete' }>>) =>
   ] as const;
 
 const textOf = (event: Parameters<typeof eventNarrationOf>[1]) =>
-  eventNarrationOf(plainProtocol, event)?.text;
+  eventNarrationOf(minimalTestProtocol, event)?.text;
 
 describe('an intervention', () => {
   it('is narrated as a full clause', () => {
-    expect(eventNarrationOf(plainProtocol, intervened(0, 0, { kind: 'kill', node: 'n1' }))).toEqual(
-      {
-        text: 'n1 crashes',
-      },
-    );
+    expect(
+      eventNarrationOf(
+        minimalTestProtocol,
+        createInterventionRecord(0, 0, { kind: 'kill', node: 'n1' }),
+      ),
+    ).toEqual({
+      text: 'n1 crashes',
+    });
   });
 
   it('names the client that sends the request', () => {
-    const operation = intervened(0, 0, {
+    const operation = createInterventionRecord(0, 0, {
       kind: 'operation',
       client: 'c1',
       operation: put,
       to: 'n2',
     });
-    expect(eventNarrationOf(plainProtocol, operation)).toEqual({
+    expect(eventNarrationOf(minimalTestProtocol, operation)).toEqual({
       text: 'c1 asks n2 to write x=7',
     });
   });
@@ -115,40 +123,56 @@ describe('a client operation', () => {
   });
 
   it('is emphasised when it does not succeed', () => {
-    expect(isEmphasised(plainProtocol, client(completed({})))).toBe(false);
-    expect(isEmphasised(plainProtocol, client(completed({ outcome: 'unknown' })))).toBe(true);
+    expect(isEventEmphasised(minimalTestProtocol, client(completed({})))).toBe(false);
+    expect(isEventEmphasised(minimalTestProtocol, client(completed({ outcome: 'unknown' })))).toBe(
+      true,
+    );
   });
 
   it('is narrated when the client tries another server', () => {
-    const sent = [message('c1', 'n3', 1, 0, { message: { type: 'request' } })];
+    const sent = [createTestMessage('c1', 'n3', 1, 0, { message: { type: 'request' } })];
     const about = { node: 'c1', before: waiting(put), after: waiting(put, 'n3'), sent };
-    expect(textOf(record('timer', 0, { ...about, timer: 'requestTimeout', byHand: false }))).toBe(
-      'times out and asks n3 to write x=7',
-    );
-    expect(textOf(record('deliver', 0, { ...about, message: message('n2', 'c1', 1, 0) }))).toBe(
-      'is redirected by n2 and asks n3 to write x=7',
-    );
+    expect(
+      textOf(createEventRecord('timer', 0, { ...about, timer: 'requestTimeout', byHand: false })),
+    ).toBe('times out and asks n3 to write x=7');
+    expect(
+      textOf(
+        createEventRecord('deliver', 0, { ...about, message: createTestMessage('n2', 'c1', 1, 0) }),
+      ),
+    ).toBe('is redirected by n2 and asks n3 to write x=7');
     const all = { ...about, after: waiting(put, 'n3', true) };
-    expect(textOf(record('timer', 0, { ...all, timer: 'requestTimeout', byHand: false }))).toBe(
-      'times out and asks all servers to write x=7',
-    );
+    expect(
+      textOf(createEventRecord('timer', 0, { ...all, timer: 'requestTimeout', byHand: false })),
+    ).toBe('times out and asks all servers to write x=7');
   });
 });
 
 describe('every event', () => {
   it('has a description in the full event list, even without narration', () => {
-    const lost = record('lost', 0, { message: message('n1', 'n2', 1, 0), reason: 'cut' });
-    expect(eventNarrationOf(plainProtocol, lost)).toBeNull();
-    expect(describeEvent(plainProtocol, lost).text).toBe(
+    const lost = createEventRecord('lost', 0, {
+      message: createTestMessage('n1', 'n2', 1, 0),
+      reason: 'cut',
+    });
+    expect(eventNarrationOf(minimalTestProtocol, lost)).toBeNull();
+    expect(describeEvent(minimalTestProtocol, lost).text).toBe(
       'a message from n1 to n2 (ping) is lost: the link is cut',
     );
-    const timer = record('timer', 0, { node: 'n1', timer: 'electionTimeout', byHand: true });
-    expect(describeEvent(plainProtocol, timer).text).toBe('handles its election timeout early');
+    const timer = createEventRecord('timer', 0, {
+      node: 'n1',
+      timer: 'electionTimeout',
+      byHand: true,
+    });
+    expect(describeEvent(minimalTestProtocol, timer).text).toBe(
+      'handles its election timeout early',
+    );
   });
 
   it('says when a message was ignored', () => {
-    const arrived = record('deliver', 0, { node: 'n2', message: message('n1', 'n2', 1, 0) });
-    expect(describeEvent(plainProtocol, arrived).text).toBe(
+    const arrived = createEventRecord('deliver', 0, {
+      node: 'n2',
+      message: createTestMessage('n1', 'n2', 1, 0),
+    });
+    expect(describeEvent(minimalTestProtocol, arrived).text).toBe(
       'receives ping from n1 (ping), and ignores it',
     );
   });

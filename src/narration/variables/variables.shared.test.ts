@@ -6,7 +6,7 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
-import { createPick, drawSetup } from '../../session/testing/walks.ts';
+import { createRandomPicker, generateRandomSetup } from '../../session/testing/walks.ts';
 import { loadVariableReader } from '../../session/variables/load-reader.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { streamKey } from '../../sim/data/random.ts';
@@ -206,7 +206,13 @@ export const tests: SharedTests = (protocol) => {
     expect(loaded.names).toEqual(expect.arrayContaining(loaded.reader.ticking));
     const { scenario } = freePlayOf(protocol);
     for (const { changes } of [{ changes: {} }, ...setupVariantsOf(protocol, scenario)])
-      checkHastyRun(loaded, protocol, changeSetup(protocol, scenario, changes), createPick(1), 2);
+      checkHastyRun(
+        loaded,
+        protocol,
+        changeSetup(protocol, scenario, changes),
+        createRandomPicker(1),
+        2,
+      );
   });
 
   randomSearch(
@@ -215,10 +221,16 @@ export const tests: SharedTests = (protocol) => {
     async (seeds) => {
       const loaded = await load(protocol);
       for (const seed of seeds) {
-        const pick = createPick(streamKey(seed, protocol.id));
+        const pick = createRandomPicker(streamKey(seed, protocol.id));
         const rulesOff =
           seed % 3 === 0 && protocol.rules.length > 0 ? [pick(protocol.rules).id] : [];
-        checkHastyRun(loaded, protocol, { ...drawSetup(protocol, pick), seed, rulesOff }, pick, 6);
+        checkHastyRun(
+          loaded,
+          protocol,
+          { ...generateRandomSetup(protocol, pick), seed, rulesOff },
+          pick,
+          6,
+        );
       }
     },
   );

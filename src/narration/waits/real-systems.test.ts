@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { AROUND_THE_WORLD } from '../../protocols/families/stores/distances.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { REAL_SYSTEMS, systemSetupOf } from '../../scenario/real-systems.ts';
-import { drawPlacement } from '../../session/testing/draw-placement.ts';
+import { generateRandomPlacement } from '../../session/testing/draw-placement.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { regionsFor } from '../../sim/scenario/world-regions.ts';
@@ -60,7 +60,10 @@ describe.each(REAL_SYSTEMS)('a healthy $name', ({ id, protocol: protocolId }) =>
     async (seed) => {
       const protocol = await loadProtocol(protocolId);
       const setup = systemSetupOf(protocol, id);
-      const waits = waitsOf(protocol, seed === 0 ? setup : drawPlacement(protocol, seed, setup));
+      const waits = waitsOf(
+        protocol,
+        seed === 0 ? setup : generateRandomPlacement(protocol, seed, setup),
+      );
       expect(waits.map(({ request }) => request.outcome)).toEqual(GROUPS.flat().map(() => 'ok'));
       expect(timersIn(waits).filter((timer) => !REAL_TIMERS[id]?.includes(timer))).toEqual([]);
     },

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { copyText } from '../../session/page/copy-text.ts';
 import { replaceAddress } from '../../session/routing/browser-history.ts';
-import { isLocal, shareUrl } from '../../session/routing/public-site.ts';
+import { isLocalAddress, shareUrl } from '../../session/routing/public-site.ts';
 import { Button, type ButtonProps } from '../../ui/Button.tsx';
 import { useAction } from './use-async.ts';
 
@@ -29,7 +29,8 @@ export const CopyLink = ({ hashNow, words, ...rest }: CopyLinkProps) => {
   };
   return (
     <Button {...rest} onClick={copy} onBlur={() => setCopied(null)}>
-      {copied === 'yes' && (isLocal(shareUrl('')) ? 'Copied, for this computer only' : 'Copied ✓')}
+      {copied === 'yes' &&
+        (isLocalAddress(shareUrl('')) ? 'Copied, for this computer only' : 'Copied ✓')}
       {copied === 'refused' && 'Copy it from the address bar'}
       {copied === null && words}
     </Button>

@@ -1,17 +1,17 @@
 import { useSession } from '../../session/store.ts';
-import { useIsFromLink } from '../../session/user-protocol/written-here.ts';
+import { useIsCodeFromLink } from '../../session/user-protocol/written-here.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import styles from './LinkBadge.module.css';
 
 /** Follows the title of a protocol whose code came in a link, since that code can claim any title and any verdict. */
 export const LinkBadge = ({ protocol }: { readonly protocol: Protocol | undefined }) =>
-  useIsFromLink(protocol) && <span className={styles['fromLink']}>From a link</span>;
+  useIsCodeFromLink(protocol) && <span className={styles['fromLink']}>From a link</span>;
 
 /** The title and badge of such a protocol, for a page without the top bar. */
 export const LinkedLine = () => {
   const protocol = useSession(({ run }) => run?.protocol);
   return (
-    useIsFromLink(protocol) && (
+    useIsCodeFromLink(protocol) && (
       <p className={styles['origin']}>
         <b>{protocol?.title}</b> <LinkBadge protocol={protocol} />
       </p>

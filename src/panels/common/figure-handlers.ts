@@ -3,7 +3,7 @@ import type { ShapeSubject } from '../../figures/shapes.ts';
 import type { StageSelection } from '../../session/state.ts';
 import type { Session } from '../../session/store.ts';
 import { clusterSummaryOf } from '../../session/view/cluster-summary.ts';
-import { copiesInBox } from '../../session/view/hovered-box.ts';
+import { copiesInFigureBox } from '../../session/view/hovered-box.ts';
 
 const selectionOf = ({ message, nodes: [id] }: ShapeSubject): StageSelection | null => {
   if (message !== undefined) return { kind: 'message', id: message };
@@ -15,7 +15,7 @@ export const handlersFor = (session: Session): SubjectHandlers => ({
   onHover: (subject) => {
     session.setHover(subject === null ? null : selectionOf(subject));
     const servers = clusterSummaryOf(session.store.getState())?.servers ?? [];
-    const [entry] = subject?.entry === undefined ? [] : copiesInBox(subject, servers);
+    const [entry] = subject?.entry === undefined ? [] : copiesInFigureBox(subject, servers);
     if (entry) session.setHoveredCopy(entry);
     else session.setHoveredText(subject?.text ?? null);
   },

@@ -1,6 +1,6 @@
 import { useEffect, useReducer } from 'react';
 import { figureInput } from '../../kit/figures/input.ts';
-import { isSeekingFar, readerOf } from '../../session/history/run-reader.ts';
+import { eventDispatcherOf, isSeekingFar } from '../../session/history/run-reader.ts';
 import type { FigureInput } from '../../sim/protocol/parts/presentation.ts';
 import type { Run } from '../../sim/run/run.ts';
 
@@ -19,7 +19,7 @@ export const useFigureInput = (run: Run, settings: FigureInput['settings']): Fig
     ...figureInput(run, settings),
     observe: (create) => {
       if (isSeekingFar(run)) return null;
-      const observer = readerOf(run).observe(create, 0, EVENTS_PER_FRAME);
+      const observer = eventDispatcherOf(run).observe(create, 0, EVENTS_PER_FRAME);
       isBehind ||= observer === null;
       return observer;
     },

@@ -1,9 +1,9 @@
 import { useEffect, useReducer, useRef } from 'react';
 import { readClock } from '../../runtime/clock.ts';
-import { readVisibleFirst, visibleHistoryOf } from '../../session/history/recent-history.ts';
+import { indexVisibleEventsFirst, visibleHistoryOf } from '../../session/history/recent-history.ts';
 import type { RunHistory } from '../../session/history/run-history.ts';
-import { type Observer, readerOf } from '../../session/history/run-reader.ts';
-import { type RunSummaries, summariesOf } from '../../session/history/summaries.ts';
+import { type EventObserver, eventDispatcherOf } from '../../session/history/run-reader.ts';
+import { type IntervalSummaries, intervalSummariesOf } from '../../session/history/summaries.ts';
 import { readWithinBudget } from '../../session/playback/advance.ts';
 import { useContextSession } from '../../session/store.ts';
 import type { Micros } from '../../sim/data/time.ts';
@@ -48,7 +48,7 @@ export const useIncrementalRead = (
 
 /** Keeps the run's indexes up to date. Returns whether they cover all known events. */
 export const useReading = (run: Run): boolean =>
-  useIncrementalRead((most) => readVisibleFirst(run, most));
+  useIncrementalRead((most) => indexVisibleEventsFirst(run, most));
 
 /**
  * Returns the run's history from `fromMicros` on. After a long seek the history lags briefly, and the component
@@ -60,8 +60,8 @@ export const useVisibleHistory = (run: Run, fromMicros?: Micros): RunHistory => 
 };
 
 /** Returns the run's interval summaries and keeps them up to date. */
-export const useSummaries = (run: Run): RunSummaries => {
-  const summaries = summariesOf(run);
+export const useSummaries = (run: Run): IntervalSummaries => {
+  const summaries = intervalSummariesOf(run);
   useIncrementalRead((maxEvents) => summaries.update(maxEvents));
   return summaries;
 };
@@ -70,14 +70,14 @@ export const useSummaries = (run: Run): RunSummaries => {
  * Returns an observer of the events from `fromEvent` to the current one, or null while it catches up.
  * `begin` must be a stable function.
  */
-export const useObserved = <Kind extends Observer>(
+export const useObserved = <Kind extends EventObserver>(
   run: Run,
   begin: (scenario: Scenario) => Kind,
   fromEvent = 0,
 ): Kind | null => {
   let observer: Kind | null = null;
   useIncrementalRead((most) => {
-    observer = readerOf(run).observe(begin, fromEvent, most);
+    observer = eventDispatcherOf(run).observe(begin, fromEvent, most);
     return observer !== null;
   });
   return observer;

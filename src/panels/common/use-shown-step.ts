@@ -1,9 +1,13 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { VariableReader } from '../../narration/variables.ts';
 import { createStepChooser, type StepChooser } from '../../session/follow/choose-step.ts';
-import { type HeldStep, HOLD_MILLIS, holdStep } from '../../session/follow/hold-step.ts';
-import { findDistantStep } from '../../session/inspector/distant-step.ts';
-import { EVENTS_LOOKED_BACK } from '../../session/inspector/find-step.ts';
+import {
+  keepStepOnScreen,
+  MIN_STEP_DISPLAY_MILLIS,
+  type StepOnScreen,
+} from '../../session/follow/hold-step.ts';
+import { findEarlierNotableStep } from '../../session/inspector/distant-step.ts';
+import { MAX_EVENTS_SEARCHED_BACK } from '../../session/inspector/find-step.ts';
 import { useContextSession, useSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
@@ -17,11 +21,11 @@ const useDistantStep = (
   isPaused: boolean,
 ): EventRecord | null => {
   const isNeeded = run && isPaused && chooser?.isIdle();
-  const end = isNeeded ? Math.max(0, run.eventCount - EVENTS_LOOKED_BACK) : 0;
+  const end = isNeeded ? Math.max(0, run.eventCount - MAX_EVENTS_SEARCHED_BACK) : 0;
   const revision = run?.records.revision ?? 0;
   const find = useCallback(
     async (signal: AbortSignal) =>
-      run && chooser && findDistantStep(run, chooser.isShown, { end, revision }, signal),
+      run && chooser && findEarlierNotableStep(run, chooser.isShown, { end, revision }, signal),
     [chooser, end, revision, run],
   );
   return useAsync(find).value ?? null;
@@ -44,11 +48,11 @@ export const useShownStep = (
     [run, reader, node],
   );
   const distant = useDistantStep(run, chooser, mode === 'paused');
-  const [before, setHeld] = useState<HeldStep | null>(null);
+  const [before, setHeld] = useState<StepOnScreen | null>(null);
   const held =
     run &&
     chooser &&
-    holdStep(run, chooser, before, {
+    keepStepOnScreen(run, chooser, before, {
       distant,
       hasAside,
       isGliding: playback.isDriven(),
@@ -58,7 +62,7 @@ export const useShownStep = (
   if (held !== before) setHeld(held);
   useEffect(() => {
     if (held === null || held.isRead) return undefined;
-    const timer = setTimeout(() => setHeld({ ...held, isRead: true }), HOLD_MILLIS);
+    const timer = setTimeout(() => setHeld({ ...held, isRead: true }), MIN_STEP_DISPLAY_MILLIS);
     return () => clearTimeout(timer);
   }, [held]);
   return held?.record ?? null;

@@ -9,10 +9,10 @@ import { findDecidingStepCaption } from '../../narration/what-if/deciding-step.t
 import { fillWhatIfTable } from '../../narration/what-if/fill-table.ts';
 import { planComparison } from '../../session/comparison/plan-comparison.ts';
 import { useCourseContext } from '../../session/course/context.ts';
-import { isSlideRequested, shownSlide } from '../../session/lecture/slides.ts';
+import { mustReopenSlide, shownSlide } from '../../session/lecture/slides.ts';
 import { pageSession, useSession } from '../../session/store.ts';
-import { useIsAsking } from '../../session/story/use-is-asking.ts';
 import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
+import { useIsQuestionOpen } from '../../session/story/use-is-question-open.ts';
 import { shownQuorums } from '../../stage/quorums/shown-quorums.ts';
 import { useStageView } from '../../stage/use-stage.ts';
 import { loadVoteCode, voteCodeOf } from '../../stage/votes/vote-code.ts';
@@ -21,7 +21,7 @@ import { find, openPage } from './open-page.tsx';
 
 /** Stands in for the stage, whose layout would take most of a test's time. */
 const StageText = () => {
-  const isAsking = useIsAsking();
+  const isAsking = useIsQuestionOpen();
   const counts = useSession((state) =>
     shownQuorums(state, isAsking)
       .filter(({ counts }) => counts.length > 0)
@@ -98,7 +98,7 @@ const isMoving = (): boolean => {
 
 const isBusy = (): boolean =>
   isMoving() ||
-  isSlideRequested() ||
+  mustReopenSlide() ||
   Number(document.documentElement.dataset['pending']) > 0 ||
   pageSession.store.getState().isOpeningLink ||
   document.querySelector('[aria-busy="true"]') !== null ||

@@ -7,7 +7,7 @@ import '../../runtime/testing/long-waits.ts';
 import { NO_COURSE, useCourseContext } from '../../session/course/context.ts';
 import { useWorkStorage } from '../../session/course/storage.ts';
 import { DEFAULT_SPEED } from '../../session/playback/player.ts';
-import { useDeviceStorage } from '../../session/storage/device.ts';
+import { useUnsavedTexts } from '../../session/storage/device.ts';
 import { pageSession } from '../../session/store.ts';
 import { LoadCache } from '../../sim/data/load-cache.ts';
 import { backgroundQueue } from '../../workers/queue.ts';
@@ -27,7 +27,7 @@ afterEach(() => stopClock(0));
 // Without local storage, answers stay in memory and would reach the next test.
 beforeEach(() => {
   useWorkStorage.setState(useWorkStorage.getInitialState(), true);
-  useDeviceStorage.setState(useDeviceStorage.getInitialState(), true);
+  useUnsavedTexts.setState(useUnsavedTexts.getInitialState(), true);
   useCourseContext.setState(NO_COURSE);
 });
 

@@ -7,7 +7,7 @@ import type {
   RequestResultRow,
   WhatHappenedEntry,
 } from '../../narration/results.ts';
-import { playLongSession, type SessionStep } from '../../session/testing/long-session.ts';
+import { type LongSessionAction, playLongSession } from '../../session/testing/long-session.ts';
 import { historyEntriesOf } from '../../session/view/request-rows.ts';
 import { isRead, keyOf } from '../../sim/clients/operation.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -20,7 +20,7 @@ import type { ShownVerdict } from '../inspect/verdicts/verdicts.ts';
 import { pageVerdictsOf } from './page-verdicts.ts';
 
 /** What the page shows at one ending. */
-interface Shown extends SessionStep {
+interface Shown extends LongSessionAction {
   readonly caption: string;
   readonly rows: readonly RequestResultRow[];
   readonly elections: readonly EventHistoryEntry[];
@@ -34,7 +34,7 @@ type Check = (shown: Shown, before: Shown | undefined) => readonly string[];
 const unfold = (entry: WhatHappenedEntry): readonly WhatHappenedEntry[] =>
   entry.type === 'fold' ? entry.entries : [entry];
 
-const look = (step: SessionStep): Shown => {
+const look = (step: LongSessionAction): Shown => {
   const { run } = step;
   const stop = currentCaptionStop(run);
   const entries = historyEntriesOf(run).flatMap(unfold);
@@ -197,7 +197,7 @@ export const examineSession = async (
       ...found.map((fault) => `Action ${endings.length} (${kind}): ${fault}. ${caption}`),
     );
   };
-  const onEnding = (step: SessionStep): void => {
+  const onEnding = (step: LongSessionAction): void => {
     const [before, shown] = [endings.at(-1), look(step)];
     endings.push(shown);
     report(CHECKS.flatMap((check) => check(shown, before)));

@@ -14,7 +14,7 @@ export const MAX_REPLAYED_EVENTS = 100_000;
  * Returns the scenario with one more client, which prefers the given server. If the nodes are placed in regions, the
  * client joins that server's region.
  */
-export const withClientBeside = (scenario: Scenario, prefers: NodeId): Scenario => {
+export const withAddedClient = (scenario: Scenario, prefers: NodeId): Scenario => {
   const { regions } = scenario;
   const clients = [...scenario.clients, { prefers, byHand: true } as const];
   if (!regions?.placed) return { ...scenario, clients };
@@ -31,7 +31,7 @@ export const withOneMoreClient = (run: Run, prefers: NodeId, session: Session): 
   const { scenario, protocol } = run;
   const place = session.currentPlace();
   if (place === null || run.eventCount > MAX_REPLAYED_EVENTS) return null;
-  const joined = Run.start(protocol, withClientBeside(scenario, prefers), {
+  const joined = Run.start(protocol, withAddedClient(scenario, prefers), {
     ...runOptions,
     authored: currentBranch(session.treeNow()).authored,
   });

@@ -5,7 +5,7 @@ import { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import { currentBranch } from '../branches/branches.ts';
-import { joinSide } from '../network/change-side.ts';
+import { interventionsToJoinSide } from '../network/change-side.ts';
 import type { Session } from '../store.ts';
 import { MAX_REPLAYED_EVENTS } from './add-client.ts';
 import { sendOperation } from './commands.ts';
@@ -64,7 +64,7 @@ export const addServer = (
     return;
   }
   const added = `n${grown.scenario.nodes}`;
-  for (const change of joinSide(grown, added, neighbour)) grown.intervene(change);
+  for (const change of interventionsToJoinSide(grown, added, neighbour)) grown.intervene(change);
   const members = [...voters, added];
   sendOperation(
     grown,

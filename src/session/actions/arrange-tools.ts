@@ -10,7 +10,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 
 /** Where a protocol's operations appear in the toolbar. */
-export interface ToolArrangement {
+export interface ToolbarArrangement {
   readonly buttons: readonly NamedOperation[];
   /** The operations in the menu. */
   readonly others: readonly NamedOperation[];
@@ -42,7 +42,7 @@ const takesData = ({ defaultWrite }: Protocol, named: NamedOperation): boolean =
   (named.values !== undefined || (named.value ?? defaultWrite) === undefined);
 
 /** Whether an operation only asks one server for its own view or clock. */
-export const isObservation = (named: NamedOperation): boolean =>
+export const isLocalObservation = (named: NamedOperation): boolean =>
   isLocalQuery(named) || named.kind === 'time()';
 
 /**
@@ -53,27 +53,30 @@ const arrangeObject = (
   protocol: Protocol,
   object: string,
   isNarrow: boolean,
-): Pick<ToolArrangement, 'buttons' | 'others'> => {
+): Pick<ToolbarArrangement, 'buttons' | 'others'> => {
   const all = operationsOnObject(protocol, object);
   const buttons = all.filter(({ kind }, index) => !isNarrow || index === 0 || isRead(kind));
   return { buttons, others: all.filter((each) => !buttons.includes(each)) };
 };
 
 /** Returns the kind of request that the W key sends. */
-export const writeKindOf = (run: Run, object: string | undefined): OperationKind | undefined =>
+export const defaultWriteKindOf = (
+  run: Run,
+  object: string | undefined,
+): OperationKind | undefined =>
   (object ? operationsOnObject(run.protocol, object)[0] : nextDefaultWrite(run))?.kind;
 
 /**
  * Arranges the toolbar so that its first button makes the protocol do something, and queries come last. If `object` is
  * given, only the operations on that data object are shown.
  */
-export const arrangeTools = (
+export const arrangeToolbar = (
   { protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>,
   isNarrow = false,
   object?: string,
-): ToolArrangement => {
+): ToolbarArrangement => {
   const all = namedOperationsOf(protocol).toSorted(
-    (one, other) => Number(isObservation(one)) - Number(isObservation(other)),
+    (one, other) => Number(isLocalObservation(one)) - Number(isLocalObservation(other)),
   );
   const arranged = object
     ? arrangeObject(protocol, object, isNarrow)
@@ -83,7 +86,7 @@ export const arrangeTools = (
     buttons,
     others: arranged.others.filter(({ isStep }) => !isStep),
     field: buttons.find((named) => takesData(protocol, named)),
-    startsWithFaults: all.length > 0 && all.every(isObservation),
+    startsWithFaults: all.length > 0 && all.every(isLocalObservation),
   };
 };
 
@@ -99,6 +102,6 @@ export const racingRequests = (run: Run, object: string | undefined): readonly N
     return kinds.flatMap(
       (kind) => namedOperationsOf(protocol).find((each) => each.kind === kind) ?? [],
     );
-  const [first] = arrangeTools(run, false, object).buttons;
-  return first && !isRead(first.kind) && !isObservation(first) ? [first, first] : [];
+  const [first] = arrangeToolbar(run, false, object).buttons;
+  return first && !isRead(first.kind) && !isLocalObservation(first) ? [first, first] : [];
 };

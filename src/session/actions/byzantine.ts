@@ -17,7 +17,7 @@ interface BehaviourChoice {
 }
 
 /** Lists honest behaviour and the protocol's Byzantine behaviours, each with an explanation. */
-export const behaviourChoices = (protocol: Protocol): readonly BehaviourChoice[] => [
+export const byzantineBehaviourChoices = (protocol: Protocol): readonly BehaviourChoice[] => [
   { behaviour: null, label: 'Honest', explanation: 'Follows the protocol.' },
   ...behaviourNames(protocol).map((behaviour) => ({
     behaviour,
@@ -37,7 +37,7 @@ export const defaultServer = (run: Run, selection: StageSelection | null): NodeI
 };
 
 /** States how many servers are Byzantine and how many the protocol tolerates. */
-export const toleranceText = ({ protocol, scenario, world }: Run): string => {
+export const byzantineToleranceText = ({ protocol, scenario, world }: Run): string => {
   const { servers } = clusterMembersOf(world);
   const faulty = servers.filter((id) => world.node(id).behaviour !== null).length;
   const tolerated = protocol.tolerates?.(servers.length, parametersOf(protocol, scenario));

@@ -4,8 +4,8 @@ import { isRead, type NamedOperation, type OperationKind } from '../../sim/clien
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Session } from '../store.ts';
-import { arrangeTools, isObservation } from './arrange-tools.ts';
-import { selected, sendNamed } from './commands.ts';
+import { arrangeToolbar, isLocalObservation } from './arrange-tools.ts';
+import { selectedEndpointsOf, sendNamedOperation } from './commands.ts';
 import { isConnected, isDown, preferredServer } from './request-routing.ts';
 
 type Setup = Pick<Run, 'protocol' | 'scenario'>;
@@ -17,19 +17,19 @@ interface CardOperation {
 }
 
 const isReading = (named: NamedOperation): boolean =>
-  isRead(named.kind) || isObservation(named) || named.kind === 'read(key)';
+  isRead(named.kind) || isLocalObservation(named) || named.kind === 'read(key)';
 
 /** Lists the requests in a client's menu: the toolbar's, and the steps of a transaction. */
 export const clientOperations = (run: Setup, object?: string): readonly NamedOperation[] => [
-  ...arrangeTools(run, false, object).buttons,
+  ...arrangeToolbar(run, false, object).buttons,
   ...namedOperationsOf(run.protocol).filter(({ isStep }) => isStep),
 ];
 
 /** Returns the buttons of a client's card: the protocol's main request and its read, where it has them. */
-export const cardOperations = (run: Setup, object?: string): readonly CardOperation[] => {
+export const clientCardOperations = (run: Setup, object?: string): readonly CardOperation[] => {
   const all = clientOperations(run, object);
   const write =
-    arrangeTools(run, false, object).field ??
+    arrangeToolbar(run, false, object).field ??
     all.find(({ kind }) => kind === 'write(key+value)') ??
     all.find((each) => !isReading(each));
   const read = all.find(isReading);
@@ -67,10 +67,10 @@ const serverFor = (
  * Sends a request from a client, with any data typed for it, to a server on its side of any partition. A selected
  * server is preferred.
  */
-export const sendFrom = (session: Session, client: NodeId, named: NamedOperation): void => {
+export const sendFromClient = (session: Session, client: NodeId, named: NamedOperation): void => {
   const { run } = session.store.getState();
   if (run === null) return;
-  const wanted = selected(run, session).server;
+  const wanted = selectedEndpointsOf(run, session).server;
   const server = named.isStep ? null : serverFor(run, client, named.kind, wanted);
-  sendNamed(run, named, { client, server, isSuggested: server !== wanted }, session);
+  sendNamedOperation(run, named, { client, server, isSuggested: server !== wanted }, session);
 };

@@ -16,12 +16,12 @@ import type { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { ClientSpecification, Scenario } from '../../sim/scenario/scenario.ts';
 import { currentBranch } from '../branches/branches.ts';
-import { historyOf } from '../history/run-history.ts';
-import { readerOf } from '../history/run-reader.ts';
+import { runHistoryOf } from '../history/run-history.ts';
+import { eventDispatcherOf } from '../history/run-reader.ts';
 import { pageSession } from '../store.ts';
 import { withOneMoreClient } from './add-client.ts';
-import { lastCrashed, restartLastCrashed, toggleCrash } from './commands.ts';
-import { readNow, writeNow } from './instant-requests.ts';
+import { lastCrashedServer, restartLastCrashed, toggleCrash } from './commands.ts';
+import { sendDefaultRead, sendDefaultWrite } from './instant-requests.ts';
 import { defaultServerText } from './request-routing.ts';
 
 const scenario: Scenario = {
@@ -95,7 +95,7 @@ it('does not reuse the key of a custom operation for the usual write', () => {
 describe('the default write', () => {
   it('writes the next value to the leader through an idle client', () => {
     expect(nextWords()).toBe('put x=1');
-    writeNow(undefined, pageSession);
+    sendDefaultWrite(undefined, pageSession);
     expect(lastOrder()).toMatchObject({
       client: 'c1',
       to: 'n3',
@@ -103,20 +103,20 @@ describe('the default write', () => {
     });
     // c1 is still waiting, so the next write goes to c2. After that c1 is idle again.
     expect(nextWords()).toBe('put x=2');
-    writeNow(undefined, pageSession);
+    sendDefaultWrite(undefined, pageSession);
     expect(lastOrder()).toMatchObject({ client: 'c2', operation: { value: '2' } });
     later(200_000);
     expect(run().operations.every(({ outcome }) => outcome === 'ok')).toBe(true);
-    writeNow(undefined, pageSession);
+    sendDefaultWrite(undefined, pageSession);
     expect(lastOrder()).toMatchObject({ client: 'c1', operation: { value: '3' } });
   });
 
   it('writes to the selected server, and as the selected client', () => {
     pageSession.select({ kind: 'node', id: 'n1' });
-    writeNow(undefined, pageSession);
+    sendDefaultWrite(undefined, pageSession);
     expect(lastOrder()).toMatchObject({ to: 'n1' });
     pageSession.select({ kind: 'node', id: 'c2' });
-    writeNow(undefined, pageSession);
+    sendDefaultWrite(undefined, pageSession);
     expect(lastOrder()).toMatchObject({ client: 'c2' });
     expect(lastOrder()).not.toHaveProperty('to');
   });
@@ -125,21 +125,21 @@ describe('the default write', () => {
     pageSession.select({ kind: 'node', id: 'n3' });
     toggleCrash(pageSession);
     later(1_000_000);
-    writeNow(undefined, pageSession);
+    sendDefaultWrite(undefined, pageSession);
     expect(lastOrder()).toMatchObject({ to: currentLeader(run())?.id });
   });
 
   it('queues quick writes in a healthy cluster instead of adding clients', () => {
-    for (let count = 0; count < 5; count++) writeNow(undefined, pageSession);
+    for (let count = 0; count < 5; count++) sendDefaultWrite(undefined, pageSession);
     later(1_000_000);
     expect(run().scenario.clients).toHaveLength(2);
     expect(run().operations.map(({ outcome }) => outcome)).toEqual(Array(5).fill('ok'));
   });
 
   it('sends queued writes to the new leader after a crash', () => {
-    for (let count = 0; count < 3; count++) writeNow(undefined, pageSession);
+    for (let count = 0; count < 3; count++) sendDefaultWrite(undefined, pageSession);
     toggleCrash(pageSession);
-    for (let count = 0; count < 3; count++) writeNow(undefined, pageSession);
+    for (let count = 0; count < 3; count++) sendDefaultWrite(undefined, pageSession);
     expect(lastOrder()).not.toHaveProperty('to');
     later(2_000_000);
     expect(run().scenario.clients).toHaveLength(2);
@@ -147,10 +147,10 @@ describe('the default write', () => {
   });
 
   it('queues behind the client that is not blocked', () => {
-    writeNow({ client: null, server: 'n1' }, pageSession);
+    sendDefaultWrite({ client: null, server: 'n1' }, pageSession);
     pageSession.intervene({ kind: 'kill', node: 'n1' });
     for (let count = 0; count < 3; count++) {
-      writeNow(undefined, pageSession);
+      sendDefaultWrite(undefined, pageSession);
       expect(lastOrder()).toMatchObject({ client: 'c2' });
     }
   });
@@ -163,7 +163,7 @@ describe('the default write', () => {
     });
     expect(nextWords()).toBe('put door=42');
     later(200_000);
-    readNow(undefined, pageSession);
+    sendDefaultRead(undefined, pageSession);
     expect(lastOrder()?.operation).toEqual({ kind: 'get', key: 'door' });
   });
 
@@ -197,7 +197,7 @@ describe('the default write', () => {
     } as const;
     open([{ workload }, {}]);
     expect(nextWords()).toBe('put y=100');
-    writeNow(undefined, pageSession);
+    sendDefaultWrite(undefined, pageSession);
     expect(nextWords()).toBe('put y=101');
   });
 
@@ -205,7 +205,7 @@ describe('the default write', () => {
     pageSession.intervene(leaderCutOff());
     const before = run().fingerprint();
     const { nowMicros } = run();
-    writeNow(undefined, pageSession);
+    sendDefaultWrite(undefined, pageSession);
     expect(lastOrder()).toMatchObject({ client: 'c3', to: 'n3' });
     expect(run().nowMicros).toBe(nowMicros);
     for (const id of ['n1', 'n2', 'n5']) {
@@ -224,8 +224,8 @@ describe('the default write', () => {
 
   it('narrates a new client’s request but not the cuts that place it', () => {
     const told = (): readonly string[] => {
-      const history = historyOf(run());
-      readerOf(run()).read(run().records.length);
+      const history = runHistoryOf(run());
+      eventDispatcherOf(run()).read(run().records.length);
       return history.keyMoments
         .filter(({ kind }) => kind === 'intervention')
         .flatMap(({ event }) => {
@@ -234,7 +234,7 @@ describe('the default write', () => {
         });
     };
     pageSession.intervene(leaderCutOff());
-    writeNow(undefined, pageSession);
+    sendDefaultWrite(undefined, pageSession);
     expect(told()).toEqual(['partition', 'operation']);
     later(1_000);
     pageSession.intervene({ kind: 'heal' });
@@ -247,18 +247,18 @@ describe('the default write', () => {
     later(1_000_000);
     pageSession.seekTo(run().nowMicros - 500_000);
     pageSession.select({ kind: 'node', id: 'n3' });
-    writeNow(undefined, pageSession);
+    sendDefaultWrite(undefined, pageSession);
     expect(currentBranch(state().tree).name).toMatch(/^c3: put/);
   });
 
   it('adds another client while the first is waiting, and reuses an idle one', () => {
     pageSession.intervene(leaderCutOff());
-    writeNow(undefined, pageSession);
-    writeNow(undefined, pageSession);
+    sendDefaultWrite(undefined, pageSession);
+    sendDefaultWrite(undefined, pageSession);
     expect(lastOrder()).toMatchObject({ client: 'c4' });
     pageSession.intervene({ kind: 'heal' });
     later(3_000_000);
-    writeNow(undefined, pageSession);
+    sendDefaultWrite(undefined, pageSession);
     expect(lastOrder()).toMatchObject({ client: 'c1' });
   });
 
@@ -276,7 +276,7 @@ describe('the default write', () => {
     }));
     expect(before.length).toBeGreaterThan(5);
     pageSession.intervene(leaderCutOff(['c1']));
-    writeNow(undefined, pageSession);
+    sendDefaultWrite(undefined, pageSession);
     expect(run().scenario.clients).toHaveLength(2);
     expect(run().operations.slice(0, before.length)).toMatchObject(before);
   });
@@ -286,7 +286,7 @@ describe('the default write', () => {
     later(1_000_000);
     pageSession.seekTo(run().nowMicros - 500_000);
     pageSession.select({ kind: 'node', id: 'n3' });
-    writeNow(undefined, pageSession);
+    sendDefaultWrite(undefined, pageSession);
     expect(state().tree.branches).toHaveLength(2);
     expect(run().scenario.clients).toHaveLength(3);
     pageSession.switchTo(0);
@@ -296,16 +296,16 @@ describe('the default write', () => {
   it('explains and does nothing if no client can send the request', () => {
     pageSession.intervene({ kind: 'kill', node: 'n3' });
     const script = run().scenario.script.length;
-    writeNow({ client: null, server: 'n3' }, pageSession);
+    sendDefaultWrite({ client: null, server: 'n3' }, pageSession);
     expect(state().actionError?.text).toMatch(/n3 is down/);
     pageSession.interveneAll(
       ['n1', 'n2', 'n4', 'n5'].map((node) => ({ kind: 'kill', node }) as const),
     );
     pageSession.select(null);
-    writeNow(undefined, pageSession);
+    sendDefaultWrite(undefined, pageSession);
     expect(state().actionError?.text).toMatch(/No server is running/);
     pageSession.select({ kind: 'node', id: 'c1' });
-    writeNow(undefined, pageSession);
+    sendDefaultWrite(undefined, pageSession);
     expect(state().actionError?.text).toMatch(/No server is running/);
     expect(run().scenario.script).toHaveLength(script + 4);
   });
@@ -316,10 +316,10 @@ describe('crashing and restarting', () => {
     toggleCrash(pageSession);
     expect(run().world.node('n3').status).toBe('down');
     pageSession.intervene({ kind: 'kill', node: 'n1' });
-    expect(lastCrashed(run())).toBe('n1');
+    expect(lastCrashedServer(run())).toBe('n1');
     restartLastCrashed(pageSession);
     expect(run().world.node('n1').status).toBe('up');
-    expect(lastCrashed(run())).toBe('n3');
+    expect(lastCrashedServer(run())).toBe('n3');
     restartLastCrashed(pageSession);
     restartLastCrashed(pageSession);
     expect(state().announcement).toBe('No node has crashed.');
@@ -327,7 +327,7 @@ describe('crashing and restarting', () => {
 
   it('finds the crashed server when the script names a role', () => {
     pageSession.intervene({ kind: 'kill', node: 'orderer' });
-    expect(lastCrashed(run())).toBe('n3');
+    expect(lastCrashedServer(run())).toBe('n3');
   });
 
   it('crashes and restarts the selected server', () => {
@@ -341,7 +341,7 @@ describe('crashing and restarting', () => {
 
 it('shows on the stage why no client can send, even during a story', () => {
   pageSession.intervene({ kind: 'kill', node: 'n3' });
-  writeNow({ client: null, server: 'n3' }, pageSession);
+  sendDefaultWrite({ client: null, server: 'n3' }, pageSession);
   expect(state().note).toMatchObject({ isShown: true, text: state().actionError?.text });
 });
 
@@ -349,7 +349,7 @@ it('writes at the head of a chain and reads at its tail', () => {
   pageSession.open(chainReplication, { ...scenario, protocol: chainReplication.id }, 500_000, {
     isPausePressed: true,
   });
-  const roles = [writeNow, readNow].map((send) => {
+  const roles = [sendDefaultWrite, sendDefaultRead].map((send) => {
     send(undefined, pageSession);
     return chainReplication.describeNode(run().world.node(lastOrder().to).state).role;
   });
@@ -360,7 +360,7 @@ it('involves every participant in a transaction of free play', () => {
   pageSession.open(twoPhaseCommit, freePlayOf(twoPhaseCommit).scenario, 1_000, {
     isPausePressed: true,
   });
-  writeNow(undefined, pageSession);
+  sendDefaultWrite(undefined, pageSession);
   later(200_000);
   const sent = [...run().records.between(0, run().eventCount)].flatMap((record) => record.sent);
   expect(sent.filter(({ message }) => message.type === 'prepare').map(({ to }) => to)).toEqual([

@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { namedOperationsOf, operationForButton } from '../../narration/cluster.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { defaultWrite, withLetter } from './default-request.ts';
-import { writeNow } from './instant-requests.ts';
+import { defaultWrite, withUnusedLetterValue } from './default-request.ts';
+import { sendDefaultWrite } from './instant-requests.ts';
 
 const open = async (id: string) => {
   const { run, session } = await openFreePlay(await loadProtocol(id));
   const write = () => {
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     return run().scenario.script.at(-1).intervention.operation;
   };
   const send = (operation) => session.intervene({ kind: 'operation', client: 'c1', operation });
@@ -35,7 +35,7 @@ it('continues after Z with AA', async () => {
     intervention: { kind: 'operation', operation: { kind, value } },
   }));
   const run = { protocol, scenario: { ...scenario, script }, nowMicros: 1 };
-  expect(withLetter(run, { kind, value: '1' }).value).toBe('AA');
+  expect(withUnusedLetterValue(run, { kind, value: '1' }).value).toBe('AA');
 });
 
 it('writes to each range in turn, but stays on the user’s own key', async () => {

@@ -21,7 +21,7 @@ const lettersAt = (index: number): string =>
  * Sets a request's value to the first unused letter, if its protocol uses letters as values. If the previous value was
  * a number, the request is unchanged, so that the numbering continues.
  */
-export const withLetter = (
+export const withUnusedLetterValue = (
   run: Parameters<typeof scriptedOperationsSoFar>[0],
   operation: Operation,
 ): Operation => {
@@ -62,10 +62,13 @@ const withFirstKey = (run: Run, named: NamedOperation): NamedOperation => {
  * existing links and results refer to its values.
  */
 export const defaultRequest = (run: Run, named: NamedOperation, server: NodeId | null): Operation =>
-  withLetter(run, withNextKey(run, operationForButton(run, withFirstKey(run, named), server)));
+  withUnusedLetterValue(
+    run,
+    withNextKey(run, operationForButton(run, withFirstKey(run, named), server)),
+  );
 
 /** Like `defaultRequest`, for the W key and the form. Null if writes are unsupported. */
 export const defaultWrite = (run: Run): Operation | null => {
   const operation = nextDefaultWrite(run);
-  return operation && withLetter(run, withNextKey(run, operation));
+  return operation && withUnusedLetterValue(run, withNextKey(run, operation));
 };

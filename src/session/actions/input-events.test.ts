@@ -6,9 +6,9 @@ import { loadSource } from '../../sandbox/protocol/register.ts';
 import { Run } from '../../sim/run/run.ts';
 import { parseStory } from '../../story/parse-story.ts';
 import { vocabularyOf } from '../../story/vocabulary.ts';
-import { suggestInput } from '../free-play/suggest-action.ts';
+import { suggestUserEvent } from '../free-play/suggest-action.ts';
 import { createSession } from '../store.ts';
-import { serverActions } from './stage-menus.ts';
+import { serverMenuActions } from './stage-menus.ts';
 
 const fileOf = (config, top = '') => `
 import { assertEvent, defineProtocol, raise, setup } from 'quorate';
@@ -39,7 +39,8 @@ const play = async (source, actions) => {
 };
 
 const statesOf = (run) => ['n1', 'n2', 'n3'].map((id) => run.world.node(id).state.value);
-const sendsAt = (run, id) => serverActions(run, id).filter(({ label }) => label.startsWith('Send'));
+const sendsAt = (run, id) =>
+  serverMenuActions(run, id).filter(({ label }) => label.startsWith('Send'));
 const labelsAt = (run, id) => sendsAt(run, id).map(({ label }) => label);
 
 describe('an event that no server sends', () => {
@@ -49,7 +50,7 @@ describe('an event that no server sends', () => {
     session.open(protocol, freePlayOf(protocol).scenario, 0);
     const { run } = session.store.getState();
     expect(labelsAt(run, 'n2')).toEqual(['Send ACQUIRE']);
-    expect(suggestInput(run)?.name).toBe('Send ACQUIRE to n1');
+    expect(suggestUserEvent(run)?.name).toBe('Send ACQUIRE to n1');
     sendsAt(run, 'n2')[0].perform(session);
     run.advanceTo(1_000_000);
     expect(statesOf(run).slice(0, 2)).toEqual(['blocked', 'holding']);

@@ -16,7 +16,7 @@ interface InterruptForm {
 }
 
 /** Returns the form that interrupts a server's broadcast at the moment shown, or null if it is not sending. */
-export const interruptForm = (
+export const interruptBroadcastForm = (
   session: Session,
   node: NodeId,
   onDone: () => void,

@@ -1,7 +1,7 @@
 import { currentLeader } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { requestSides } from '../network/sides.ts';
+import { sidesWithRunningServer } from '../network/sides.ts';
 import type { StageSelection } from '../view/selection.ts';
 import { killOrRestart } from './node-actions.ts';
 
@@ -17,7 +17,7 @@ export interface KillTarget {
  * the partition.
  */
 const cutOffServers = (run: Run): readonly NodeId[] => {
-  const sides = run.world.cutLinks().length > 0 ? requestSides(run) : [];
+  const sides = run.world.cutLinks().length > 0 ? sidesWithRunningServer(run) : [];
   const largest = Math.max(...sides.map(({ servers }) => servers.length));
   return sides.flatMap(({ servers }) => (servers.length < largest ? servers : []));
 };
@@ -53,7 +53,7 @@ export const killTarget = (run: Run, selection: StageSelection | null): KillTarg
  * Returns the target of the toolbar's Crash button. That is the selected server, with two exceptions that use the
  * default target: the selected server is down, or its panel is open and the cluster has a leader.
  */
-export const toolbarTarget = (
+export const toolbarCrashTarget = (
   run: Run,
   selection: StageSelection | null,
   isInspecting: boolean,

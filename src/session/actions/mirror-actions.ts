@@ -12,7 +12,7 @@ import { withOneMoreClient } from './add-client.ts';
  * Repeats in the session `target` the actions that the run `source` has just taken, adding any client that joined for
  * them. Returns whether any action applied.
  */
-export const mirrorActions = (
+export const repeatActionsInOtherSession = (
   applied: readonly Intervention[],
   source: Run,
   target: Session,

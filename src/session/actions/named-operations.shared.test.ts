@@ -7,7 +7,7 @@ import {
 import { PREFERRED_WRITE_KINDS } from '../../narration/cluster/next-operation.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
-import { requestSides } from '../network/sides.ts';
+import { sidesWithRunningServer } from '../network/sides.ts';
 import { openPlayground } from '../testing/open-playground.ts';
 import { sendOperation } from './commands.ts';
 
@@ -54,7 +54,7 @@ export const tests: SharedTests = (protocol) => {
   it('can all be sent in the playground', async () => {
     const { session, run } = await openPlayground(protocol.id);
     for (const named of namedOperationsOf(protocol)) {
-      const server = requestSides(run())[0]?.target ?? null;
+      const server = sidesWithRunningServer(run())[0]?.target ?? null;
       const operation = operationForButton(run(), named, server);
       const isSent = sendOperation(run(), operation, { client: 'c1', server }, 'stage', session);
       expect(isSent, `${named.label}: ${session.store.getState().actionError?.text}`).toBe(true);

@@ -42,7 +42,10 @@ export const nextLocalEvent = (run: Run, chosen: NodeId | null): ProcessEvent | 
 };
 
 /** Lists the send events that a process can take next, starting with the send to its successor. */
-export const nextSends = (run: Run, chosen: NodeId | null): readonly ProcessEvent[] => {
+export const possibleSendsOfProcess = (
+  run: Run,
+  chosen: NodeId | null,
+): readonly ProcessEvent[] => {
   const event = nextLocalEvent(run, chosen);
   if (event === null) return [];
   const { servers } = clusterMembersOf(run.world);
@@ -54,7 +57,10 @@ export const nextSends = (run: Run, chosen: NodeId | null): readonly ProcessEven
 };
 
 /** Lists the events that a server's machine accepts in its present state, and that only the user can send. */
-export const acceptedInputs = ({ protocol, world }: Run, node: NodeId): readonly ProcessEvent[] => {
+export const acceptedUserEvents = (
+  { protocol, world }: Run,
+  node: NodeId,
+): readonly ProcessEvent[] => {
   const { inputEvents, machine } = protocol;
   if (!inputEvents?.length) return [];
   return acceptedEventsOf(machine, world.node(node).state)

@@ -3,12 +3,12 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { operationText } from '../../sim/clients/operation.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { racingRequests } from './arrange-tools.ts';
-import { sendRace } from './race.ts';
+import { sendRacingRequests } from './race.ts';
 
 const open = async (id: string) => {
   const { run, session } = await openFreePlay(await loadProtocol(id));
   const race = () => {
-    sendRace(session, racingRequests(run(), undefined));
+    sendRacingRequests(session, racingRequests(run(), undefined));
     return run().scenario.script.flatMap(({ intervention: { client, operation, to } }) =>
       operation ? `${client} ${operationText(operation)} ${to}` : [],
     );

@@ -7,9 +7,9 @@ import type { Run } from '../../sim/run/run.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import { isPlaced } from '../../sim/scenario/regions.ts';
 import type { Session } from '../store.ts';
-import { withLetter } from './default-request.ts';
+import { withUnusedLetterValue } from './default-request.ts';
 import { isConnected, isDown, preferredServer } from './request-routing.ts';
-import { clearTypedRequest, resolveRequest } from './typed-request.ts';
+import { clearTypedRequest, operationWithTypedData } from './typed-request.ts';
 
 const CLIENTS = ['c1', 'c2'] as const;
 
@@ -48,7 +48,7 @@ const obstacleOf = ({ world }: Run, client: NodeId, to: NodeId | null): string |
  * Sends a request from both clients at the same instant, as one undo step. The second request uses the same key as the
  * first.
  */
-export const sendRace = (session: Session, requests: readonly NamedOperation[]): void => {
+export const sendRacingRequests = (session: Session, requests: readonly NamedOperation[]): void => {
   const run = session.playback.theRun();
   const { eventCount, nowMicros, operations, protocol, scenario } = run;
   const entries: ScriptEntry[] = [];
@@ -66,8 +66,8 @@ export const sendRace = (session: Session, requests: readonly NamedOperation[]):
     const next = { eventCount, nowMicros, operations, protocol, scenario: planned };
     const operation =
       index === 0
-        ? resolveRequest(session, run, named, to)
-        : withLetter(next, operationForButton(next, named, to));
+        ? operationWithTypedData(session, run, named, to)
+        : withUnusedLetterValue(next, operationForButton(next, named, to));
     if (operation === null) return;
     // If the nodes are placed in regions, name no server, so that the client uses its nearest.
     const request = { client, operation, ...(to !== null && !isPlaced(scenario) && { to }) };

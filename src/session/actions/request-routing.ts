@@ -17,10 +17,10 @@ import type { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { isPlaced } from '../../sim/scenario/regions.ts';
 import { formatShortcut } from '../../text/shortcut.ts';
-import { HEAL } from '../commands/heal-shortcut.ts';
+import { HEAL_SHORTCUT } from '../commands/heal-shortcut.ts';
 
 /** The number of clients beyond which none is added automatically, because the stage has no room for more. */
-export const MAX_CLIENTS = 8;
+export const MAX_AUTO_ADDED_CLIENTS = 8;
 
 /**
  * The number of busy clients on one side of a partition at which further requests queue. Two are enough for requests to
@@ -123,7 +123,7 @@ export interface RequestEndpoints {
  * Returns true if the client should choose the server: the nodes are placed in regions, where a client uses its nearest
  * server, and the user has not named one.
  */
-export const isLeftToClient = (
+export const isServerLeftToClient = (
   { scenario }: Run,
   { isSuggested, server }: RequestEndpoints,
   kind: OperationKind,
@@ -139,14 +139,14 @@ const clientAsks = ({ world }: Run, client: NodeId, server: NodeId | null): Requ
     return running.some((id) => isConnected(world, client, id))
       ? asks
       : nobody(
-          `${client} cannot reach any running server. Heal its links first (${formatShortcut(HEAL)}).`,
+          `${client} cannot reach any running server. Heal its links first (${formatShortcut(HEAL_SHORTCUT)}).`,
         );
   }
   if (isDown(world, server)) return nobody(downText(server));
   return isConnected(world, client, server)
     ? asks
     : nobody(
-        `${client} cannot reach ${server}: the link is cut. Heal it first (${formatShortcut(HEAL)}).`,
+        `${client} cannot reach ${server}: the link is cut. Heal it first (${formatShortcut(HEAL_SHORTCUT)}).`,
       );
 };
 
@@ -220,14 +220,14 @@ export const routeRequest = (
   const opening = scenario.clients.filter(({ byHand, workload }) => !byHand && !workload).length;
   const isSideFull = busy.length >= Math.max(CLIENTS_PER_SIDE, opening);
   if (client !== undefined && !isSideFull) return { kind: 'asks', client, to };
-  if (isSideFull || scenario.clients.length >= MAX_CLIENTS) {
+  if (isSideFull || scenario.clients.length >= MAX_AUTO_ADDED_CLIENTS) {
     const queuing = leastBlocked(world, isSideFull ? busy : here);
     // Name no server for a queued request. The leader may change before the request is sent, and the client will then
     // know the new leader.
     const followsLeader = chosen === null && run.protocol.needsLeader === true;
     return queuing === undefined
       ? nobody(
-          `No client is on the side of ${to}, and there are ${MAX_CLIENTS} already. Heal first (${formatShortcut(HEAL)}).`,
+          `No client is on the side of ${to}, and there are ${MAX_AUTO_ADDED_CLIENTS} already. Heal first (${formatShortcut(HEAL_SHORTCUT)}).`,
         )
       : { kind: 'asks', client: queuing, to: followsLeader ? null : to };
   }

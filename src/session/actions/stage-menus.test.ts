@@ -11,9 +11,9 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { partitionServers } from '../network/create-partition.ts';
 import { createSession } from '../store.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { linkActions, type StageAction, serverActions } from './stage-menus.ts';
+import { linkMenuActions, type StageMenuAction, serverMenuActions } from './stage-menus.ts';
 
-const labelsOf = (actions: readonly StageAction[]) => actions.map(({ label }) => label);
+const labelsOf = (actions: readonly StageMenuAction[]) => actions.map(({ label }) => label);
 
 const open = (protocol: Protocol) => {
   const session = createSession();
@@ -32,7 +32,7 @@ const open = (protocol: Protocol) => {
   );
   const run = session.playback.theRun();
   run.advanceTo(1_000_000);
-  const choose = (actions: readonly StageAction[], label: string): void => {
+  const choose = (actions: readonly StageMenuAction[], label: string): void => {
     expect(labelsOf(actions)).toContain(label);
     actions.find((each) => each.label === label)?.perform(session);
     run.advanceTo(run.nowMicros + 1_500_000);
@@ -45,25 +45,25 @@ it.each([raft, multiPaxos, viewstampedReplication])(
   (protocol) => {
     for (const node of ['n1', 'n3', 'n5']) {
       const { run, choose } = open(protocol);
-      choose(serverActions(run, node), 'Remove from cluster');
-      choose(serverActions(run, node), 'Add to cluster');
-      expect(labelsOf(serverActions(run, node))).toContain('Remove from cluster');
+      choose(serverMenuActions(run, node), 'Remove from cluster');
+      choose(serverMenuActions(run, node), 'Add to cluster');
+      expect(labelsOf(serverMenuActions(run, node))).toContain('Remove from cluster');
     }
   },
 );
 
 it('gives a server that joins an open group an unused name', () => {
   const { run, choose } = open(gossip);
-  choose(serverActions(run, 'n5'), 'Remove from cluster');
-  choose(serverActions(run, 'n1'), 'Add a server');
+  choose(serverMenuActions(run, 'n5'), 'Remove from cluster');
+  choose(serverMenuActions(run, 'n1'), 'Add a server');
   expect(clusterMembersOf(run.world).servers).toEqual(['n1', 'n2', 'n3', 'n4', 'n6']);
 });
 
 it('names requests as the toolbar does, and offers none to a crashed server', () => {
   const { run, choose } = open(paxos);
-  expect(labelsOf(serverActions(run, 'n1'))).toContain('Propose');
-  choose(serverActions(run, 'n1'), 'Crash');
-  expect(labelsOf(serverActions(run, 'n1'))).toEqual([
+  expect(labelsOf(serverMenuActions(run, 'n1'))).toContain('Propose');
+  choose(serverMenuActions(run, 'n1'), 'Crash');
+  expect(labelsOf(serverMenuActions(run, 'n1'))).toEqual([
     'Restart',
     'Isolate',
     'Slow links',
@@ -79,15 +79,15 @@ it.each([
   const { run, choose } = open(paxos);
   const link = () => [run.world.cutLinks(), run.world.linkSettings('n2', 'n1')];
   const before = link();
-  choose(linkActions(run, 'n1', 'n2'), fault);
+  choose(linkMenuActions(run, 'n1', 'n2'), fault);
   expect(link()).not.toEqual(before);
-  choose(linkActions(run, 'n1', 'n2'), repair);
+  choose(linkMenuActions(run, 'n1', 'n2'), repair);
   expect(link()).toEqual(before);
 });
 
 it('keeps the clock, routine timers and membership off the first level', () => {
   const { run } = open(raft);
-  const actions = clusterMembersOf(run.world).servers.flatMap((id) => serverActions(run, id));
+  const actions = clusterMembersOf(run.world).servers.flatMap((id) => serverMenuActions(run, id));
   expect(new Set(labelsOf(actions.filter(({ submenu }) => !submenu)))).toEqual(
     new Set(['Crash', 'Pause', 'Isolate', 'Write', 'Read', 'Fire election timeout']),
   );
@@ -98,7 +98,7 @@ it.each(['n1', 'n3'])(
   async (node) => {
     const [menu, toolbar] = [await openFreePlay(raft), await openFreePlay(raft)];
     const choose = (label: string) =>
-      serverActions(menu.run(), node)
+      serverMenuActions(menu.run(), node)
         .find((each) => each.label === label)
         .perform(menu.session);
     choose('Isolate');
@@ -115,9 +115,9 @@ it.each(['n1', 'n3'])(
 
 it('makes a server Byzantine, and honest again', () => {
   const { choose, run } = open(pbft);
-  choose(serverActions(run, 'n2'), 'Equivocating');
+  choose(serverMenuActions(run, 'n2'), 'Equivocating');
   expect(run.world.node('n2').behaviour).toBe('two-faced');
-  choose(serverActions(run, 'n2'), 'Make honest');
+  choose(serverMenuActions(run, 'n2'), 'Make honest');
   expect(run.world.node('n2').behaviour).toBeNull();
 });
 
@@ -147,7 +147,7 @@ it.each([
   for (const selected of ['n1', 'n3']) {
     const { run, session } = open(protocol);
     session.intervene(fault);
-    serverActions(run, selected)
+    serverMenuActions(run, selected)
       .find(({ label }) => label === 'Add a server')
       .perform(session);
     const { world } = session.playback.theRun();

@@ -6,13 +6,13 @@ import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { keysOf } from '../../sim/clients/operation.ts';
 import { draw, pick } from '../../sim/data/random.ts';
-import { requestSides } from '../network/sides.ts';
+import { sidesWithRunningServer } from '../network/sides.ts';
 import { createSession } from '../store.ts';
-import { arrangeTools } from './arrange-tools.ts';
-import { sendNamed, sendOperation } from './commands.ts';
+import { arrangeToolbar } from './arrange-tools.ts';
+import { sendNamedOperation, sendOperation } from './commands.ts';
 import { killTarget } from './kill-target.ts';
 import { formatRequest } from './parse-request.ts';
-import { typeRequest } from './typed-request.ts';
+import { storeTypedRequest } from './typed-request.ts';
 
 export const appliesTo = isRegistered;
 
@@ -20,7 +20,7 @@ const ANYONE = { client: null, server: null };
 
 export const tests: SharedTests = (protocol) => {
   const { scenario, opensAtMicros = 0 } = freePlayOf(protocol);
-  const { buttons, field, startsWithFaults } = arrangeTools({ protocol, scenario });
+  const { buttons, field, startsWithFaults } = arrangeToolbar({ protocol, scenario });
   const [first] = buttons;
   const open = () => {
     const session = createSession();
@@ -38,8 +38,8 @@ export const tests: SharedTests = (protocol) => {
       'sends “%s” whole, and offers its key next',
       (text) => {
         const { session, run } = open();
-        typeRequest(session, field, text);
-        sendNamed(run(), field, ANYONE, session);
+        storeTypedRequest(session, field, text);
+        sendNamedOperation(run(), field, ANYONE, session);
         run().advanceTo(run().nowMicros + 300_000);
         const { operation } = run().operations.at(-1);
         expect(formatRequest(operation)).toBe(text);
@@ -58,7 +58,7 @@ export const tests: SharedTests = (protocol) => {
         session.intervene(
           fault === 'crash' ? { kind: 'kill', node } : { kind: 'partition', groups: [[node]] },
         );
-        const sides = requestSides(run()).slice(0, 2);
+        const sides = sidesWithRunningServer(run()).slice(0, 2);
         const clients = new Map(sides.map((side) => [side, new Set()]));
         for (let count = 0; count < 10; count++) {
           const side = pick(draw(scenario.seed, count), sides);

@@ -7,7 +7,7 @@ import { defaultRequest } from './default-request.ts';
 import { parseRequest } from './parse-request.ts';
 
 /** Stores the text typed in an operation's field, until a button, a key or a server's menu sends it. */
-export const typeRequest = (session: Session, named: NamedOperation, text: string): void =>
+export const storeTypedRequest = (session: Session, named: NamedOperation, text: string): void =>
   session.store.setState(({ loadCount }) => ({
     typedRequest: { loadCount, named, text, error: null },
   }));
@@ -19,14 +19,17 @@ export const clearTypedRequest = (session: Session): void => {
 };
 
 /** Clears text that was typed for another run, or in another field than the one now shown. */
-export const clearStaleRequest = (session: Session, field: NamedOperation | undefined): void => {
+export const clearStaleTypedRequest = (
+  session: Session,
+  field: NamedOperation | undefined,
+): void => {
   const { loadCount, typedRequest } = session.store.getState();
   if (typedRequest?.loadCount !== loadCount || typedRequest.named.label !== field?.label)
     clearTypedRequest(session);
 };
 
 /** Returns what was typed for an operation. Adding to a set and removing from it share a field. */
-export const typedFor = (
+export const typedTextFor = (
   { typedRequest }: SessionState,
   { kind, label }: NamedOperation,
 ): SessionState['typedRequest'] =>
@@ -39,14 +42,14 @@ export const typedFor = (
  * Returns the operation to send, with the data that the user typed for it. If that text is invalid, shows the reason at
  * the field and returns null.
  */
-export const resolveRequest = (
+export const operationWithTypedData = (
   session: Session,
   run: Run,
   named: NamedOperation,
   server: NodeId | null,
 ): Operation | null => {
   const offered = defaultRequest(run, named, server);
-  const typedRequest = typedFor(session.store.getState(), named);
+  const typedRequest = typedTextFor(session.store.getState(), named);
   if (typedRequest === null) return offered;
   const parsed = parseRequest(offered, typedRequest.text);
   if (!('wrong' in parsed)) return parsed;

@@ -2,21 +2,21 @@ import { expect, it, vi } from 'vitest';
 import { findLine } from '../../kit/algorithm/listing.ts';
 import { loadListing } from '../../kit/algorithm/parse.ts';
 import { openPlayground } from '../testing/open-playground.ts';
-import { goToLine, openElsewhere } from './actions.ts';
-import { useChosenLine } from './chosen-line.ts';
+import { goToNextStepOnLine, openStoryThatRunsLine } from './actions.ts';
+import { useChosenPseudocodeLine } from './chosen-line.ts';
 import { listingFor } from './find-line.ts';
 import { lineStatesOf } from './line-states.ts';
-import { shownStep } from './shown-step.ts';
+import { shownAlgorithmStep } from './shown-step.ts';
 
 const open = async () => {
   const { session, run, protocol } = await openPlayground('send-to-all');
   const listing = await loadListing(protocol);
   const go = (id) => {
-    goToLine(session, listing, findLine(listing, id).id);
+    goToNextStepOnLine(session, listing, findLine(listing, id).id);
     while (session.store.getState().pendingSeek !== null) session.frame(16);
   };
   const step = () =>
-    shownStep(
+    shownAlgorithmStep(
       run(),
       listingFor(listing, protocol, run().scenario),
       session.store.getState().selection,
@@ -42,7 +42,10 @@ it('stays where it is for a line that does not run, and offers a story in which 
   const { nowMicros } = run();
   go('recognise-retry');
   expect(run().nowMicros).toBe(nowMicros);
-  await vi.waitFor(() => expect(useChosenLine.getState().elsewhere).not.toBeNull(), 60_000);
-  openElsewhere(session);
+  await vi.waitFor(
+    () => expect(useChosenPseudocodeLine.getState().elsewhere).not.toBeNull(),
+    60_000,
+  );
+  openStoryThatRunsLine(session);
   expect(step().lines.map(({ line }) => line.id)).toEqual(['recognise-retry']);
 });

@@ -8,11 +8,13 @@ import {
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** Returns true if a pseudocode line has one of these blanks (formulas that the user can retype). */
-export const hasBlank = ({ slots = [] }: PseudocodeLine, blanks: readonly string[]): boolean =>
-  slots.some(({ blank }) => blanks.includes(blank));
+export const hasEditableFormula = (
+  { slots = [] }: PseudocodeLine,
+  blanks: readonly string[],
+): boolean => slots.some(({ blank }) => blanks.includes(blank));
 
 /** Returns a line's text with the changed formulas in place of the originals. */
-export const changedTextOf = (
+export const lineTextWithChangedFormulas = (
   { slots = [], text }: PseudocodeLine,
   changes: Scenario['changes'],
 ): string =>
@@ -27,7 +29,7 @@ export const changedListingOf = (listing: Listing, changes: Scenario['changes'])
   listing.map((block) => ({
     ...block,
     lines: block.lines.map((line) => {
-      const text = changedTextOf(line, changes);
+      const text = lineTextWithChangedFormulas(line, changes);
       return text === line.text ? line : { ...line, text, slots: [], comment: `was: ${line.text}` };
     }),
   }));
@@ -36,8 +38,11 @@ export const changedListingOf = (listing: Listing, changes: Scenario['changes'])
  * Returns the core of the pseudocode and its changed parts. The usual comments explain the original algorithm, so in
  * handlers and procedures they are replaced by the original of each changed formula.
  */
-export const listingOfChanges = (listing: Listing, changes: Scenario['changes'] = {}): Listing => {
-  const changed = linesOf(listing).filter((line) => hasBlank(line, Object.keys(changes)));
+export const listingWithOnlyChangedParts = (
+  listing: Listing,
+  changes: Scenario['changes'] = {},
+): Listing => {
+  const changed = linesOf(listing).filter((line) => hasEditableFormula(line, Object.keys(changes)));
   const commentOf = ({ slots = [], text }: PseudocodeLine): string | null =>
     slots
       .flatMap(({ blank, end, start }) =>

@@ -6,18 +6,18 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
  * The pseudocode line that the user, a link or a story has chosen, and the result of the search for a step that runs
  * it.
  */
-export interface ChosenLine {
+export interface ChosenPseudocodeLine {
   readonly lineId: string | null;
   readonly message: string;
   /** A step in a story that runs the line, if the open run has none. */
   readonly elsewhere: { readonly scenario: Scenario; readonly record: EventRecord } | null;
 }
 
-const NO_LINE: ChosenLine = { lineId: null, message: '', elsewhere: null };
+const NO_LINE: ChosenPseudocodeLine = { lineId: null, message: '', elsewhere: null };
 
 /** The page's chosen line. */
-export const useChosenLine = createGlobalStore<ChosenLine>(() => NO_LINE);
+export const useChosenPseudocodeLine = createGlobalStore<ChosenPseudocodeLine>(() => NO_LINE);
 
 /** Chooses a line without moving the run. Null clears the choice. */
-export const chooseLine = (lineId: string | null): void =>
-  useChosenLine.setState({ ...NO_LINE, lineId });
+export const choosePseudocodeLine = (lineId: string | null): void =>
+  useChosenPseudocodeLine.setState({ ...NO_LINE, lineId });

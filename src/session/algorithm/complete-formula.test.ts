@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { completeFormula, insertName } from './complete-formula.ts';
+import { completeFormula, insertNameInFormula } from './complete-formula.ts';
 
 const variables = ['n', 'term', 'currentTerm', 'commitIndex', 'last index', 'log[i].term'].map(
   (name) => ({ name, description: '' }),
@@ -9,7 +9,7 @@ const variables = ['n', 'term', 'currentTerm', 'commitIndex', 'last index', 'log
 const complete = (marked: string): string[] => {
   const text = marked.replace('^', '');
   return completeFormula({ variables }, text, marked.indexOf('^')).map(
-    (each) => insertName(text, each, each.name).text,
+    (each) => insertNameInFormula(text, each, each.name).text,
   );
 };
 
@@ -26,7 +26,7 @@ it.each([
 ])('completes %s', (marked, expected) => expect(complete(marked)).toEqual(expected));
 
 it('keeps an inserted name apart from its neighbours, and selects its index', () => {
-  expect(insertName('not', { start: 3, end: 3 }, 'log[i].term')).toEqual({
+  expect(insertNameInFormula('not', { start: 3, end: 3 }, 'log[i].term')).toEqual({
     text: 'not log[i].term',
     start: 8,
     end: 9,

@@ -49,7 +49,7 @@ export const completeFormula = (
  * Replaces a range of a formula with a name. Returns the new text and the range to select: the `i` of a name that
  * contains `[i]`, or else an empty range after the name.
  */
-export const insertName = (
+export const insertNameInFormula = (
   text: string,
   { end, start }: CharacterSpan,
   name: string,

@@ -11,12 +11,12 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
-import { nestedIn } from './line-states.ts';
+import { linesNestedIn } from './line-states.ts';
 
 /**
  * How far ahead a run is searched for a step that runs a line. A playground scenario lasts an hour, but repeats itself.
  */
-export const SEARCHED_MICROS = seconds(10);
+export const LINE_SEARCH_HORIZON_MICROS = seconds(10);
 /** The largest cluster whose story is searched. Larger clusters are slow to play and hard to read. */
 const MOST_NODES = 30;
 
@@ -28,7 +28,10 @@ export const listingFor = (listing: Listing, protocol: Protocol, scenario: Scena
  * Returns a test for the steps that run a pseudocode line. Only lines with a note can be detected directly. Any other
  * line counts as run together with a line with a note that it encloses or is nested in, or else with its block.
  */
-export const runsLine = (listing: Listing, lineId: string): ((record: EventRecord) => boolean) => {
+export const executesLinePredicate = (
+  listing: Listing,
+  lineId: string,
+): ((record: EventRecord) => boolean) => {
   const isIt = ({ id }: PseudocodeLine): boolean => id === lineId;
   const block = listing.find(
     ({ heading, lines }: PseudocodeBlock) => isIt(heading) || lines.some(isIt),
@@ -38,8 +41,8 @@ export const runsLine = (listing: Listing, lineId: string): ((record: EventRecor
   const marked = block.lines.filter(({ notes }) => notes.length > 0);
   const candidates = line && [
     marked.filter(isIt),
-    marked.filter((each) => nestedIn(block, line).includes(each)),
-    marked.filter((each) => nestedIn(block, each).includes(line)).slice(-1),
+    marked.filter((each) => linesNestedIn(block, line).includes(each)),
+    marked.filter((each) => linesNestedIn(block, each).includes(line)).slice(-1),
   ];
   const evidence = candidates?.find((lines) => lines.length > 0);
   return (record) => {
@@ -52,7 +55,7 @@ export const runsLine = (listing: Listing, lineId: string): ((record: EventRecor
 };
 
 /** Plays a run until an event matches, yielding between events. Returns it, or null at `untilMicros`. */
-export function* findEvent(
+export function* playUntilMatchingEvent(
   run: Run,
   matches: (record: EventRecord) => boolean,
   untilMicros: Micros,
@@ -79,8 +82,12 @@ export function* findLineInStories(
   ];
   for (const scenario of scenarios.filter(({ nodes }) => nodes <= MOST_NODES)) {
     const run = Run.start(protocol, scenario, { monitors: false });
-    const matches = runsLine(listingFor(listing, protocol, scenario), lineId);
-    const record = yield* findEvent(run, matches, Math.min(scenario.untilMicros, SEARCHED_MICROS));
+    const matches = executesLinePredicate(listingFor(listing, protocol, scenario), lineId);
+    const record = yield* playUntilMatchingEvent(
+      run,
+      matches,
+      Math.min(scenario.untilMicros, LINE_SEARCH_HORIZON_MICROS),
+    );
     if (record !== null) return { scenario, record };
   }
   return null;

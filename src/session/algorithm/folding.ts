@@ -9,7 +9,7 @@ import {
   partsOf,
 } from '../../kit/algorithm/listing.ts';
 import type { RuleId } from '../../sim/data/identifiers.ts';
-import { hasBlank } from './changed-listing.ts';
+import { hasEditableFormula } from './changed-listing.ts';
 
 /** The places in the pseudocode that the run or the user is pointing to. */
 export interface ListingFocus {
@@ -24,7 +24,7 @@ export interface ListingFocus {
  * Returns the optional parts of the pseudocode that must be expanded: those that the step ran, and those with the
  * chosen line, a changed formula or a rule that is off.
  */
-export const neededParts = (
+export const listingPartsToUnfold = (
   listing: Listing,
   { blanks = [], chosen, rulesOff, step }: ListingFocus,
 ): readonly string[] =>
@@ -32,19 +32,20 @@ export const neededParts = (
     ...(step?.blocks.map(({ heading }) => heading) ?? []),
     ...(step?.lines.map(({ line }) => line) ?? []),
     ...linesOf(listing).filter(
-      (line) => line === chosen || isSwitchedOff(line, rulesOff) || hasBlank(line, blanks),
+      (line) =>
+        line === chosen || isSwitchedOff(line, rulesOff) || hasEditableFormula(line, blanks),
     ),
   ]);
 
 /** Returns the blocks that belong to a part as a whole, or those of the core if `part` is undefined. */
-export const blocksOf = (listing: Listing, part: string | undefined): Listing =>
+export const listingBlocksOfPart = (listing: Listing, part: string | undefined): Listing =>
   listing.filter(({ heading }) => heading.parts[0] === part);
 
 /**
  * Returns true if a block is expanded by default, even when it is not running: it shows an editable formula, or it is
  * the first handler and no step has run.
  */
-export const startsOpen = (
+export const isBlockInitiallyOpen = (
   listing: Listing,
   block: PseudocodeBlock,
   step: ExecutedPseudocode | null,
@@ -54,5 +55,5 @@ export const startsOpen = (
   (step === null && block === listing.find(({ kind }) => kind === 'on'));
 
 /** Counts the blanks of a part. */
-export const countBlanks = (listing: Listing, part: string): number =>
+export const countEditableFormulas = (listing: Listing, part: string): number =>
   linesOf(listing).flatMap(({ parts, slots = [] }) => (parts.includes(part) ? slots : [])).length;

@@ -17,11 +17,11 @@ export const useFormulaDrafts = createGlobalStore<FormulaDrafts>(() => ({
 }));
 
 /** Opens or closes the editor of a blank. The editor of any other blank closes. */
-export const setEditorOpen = (blank: Blank, isOpen: boolean): void =>
+export const setFormulaEditorOpen = (blank: Blank, isOpen: boolean): void =>
   useFormulaDrafts.setState({ blank, isOpen });
 
 /** Stores the text typed for a blank. Null discards it. */
-export const setDraft = (blank: Blank, text: string | null): void => {
+export const setFormulaDraft = (blank: Blank, text: string | null): void => {
   const texts = new Map(useFormulaDrafts.getState().texts);
   if (text === null) texts.delete(blank);
   else texts.set(blank, text);

@@ -12,7 +12,7 @@ export const linkToLine = (lineId: string): string => {
 };
 
 /** Returns the line that the address names, and removes it so that later scenarios do not inherit it. */
-export const takeLinkedLine = (): string | null => {
+export const consumeLineFromAddress = (): string | null => {
   const url = new URL(location.href);
   const lineId = url.searchParams.get(PARAMETER);
   if (lineId === null) return null;

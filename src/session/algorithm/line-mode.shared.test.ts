@@ -7,7 +7,7 @@ import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { Run } from '../../sim/run/run.ts';
 import { listingFor } from './find-line.ts';
-import { withLineShown } from './line-mode.ts';
+import { withParametersThatShowLine } from './line-mode.ts';
 
 export const appliesTo = (protocol) =>
   isRegistered(protocol) && listings.some((each) => each.protocol === protocol.id);
@@ -19,7 +19,12 @@ export const tests: SharedTests = (protocol) => {
     expect(rules.map(({ id }) => id)).toEqual(protocol.rules.map(({ id }) => id));
     const modes = new Map();
     for (const { id } of [...linesOf(listing), ...rules]) {
-      const scenario = withLineShown(protocol, listing, freePlayOf(protocol).scenario, id);
+      const scenario = withParametersThatShowLine(
+        protocol,
+        listing,
+        freePlayOf(protocol).scenario,
+        id,
+      );
       const line = findLine(listingFor(listing, protocol, scenario), id);
       expect.soft([line?.id, ...(line?.rules ?? [])]).toContain(id);
       modes.set(JSON.stringify(scenario.parameters), scenario);

@@ -30,7 +30,7 @@ const candidatesOf = (
  * Returns the scenario with the parameters changed so that its variant of the pseudocode includes a line. No other
  * parameter changes.
  */
-export const withLineShown = (
+export const withParametersThatShowLine = (
   protocol: Protocol,
   listing: Listing,
   scenario: Scenario,

@@ -5,10 +5,10 @@ import type { PseudocodeBlock, PseudocodeLine } from '../../kit/algorithm/listin
  * How a pseudocode line is drawn after a step. `ran` and `skipped` are known from the step's notes. A line without a
  * note is `plain`, unless a skipped line encloses it.
  */
-export type LineState = 'ran' | 'skipped' | 'plain';
+export type LineExecutionState = 'ran' | 'skipped' | 'plain';
 
 /** Returns the lines that are nested under a line. */
-export const nestedIn = (
+export const linesNestedIn = (
   { lines }: PseudocodeBlock,
   line: PseudocodeLine,
 ): readonly PseudocodeLine[] => {
@@ -21,15 +21,15 @@ export const nestedIn = (
 export const lineStatesOf = (
   block: PseudocodeBlock,
   step: ExecutedPseudocode | null,
-): readonly LineState[] => {
+): readonly LineExecutionState[] => {
   if (step === null || !step.blocks.includes(block)) return block.lines.map(() => 'plain');
   const hasRun = (line: PseudocodeLine): boolean => step.lines.some((each) => each.line === line);
   const isTaken = (line: PseudocodeLine): boolean =>
-    hasRun(line) || nestedIn(block, line).some(hasRun);
+    hasRun(line) || linesNestedIn(block, line).some(hasRun);
   const skipped = new Set(
     block.lines
       .filter((line) => line.notes.length > 0 && !isTaken(line))
-      .flatMap((line) => [line, ...nestedIn(block, line)]),
+      .flatMap((line) => [line, ...linesNestedIn(block, line)]),
   );
   return block.lines.map((line) =>
     isTaken(line) ? 'ran' : skipped.has(line) ? 'skipped' : 'plain',

@@ -85,7 +85,7 @@ const latestStep = (run: Run, listing: Listing, node: NodeId | null): AlgorithmS
  * that a changed formula decided, the selected server's latest step, or the caption's step. If the step highlights no
  * line, the latest step that does is used.
  */
-export const shownStep = (
+export const shownAlgorithmStep = (
   run: Run,
   listing: Listing,
   selection: StageSelection | null,

@@ -7,19 +7,19 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import {
   applyScriptEdit,
   type BranchTree,
+  branchTreeToLinkFormat,
   canFork,
+  createSingleBranchTree,
   currentBranch,
   forkBranch,
   inTreeOrder,
   removeBranch,
   renameBranch,
-  singleBranch,
   switchBranch,
-  toSharedTree,
   withScenario,
 } from './branches.ts';
-import { fromSharedTree } from './rebuild-tree.ts';
-import { switchEntry } from './script.ts';
+import { branchTreeFromLinkFormat } from './rebuild-tree.ts';
+import { setEntryEnabled } from './script.ts';
 import { deleteEntry, moveEntry } from './script-edits.ts';
 
 const cut: ScriptEntry = { atMicros: 400_000, intervention: { kind: 'heal' } };
@@ -33,7 +33,7 @@ const scenario: Scenario = {
   untilMicros: 2_000_000,
 };
 
-const start = singleBranch(scenario);
+const start = createSingleBranchTree(scenario);
 const fork = (tree: BranchTree, name: string): BranchTree =>
   forkBranch(tree, { name, forkMicros: 500_000, scenario });
 const names = (tree: BranchTree): readonly string[] =>
@@ -125,7 +125,7 @@ describe('a tree of branches', () => {
 
   it('preserves names, order and the current branch when shared', () => {
     const tree = switchBranch(fork(switchBranch(fork(fork(start, 'a'), 'b'), 0), 'c'), 2);
-    const received = fromSharedTree(toSharedTree(tree));
+    const received = branchTreeFromLinkFormat(branchTreeToLinkFormat(tree));
     expect(names(received)).toEqual(names(tree));
     expect(currentBranch(received).name).toBe('b');
   });
@@ -133,16 +133,16 @@ describe('a tree of branches', () => {
   it('can be shared when a branch ends before its fork time', () => {
     const tree = fork(start, 'a');
     const short = withScenario(tree, { ...scenario, script: [], untilMicros: 300_000 });
-    const shared = toSharedTree(short);
+    const shared = branchTreeToLinkFormat(short);
     expect(parseTree(plainTree(shared))).toMatchObject({ kind: 'tree' });
     expect(shared.branches[1]?.forkMicros).toBe(300_000);
   });
 
   it('sanitises invalid names in a shared tree', () => {
-    const { branches, current } = toSharedTree(fork(start, 'a'));
+    const { branches, current } = branchTreeToLinkFormat(fork(start, 'a'));
     const named = (...given: readonly string[]) =>
       names(
-        fromSharedTree({
+        branchTreeFromLinkFormat({
           branches: branches.map((branch, place) => ({ ...branch, name: given[place] ?? '' })),
           current,
         }),
@@ -180,9 +180,9 @@ describe('an edit of the script', () => {
   });
 
   it('that reverts the last edit returns to the parent branch', () => {
-    const off = applyScriptEdit(start, switchEntry(scriptOf(start), kill, false));
+    const off = applyScriptEdit(start, setEntryEnabled(scriptOf(start), kill, false));
     expect(names(off)).toEqual(['main', '  without crash n1']);
-    const on = applyScriptEdit(off, switchEntry(scriptOf(off), kill, true));
+    const on = applyScriptEdit(off, setEntryEnabled(scriptOf(off), kill, true));
     expect(names(on)).toEqual(['main']);
     expect(currentBranch(on).id).toBe(0);
   });

@@ -63,7 +63,7 @@ export interface BranchTree {
 export const MAIN_BRANCH_NAME = 'main';
 
 /** Creates a tree with a single branch. */
-export const singleBranch = (scenario: Scenario): BranchTree => ({
+export const createSingleBranchTree = (scenario: Scenario): BranchTree => ({
   branches: [
     {
       id: 0,
@@ -92,14 +92,20 @@ export const currentBranch = (tree: BranchTree): Branch => {
 };
 
 /** Returns the tree with some fields of one branch replaced. */
-export const changed = (tree: BranchTree, id: number, change: Partial<Branch>): BranchTree => ({
+export const withBranchChanged = (
+  tree: BranchTree,
+  id: number,
+  change: Partial<Branch>,
+): BranchTree => ({
   ...tree,
   branches: tree.branches.map((branch) => (branch.id === id ? { ...branch, ...change } : branch)),
 });
 
 /** Replaces the current branch's scenario. Returns the same tree if it is unchanged. */
 export const withScenario = (tree: BranchTree, scenario: Scenario): BranchTree =>
-  currentBranch(tree).scenario === scenario ? tree : changed(tree, tree.current, { scenario });
+  currentBranch(tree).scenario === scenario
+    ? tree
+    : withBranchChanged(tree, tree.current, { scenario });
 
 /** Returns the current branch's second cluster, if it has one. A story has none. */
 export const secondClusterOf = (tree: BranchTree): SecondCluster | undefined => {
@@ -111,7 +117,7 @@ export const secondClusterOf = (tree: BranchTree): SecondCluster | undefined => 
  * If an action in the past created the current branch, returns the scenario from before that action, whose later
  * actions can be repeated. Returns undefined once the branch no longer contains that action.
  */
-export const uncorrectedOf = (tree: BranchTree): Scenario | undefined => {
+export const runBeforeCorrectionOf = (tree: BranchTree): Scenario | undefined => {
   const { correction, scenario } = currentBranch(tree);
   return correction && scenario.script.includes(correction.entry) ? correction.original : undefined;
 };
@@ -120,7 +126,7 @@ export const uncorrectedOf = (tree: BranchTree): Scenario | undefined => {
 const UNSEEN = /[\p{Cc}\p{Zl}\p{Zp}\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu;
 
 /** Puts a name on one line and truncates it at a character boundary if it is too long. */
-export const clipped = (name: string, most: number = MAXIMUM_BRANCH_NAME): string => {
+export const truncateBranchName = (name: string, most: number = MAXIMUM_BRANCH_NAME): string => {
   const line = name.replace(UNSEEN, ' ').trim();
   if (line.length <= most) return line;
   let kept = '';
@@ -135,15 +141,15 @@ export const clipped = (name: string, most: number = MAXIMUM_BRANCH_NAME): strin
 const NUMBER_CHARACTERS = 4;
 
 /** Appends a number to a name if another branch already has it. */
-export const freeName = (
+export const uniqueBranchName = (
   branches: readonly Branch[],
   wanted: string,
   own: number | null = null,
 ): string => {
-  const name = clipped(wanted);
+  const name = truncateBranchName(wanted);
   const taken = new Set(branches.filter(({ id }) => id !== own).map((branch) => branch.name));
   if (!taken.has(name)) return name;
-  const stem = clipped(wanted, MAXIMUM_BRANCH_NAME - NUMBER_CHARACTERS);
+  const stem = truncateBranchName(wanted, MAXIMUM_BRANCH_NAME - NUMBER_CHARACTERS);
   let number = 2;
   while (taken.has(`${stem} ${number}`)) number++;
   return `${stem} ${number}`;
@@ -153,7 +159,7 @@ export const freeName = (
 export const canFork = ({ branches }: BranchTree): boolean => branches.length < MAXIMUM_BRANCHES;
 
 /** The fields of a new branch. Omitted ones are inherited from its parent. */
-export interface Fork {
+export interface NewBranchFields {
   readonly name: string;
   readonly forkMicros: Micros;
   readonly scenario: Scenario;
@@ -164,12 +170,12 @@ export interface Fork {
 }
 
 /** Adds a child of the current branch and switches to it. */
-export const forkBranch = (tree: BranchTree, fork: Fork): BranchTree => {
+export const forkBranch = (tree: BranchTree, fork: NewBranchFields): BranchTree => {
   const parent = currentBranch(tree);
   const id = 1 + Math.max(...tree.branches.map((branch) => branch.id));
   const branch: Branch = {
     id,
-    name: freeName(tree.branches, fork.name),
+    name: uniqueBranchName(tree.branches, fork.name),
     isNamed: false,
     parent: parent.id,
     forkMicros: fork.forkMicros,
@@ -185,10 +191,13 @@ export const forkBranch = (tree: BranchTree, fork: Fork): BranchTree => {
 
 /** Renames a branch. An empty or unchanged name has no effect. */
 export const renameBranch = (tree: BranchTree, id: number, name: string): BranchTree => {
-  const given = clipped(name);
+  const given = truncateBranchName(name);
   return given === '' || given === branchOf(tree, id)?.name
     ? tree
-    : changed(tree, id, { name: freeName(tree.branches, given, id), isNamed: true });
+    : withBranchChanged(tree, id, {
+        name: uniqueBranchName(tree.branches, given, id),
+        isNamed: true,
+      });
 };
 
 /** Makes another branch current. */
@@ -242,25 +251,25 @@ export const applyScriptEdit = (tree: BranchTree, edit: ScriptEdit): BranchTree 
   if (parent !== null && sameData(parent.scenario, scenario) && sameData(parent.off, off)) {
     return switchBranch(removeBranch(tree, branch.id), parent.id);
   }
-  return changed(tree, branch.id, {
+  return withBranchChanged(tree, branch.id, {
     scenario,
     off,
     authored,
     edited: becomes,
     forkMicros: Math.min(branch.forkMicros, forkMicros),
-    ...(branch.isNamed ? {} : { name: freeName(tree.branches, edit.name, branch.id) }),
+    ...(branch.isNamed ? {} : { name: uniqueBranchName(tree.branches, edit.name, branch.id) }),
   });
 };
 
 /** A branch and its depth in the tree. */
-export interface PlacedBranch {
+export interface BranchWithDepth {
   readonly branch: Branch;
   readonly depth: number;
 }
 
 /** Lists branches depth first. */
-export const inTreeOrder = ({ branches }: BranchTree): readonly PlacedBranch[] => {
-  const below = (parent: number | null, depth: number): readonly PlacedBranch[] =>
+export const inTreeOrder = ({ branches }: BranchTree): readonly BranchWithDepth[] => {
+  const below = (parent: number | null, depth: number): readonly BranchWithDepth[] =>
     branches
       .filter((branch) => branch.parent === parent)
       .flatMap((branch) => [{ branch, depth }, ...below(branch.id, depth + 1)]);
@@ -276,7 +285,7 @@ export const hasBranchData = ({ branches }: BranchTree): boolean =>
   branches.some(({ name, off }) => name !== MAIN_BRANCH_NAME || off.length > 0);
 
 /** Converts a tree to its link format. */
-export const toSharedTree = (tree: BranchTree): SharedTree => {
+export const branchTreeToLinkFormat = (tree: BranchTree): SharedTree => {
   const ordered = inTreeOrder(tree).map(({ branch }) => branch);
   const placeOf = new Map(ordered.map(({ id }, place) => [id, place]));
   return {
@@ -304,7 +313,7 @@ export const lastUserAction = (run: Run, tree: BranchTree): ScriptEntry | null =
 };
 
 /** Whether two scenarios are equal apart from node positions. */
-export const isSameButForPlaces = (one: Scenario, other: Scenario): boolean => {
+export const isSameExceptNodePositions = (one: Scenario, other: Scenario): boolean => {
   const values = new Map<string, unknown>(Object.entries(omitFields(other, 'layout')));
   const entries = Object.entries(omitFields(one, 'layout'));
   return (

@@ -7,10 +7,10 @@ import { messageIdOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { restartWith } from '../setup/apply-setup.ts';
+import { restartWithSetupChange } from '../setup/apply-setup.ts';
 import { pageSession } from '../store.ts';
 import { type Branch, currentBranch, inTreeOrder } from './branches.ts';
-import { switchEntry } from './script.ts';
+import { setEntryEnabled } from './script.ts';
 import { addEntry, deleteEntry, moveEntry, replaceEntry } from './script-edits.ts';
 
 const scenario: Scenario = {
@@ -259,7 +259,7 @@ describe('editing the script', () => {
     );
     const [entry] = pageSession.scriptNow().scenario.script;
     if (entry === undefined) throw new Error('The script is empty.');
-    pageSession.edit(switchEntry(pageSession.scriptNow(), entry, false));
+    pageSession.edit(setEntryEnabled(pageSession.scriptNow(), entry, false));
     expect(
       pageSession.edit(
         replaceEntry(pageSession.scriptNow(), entry, { ...entry, intervention: split }),
@@ -273,10 +273,10 @@ describe('editing the script', () => {
     while (pageSession.treeNow().branches.length < MAXIMUM_BRANCHES - 1) pageSession.forkHere();
     const [entry] = pageSession.scriptNow().scenario.script;
     if (entry === undefined) throw new Error('The script is empty.');
-    expect(pageSession.edit(switchEntry(pageSession.scriptNow(), entry, false))).toBe(true);
-    expect(pageSession.edit(switchEntry(pageSession.scriptNow(), entry, true))).toBe(true);
+    expect(pageSession.edit(setEntryEnabled(pageSession.scriptNow(), entry, false))).toBe(true);
+    expect(pageSession.edit(setEntryEnabled(pageSession.scriptNow(), entry, true))).toBe(true);
     pageSession.forkHere();
-    expect(pageSession.edit(switchEntry(pageSession.scriptNow(), entry, false))).toBe(false);
+    expect(pageSession.edit(setEntryEnabled(pageSession.scriptNow(), entry, false))).toBe(false);
     expect(state().actionError?.text).toMatch(/Delete one first/);
   });
 
@@ -327,10 +327,10 @@ describe('undo', () => {
   it('reverts a seed change and a disabled rule', () => {
     pageSession.seekTo(500_000);
     const before = run().fingerprint();
-    expect(restartWith(pageSession, { seed: 8 })).toBe(true);
-    expect(restartWith(pageSession, { rulesOff: raft.rules.slice(0, 1).map(({ id }) => id) })).toBe(
-      true,
-    );
+    expect(restartWithSetupChange(pageSession, { seed: 8 })).toBe(true);
+    expect(
+      restartWithSetupChange(pageSession, { rulesOff: raft.rules.slice(0, 1).map(({ id }) => id) }),
+    ).toBe(true);
     pageSession.undo();
     expect(run().scenario.rulesOff).toBeUndefined();
     expect(run().scenario.seed).toBe(8);
@@ -389,7 +389,7 @@ describe('a run location', () => {
     pageSession.intervene(kill);
     const [entry] = pageSession.scriptNow().scenario.script;
     if (entry === undefined) throw new Error('The script is empty.');
-    pageSession.edit(switchEntry(pageSession.scriptNow(), entry, false));
+    pageSession.edit(setEntryEnabled(pageSession.scriptNow(), entry, false));
     const place = pageSession.currentPlace();
     expect(place?.tree.branches.map(({ scenario: { script } }) => script.length)).toEqual([
       1, 2, 1,

@@ -6,7 +6,7 @@ import type { Run } from '../../sim/run/run.ts';
  * Returns the “For all n3 knows…” sentence if `run` is that indistinguishable run, unchanged and at the moment at which
  * it was opened. Otherwise null.
  */
-export const otherRunCaption = (
+export const indistinguishableRunCaption = (
   run: Run,
   indistinguishableRun: IndistinguishableRunOrigin | undefined,
 ): string | null =>

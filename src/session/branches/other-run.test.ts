@@ -4,19 +4,19 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { tickClock } from '../../runtime/testing/test-clock.ts';
 import { encodeTreeLink } from '../../scenario/links/encode-link.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
-import { linkTo } from '../routing/address.ts';
+import { linkToLocation } from '../routing/address.ts';
 import { createSession } from '../store.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { openForPair } from '../two-clusters/testing/open-pair.ts';
-import { secondClusterOf, toSharedTree } from './branches.ts';
+import { openFreePlayForPair } from '../two-clusters/testing/open-pair.ts';
+import { branchTreeToLinkFormat, secondClusterOf } from './branches.ts';
 import { indistinguishableRunBranchOf } from './indistinguishable-run-branch.ts';
 import {
-  backToMyRun,
   canSuggestIndistinguishableRun,
-  isAsOffered,
-  showOtherRun,
+  isIndistinguishableRunUnchanged,
+  returnToUserRun,
+  showIndistinguishableRun,
 } from './other-run.ts';
-import { fromSharedTree } from './rebuild-tree.ts';
+import { branchTreeFromLinkFormat } from './rebuild-tree.ts';
 
 const momentOf = ({ playback }) => [playback.theRun().nowMicros, playback.theRun().fingerprint()];
 
@@ -28,7 +28,7 @@ const openOtherRun = async () => {
   session.select({ kind: 'node', id: 'n3' });
   const home = momentOf(session);
   expect(canSuggestIndistinguishableRun(session.store.getState(), 'n3')).toBe(true);
-  showOtherRun(
+  showIndistinguishableRun(
     session,
     findIndistinguishableRun(run().protocol, { ...session.currentPlace(), observer: 'n3' }),
   );
@@ -41,7 +41,10 @@ it('shows the other run at the same moment, as one undo step', async () => {
   expect([run().nowMicros, run().world.node('n1').status]).toEqual([home[0], 'down']);
   expect(state().selection).toEqual({ kind: 'node', id: 'n3' });
   expect(state().aside).toContain('n3 cannot tell this run from yours');
-  expect([isAsOffered(state(), 'n3'), isAsOffered(state(), 'n4')]).toEqual([true, false]);
+  expect([
+    isIndistinguishableRunUnchanged(state(), 'n3'),
+    isIndistinguishableRunUnchanged(state(), 'n4'),
+  ]).toEqual([true, false]);
   expect(canSuggestIndistinguishableRun(state(), 'n3')).toBe(false);
   session.undo();
   expect([momentOf(session), indistinguishableRunBranchOf(state().tree), state().aside]).toEqual([
@@ -56,8 +59,8 @@ it('returns to the moment left after actions and branches in the other run, and 
   session.forkHere();
   session.intervene({ kind: 'restart', node: 'n1' });
   settle();
-  expect([isAsOffered(state(), 'n3'), state().aside]).toEqual([false, null]);
-  backToMyRun(session);
+  expect([isIndistinguishableRunUnchanged(state(), 'n3'), state().aside]).toEqual([false, null]);
+  returnToUserRun(session);
   expect(momentOf(session)).toEqual(home);
   expect(state().tree.branches).toHaveLength(1);
 });
@@ -68,7 +71,7 @@ it('keeps the way back in a link', async () => {
     encodeTreeLink({
       ...session.currentPlace(),
       revision: run().protocol.revision,
-      tree: toSharedTree(session.treeNow()),
+      tree: branchTreeToLinkFormat(session.treeNow()),
     }).hash,
   );
   const reloaded = createSession();
@@ -77,18 +80,18 @@ it('keeps the way back in a link', async () => {
   };
   reloaded.open(run().protocol, tree.branches[tree.current].scenario, home[0], {
     isPausePressed: true,
-    tree: fromSharedTree(tree),
+    tree: branchTreeFromLinkFormat(tree),
   });
   settle();
-  expect(isAsOffered(reloaded.store.getState(), 'n3')).toBe(true);
-  backToMyRun(reloaded);
+  expect(isIndistinguishableRunUnchanged(reloaded.store.getState(), 'n3')).toBe(true);
+  returnToUserRun(reloaded);
   settle();
   expect(momentOf(reloaded)).toEqual(home);
 });
 
 it('keeps its caption when the other run takes several frames to open', async () => {
   const { run, session, settle, state } = await openOtherRun();
-  backToMyRun(session);
+  returnToUserRun(session);
   session.seekTo(8_000_000);
   settle();
   const indistinguishableRun = findIndistinguishableRun(run().protocol, {
@@ -100,7 +103,7 @@ it('keeps its caption when the other run takes several frames to open', async ()
     if (now.pendingSeek !== before.pendingSeek) session.store.setState({ hover: null });
   });
   tickClock(1_000);
-  showOtherRun(session, indistinguishableRun);
+  showIndistinguishableRun(session, indistinguishableRun);
   expect(state().pendingSeek).not.toBeNull();
   settle();
   expect(state().aside).toContain('n3 cannot tell this run from yours');
@@ -114,7 +117,7 @@ it.each(['first', 'second'])(
   async (side) => {
     vi.stubGlobal('location', { hash: '', href: 'https://example.org/' });
     onTestFinished(() => vi.unstubAllGlobals());
-    const pair = await openForPair('raft');
+    const pair = await openFreePlayForPair('raft');
     const { first, second, settle } = pair;
     await pair.compare('primary-backup');
     first.intervene({ kind: 'partition', groups: [['n3', 'n4']] });
@@ -124,7 +127,7 @@ it.each(['first', 'second'])(
     const home = [first, second].map(momentOf);
     const { protocol } = session.playback.theRun();
     expect(canSuggestIndistinguishableRun(session.store.getState(), 'n3')).toBe(true);
-    await showOtherRun(
+    await showIndistinguishableRun(
       session,
       findIndistinguishableRun(protocol, { ...session.currentPlace(), observer: 'n3' }),
       first,
@@ -136,9 +139,9 @@ it.each(['first', 'second'])(
       null,
       'n3',
     ]);
-    expect(isAsOffered(state, 'n3')).toBe(true);
+    expect(isIndistinguishableRunUnchanged(state, 'n3')).toBe(true);
     expect(state.aside).toContain('n3 cannot tell this run from yours');
-    const { tree } = decodeLink((await linkTo(first.currentPlace())).hash);
+    const { tree } = decodeLink((await linkToLocation(first.currentPlace())).hash);
     expect(tree.branches[tree.current].twin.pairHash).toMatch(/^#\/raft\/.*&with=primary-backup\//);
 
     first.undo();
@@ -148,7 +151,7 @@ it.each(['first', 'second'])(
     first.inspect({ kind: 'node', id: 'n3' });
     first.intervene({ kind: 'kill', node: 'n4' });
     pair.wait(100);
-    backToMyRun(first);
+    returnToUserRun(first);
     settle();
     expect([first, second].map(momentOf)).toEqual(home);
     expect(secondClusterOf(first.treeNow()).isInFront).toBe(side === 'second');

@@ -5,16 +5,16 @@ import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { type Script, switchEntry } from './script.ts';
+import { type EditableScript, setEntryEnabled } from './script.ts';
 import {
   addEntry,
   changeCaption,
   deleteEntries,
   deleteEntry,
-  moveArrival,
   moveEntries,
   moveEntry,
   replaceEntry,
+  rescheduleMessageArrival,
   scriptRows,
 } from './script-edits.ts';
 
@@ -32,7 +32,7 @@ const scenario: Scenario = {
   script: [heal, kill],
   untilMicros: 2_000_000,
 };
-const script: Script = { scenario, off: [] };
+const script: EditableScript = { scenario, off: [] };
 
 describe('editing a script', () => {
   it('moves an entry to another time within the run, after all entries due then', () => {
@@ -76,12 +76,12 @@ describe('editing a script', () => {
 
   it('deletes an entry, switched on or off', () => {
     expect(deleteEntry(script, heal).scenario.script).toEqual([kill]);
-    const off = switchEntry(script, heal, false);
+    const off = setEntryEnabled(script, heal, false);
     expect(deleteEntry(off, heal)).toMatchObject({ scenario: { script: [kill] }, off: [] });
   });
 
   it('lists disabled entries among the others in time order', () => {
-    const off = switchEntry(script, heal, false);
+    const off = setEntryEnabled(script, heal, false);
     expect(off.scenario.script).toEqual([kill]);
     expect(scriptRows(off)).toEqual([
       { entry: heal, isOn: false },
@@ -91,8 +91,8 @@ describe('editing a script', () => {
 
   it('that switches an entry off and on again changes nothing', () => {
     for (const entry of scenario.script) {
-      const off = switchEntry(script, entry, false);
-      expect(switchEntry(off, entry, true)).toMatchObject(script);
+      const off = setEntryEnabled(script, entry, false);
+      expect(setEntryEnabled(off, entry, true)).toMatchObject(script);
     }
   });
 
@@ -137,7 +137,11 @@ describe('moving the arrival of a message', () => {
           const id = messageIdOf(message);
           const at = message.sentAtMicros + later;
           fc.pre(at < plain.untilMicros);
-          const edit = moveArrival({ scenario: plain, off: [] }, { ...message, id }, at);
+          const edit = rescheduleMessageArrival(
+            { scenario: plain, off: [] },
+            { ...message, id },
+            at,
+          );
           const run = played(edit.scenario);
           expect(arrivalOf(run, id)).toBe(at);
           const before = played(plain);
@@ -155,17 +159,17 @@ describe('moving the arrival of a message', () => {
     const [message] = sent;
     if (message === undefined) throw new Error('Nothing was sent.');
     const about = { ...message, id: messageIdOf(message) };
-    const once = moveArrival(script, about, message.arrivesAtMicros + 5_000);
-    const twice = moveArrival(once, about, message.arrivesAtMicros - 1_000);
+    const once = rescheduleMessageArrival(script, about, message.arrivesAtMicros + 5_000);
+    const twice = rescheduleMessageArrival(once, about, message.arrivesAtMicros - 1_000);
     expect(twice.entry).toBe(once.becomes);
     expect(twice.scenario.script).toHaveLength(3);
-    expect(moveArrival(twice, about, message.arrivesAtMicros)).toMatchObject(script);
+    expect(rescheduleMessageArrival(twice, about, message.arrivesAtMicros)).toMatchObject(script);
   });
 
   it('never lets it arrive before it was sent, nor after it would be lost', () => {
     const about = { id: 'n1>n2#1', sentAtMicros: 100, arrivesAtMicros: 900, diesAtMicros: 500 };
-    expect(moveArrival(script, about, 20).becomes?.atMicros).toBe(100);
-    expect(moveArrival(script, about, 800).becomes).toEqual({
+    expect(rescheduleMessageArrival(script, about, 20).becomes?.atMicros).toBe(100);
+    expect(rescheduleMessageArrival(script, about, 800).becomes).toEqual({
       atMicros: 499,
       intervention: { kind: 'deliverNow', message: 'n1>n2#1' },
     });

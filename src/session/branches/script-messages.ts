@@ -7,7 +7,7 @@ import { unlessRefused } from '../../sim/scenario/errors.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import { parseMessagePattern } from '../../sim/scenario/message-pattern.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { Script } from './script.ts';
+import type { EditableScript } from './script.ts';
 import { scriptRows } from './script-edits.ts';
 
 /**
@@ -30,9 +30,9 @@ const messageOf = ({ intervention }: ScriptEntry): MessageId | null =>
     : null;
 
 /** Returns the label of the message that each entry names, as its caption quotes it. */
-export const labelMessages = (
+export const labelScriptMessages = (
   protocol: Protocol,
-  script: Script,
+  script: EditableScript,
 ): ReadonlyMap<ScriptEntry, string> => {
   const labels = new Map<ScriptEntry, string>();
   let run: Run | undefined;

@@ -4,13 +4,13 @@ import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** A scenario and its disabled script entries. */
-export interface Script {
+export interface EditableScript {
   readonly scenario: Scenario;
   readonly off: readonly ScriptEntry[];
 }
 
 /** A script after an edit. */
-export interface ScriptEdit extends Script {
+export interface ScriptEdit extends EditableScript {
   /** The edited entry; null for a new one. */
   readonly entry: ScriptEntry | null;
   /** The entry after the edit; null if it was deleted. */
@@ -28,13 +28,13 @@ export const withScript = (scenario: Scenario, script: readonly ScriptEntry[]): 
 });
 
 /** Returns the entries with one of them removed. */
-export const without = (
+export const withoutScriptEntry = (
   entries: readonly ScriptEntry[],
   entry: ScriptEntry,
 ): readonly ScriptEntry[] => entries.filter((each) => each !== entry);
 
 /** Inserts an entry after all entries due at or before its time. */
-export const inserted = (
+export const withScriptEntryInserted = (
   entries: readonly ScriptEntry[],
   entry: ScriptEntry,
 ): readonly ScriptEntry[] => {
@@ -43,12 +43,18 @@ export const inserted = (
 };
 
 /** Enables or disables an entry. */
-export const switchEntry = (script: Script, entry: ScriptEntry, on: boolean): ScriptEdit => ({
+export const setEntryEnabled = (
+  script: EditableScript,
+  entry: ScriptEntry,
+  on: boolean,
+): ScriptEdit => ({
   scenario: withScript(
     script.scenario,
-    on ? inserted(script.scenario.script, entry) : without(script.scenario.script, entry),
+    on
+      ? withScriptEntryInserted(script.scenario.script, entry)
+      : withoutScriptEntry(script.scenario.script, entry),
   ),
-  off: on ? without(script.off, entry) : [...script.off, entry],
+  off: on ? withoutScriptEntry(script.off, entry) : [...script.off, entry],
   entry,
   becomes: entry,
   forkMicros: entry.atMicros,

@@ -29,12 +29,13 @@ export const findStaleInterventions = (
   protocol: Protocol,
   scenario: Scenario,
   asked: ScriptEntry | null = null,
-): readonly ScriptEntry[] => runToCompletion(findStaleInSteps(protocol, scenario, asked));
+): readonly ScriptEntry[] =>
+  runToCompletion(findStaleInterventionsIncrementally(protocol, scenario, asked));
 
 /**
  * Like `findStaleInterventions`, but as a generator that yields regularly, so that the work can be spread over frames.
  */
-export function* findStaleInSteps(
+export function* findStaleInterventionsIncrementally(
   protocol: Protocol,
   scenario: Scenario,
   asked: ScriptEntry | null = null,
@@ -57,7 +58,7 @@ export function* findStaleInSteps(
 }
 
 /** Describes the entries that were disabled; empty if none. */
-export const switchedOffText = (entries: readonly ScriptEntry[]): string => {
+export const describeDisabledEntries = (entries: readonly ScriptEntry[]): string => {
   const actions = entries.map(({ intervention }) => interventionText(intervention));
   return actions.length === 0
     ? ''

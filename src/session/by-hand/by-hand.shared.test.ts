@@ -11,7 +11,7 @@ import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { sendMainRequest } from '../testing/main-request.ts';
 import { openByHand, takeRandomMove } from '../testing/moves-by-hand.ts';
-import { takeNextMove } from './commands.ts';
+import { takeNextByHandMove } from './commands.ts';
 
 const MOVE_COUNT = 30;
 const MAX_PRESSES = 150;
@@ -48,7 +48,7 @@ export const tests: SharedTests = (protocol) => {
     sendMainRequest(play);
     const isOpen = () => run().operations[before]?.outcome === 'open';
     for (let presses = 0; presses < MAX_PRESSES && isOpen(); presses++) {
-      takeNextMove(session);
+      takeNextByHandMove(session);
     }
     expect(run().operations[before]?.outcome ?? 'ok').toBe('ok');
     expect(listBrokenGuarantees(run())).toEqual([]);

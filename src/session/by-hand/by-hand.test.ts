@@ -16,11 +16,15 @@ import { seconds } from '../../sim/data/time.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import { applySetup } from '../setup/apply-setup.ts';
-import { describeChange } from '../setup/describe-change.ts';
+import { describeSetupChange } from '../setup/describe-change.ts';
 import { sendMainRequest } from '../testing/main-request.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { historyEntriesOf } from '../view/request-rows.ts';
-import { holdClients, keepCrashedMessages, takeNextMove } from './commands.ts';
+import {
+  restoreMessagesDroppedByCrash,
+  setClientMessagesHeld,
+  takeNextByHandMove,
+} from './commands.ts';
 
 const openByHand = async (id: string, parameters = {}, settings = {}) => {
   const protocol = await loadProtocol(id);
@@ -38,7 +42,7 @@ const openByHand = async (id: string, parameters = {}, settings = {}) => {
     for (const link of links) session.intervene(deliveryActionOf(on(link)));
   };
   const press = (count: number) => {
-    for (let done = 0; done < count; done++) takeNextMove(session);
+    for (let done = 0; done < count; done++) takeNextByHandMove(session);
   };
   const ask = (client: string, operation, to: string) =>
     session.intervene({ kind: 'operation', client, operation, to });
@@ -96,7 +100,7 @@ describe('a stale read by hand', () => {
     expect(session.store.getState().setupChange).toMatchObject({ gaps: [], endings: [{}, {}] });
     const change = session.store.getState().setupChange;
     expect(run().nowMicros).toBeGreaterThanOrEqual(change.endings[1].atMicros);
-    expect(describeChange(run().protocol, change).atEnding).toBe(
+    expect(describeSetupChange(run().protocol, change).atEnding).toBe(
       'With “Read repair: before replying”, c3’s read of x is no longer stale, and c2’s read of x has no reply.',
     );
   });
@@ -119,7 +123,7 @@ describe('a crash by hand', () => {
 
   it('can keep those messages, which then arrive late', async () => {
     const { caption, deliver, session, settle } = await crashAfterFirstCommit();
-    keepCrashedMessages(session);
+    restoreMessagesDroppedByCrash(session);
     settle();
     deliver('n1>n3');
     expect(caption()).toMatch(/^n3 receives “COMMIT” from n1/);
@@ -129,7 +133,7 @@ describe('a crash by hand', () => {
 it('loses a reply once clients’ messages wait', async () => {
   const play = await openByHand('primary-backup');
   const { on, press, run, session } = play;
-  holdClients(session, true);
+  setClientMessagesHeld(session, true);
   sendMainRequest(play);
   while (!on('n1>c1')) press(1);
   session.intervene({ kind: 'drop', message: messageIdOf(on('n1>c1')) });

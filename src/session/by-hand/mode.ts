@@ -13,7 +13,7 @@ export const isDrivenByHand = (run: Run | null): boolean =>
   run?.world.isByHand === true && !isStory(run.scenario);
 
 /** Returns the reason why By hand mode is unavailable in a session, or null if it is available. */
-export const whyNotByHand = (
+export const byHandUnavailableReason = (
   limits: AllowedStageMoves | null,
   { companion }: SessionState,
 ): string | null => {
@@ -25,7 +25,7 @@ export const whyNotByHand = (
  * In By hand mode, adds drops for the messages that a crashing node has sent, as in a textbook's figure. Nothing is
  * added if the caller has already included actions on messages.
  */
-export const withCrashDrops = (
+export const withMessagesDroppedByCrash = (
   run: Run,
   actions: readonly Intervention[],
 ): readonly Intervention[] => {

@@ -1,14 +1,14 @@
-import { withModule } from '../free-play/start-again.ts';
+import { withLoadedModule } from '../free-play/start-again.ts';
 import type { Session } from '../store.ts';
 
 /** Loads the module of By hand mode's commands, and calls `use` with it. */
-export const withByHand = (
+export const withByHandCommands = (
   session: Session,
   use: (commands: typeof import('./commands.ts')) => void,
-): void => withModule(session, () => import('./commands.ts'), use);
+): void => withLoadedModule(session, () => import('./commands.ts'), use);
 
 /** Enters By hand mode, or leaves it and releases any held messages. */
 export const toggleByHand = (session: Session): void =>
-  withByHand(session, ({ letTimeRun, stopTimeIn }) =>
-    (session.playback.theRun().world.isHolding ? letTimeRun : stopTimeIn)(session),
+  withByHandCommands(session, ({ leaveByHandMode, enterByHandMode }) =>
+    (session.playback.theRun().world.isHolding ? leaveByHandMode : enterByHandMode)(session),
   );

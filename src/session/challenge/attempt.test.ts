@@ -1,16 +1,16 @@
 import { assert, expect, it, vi } from 'vitest';
 import { loadChallenge } from '../../course/challenges/library.ts';
 import { captionOfStop, loadNarrator, stopsAroundPosition } from '../../narration/index.ts';
-import { cardOperations, sendFrom } from '../actions/client-requests.ts';
-import { createAttempt } from './attempt.ts';
+import { clientCardOperations, sendFromClient } from '../actions/client-requests.ts';
+import { createChallengeAttempt } from './attempt.ts';
 import { captionSince } from './caption.ts';
-import { createAttemptView } from './view.ts';
+import { createAttemptSession } from './view.ts';
 
 const challenge = await loadChallenge('split-decision');
 assert(challenge);
 
 it('refunds an undone move', () => {
-  const attempt = createAttempt(challenge, ['partition n1'], vi.fn());
+  const attempt = createChallengeAttempt(challenge, ['partition n1'], vi.fn());
   expect(attempt.play('partition n2')).toBe(false);
   attempt.undo();
   expect(attempt.play('partition n2')).toBe(true);
@@ -19,7 +19,7 @@ it('refunds an undone move', () => {
 
 it('does not record a win for watching the solution or its protected replay', () => {
   const onMove = vi.fn();
-  const attempt = createAttempt(challenge, [], onMove);
+  const attempt = createChallengeAttempt(challenge, [], onMove);
   attempt.showSolution();
   attempt.store.getState().moves.forEach(attempt.redo);
   for (const status of ['won', 'lost', 'won']) {
@@ -30,8 +30,8 @@ it('does not record a win for watching the solution or its protected replay', ()
 });
 
 it('subjects actions on the stage to the rules of the challenge', () => {
-  const attempt = createAttempt(challenge, [], vi.fn());
-  const view = createAttemptView(attempt, false);
+  const attempt = createChallengeAttempt(challenge, [], vi.fn());
+  const view = createAttemptSession(attempt, false);
   expect(view.intervene({ kind: 'kill', node: 'n1' })).toBe(false);
   expect(
     view.intervene({
@@ -46,8 +46,8 @@ it('subjects actions on the stage to the rules of the challenge', () => {
 });
 
 it('animates to the judged position', () => {
-  const attempt = createAttempt(challenge, [], vi.fn());
-  const view = createAttemptView(attempt, true);
+  const attempt = createChallengeAttempt(challenge, [], vi.fn());
+  const view = createAttemptSession(attempt, true);
   attempt.play('wait 100 ms');
   view.frame(250);
   expect(view.shownMicros()).toBe(70_000);
@@ -58,16 +58,16 @@ it('animates to the judged position', () => {
 });
 
 it('sends the allowed request from a client’s card, as often as it is allowed', async () => {
-  const attempt = createAttempt(await loadChallenge('longest-log'), [], vi.fn());
-  const view = createAttemptView(attempt, false);
-  const [{ named }] = cardOperations(view.playback.theRun());
-  for (const client of ['c1', 'c2', 'c2']) sendFrom(view, client, named);
+  const attempt = createChallengeAttempt(await loadChallenge('longest-log'), [], vi.fn());
+  const view = createAttemptSession(attempt, false);
+  const [{ named }] = clientCardOperations(view.playback.theRun());
+  for (const client of ['c1', 'c2', 'c2']) sendFromClient(view, client, named);
   expect(attempt.store.getState().moves).toEqual(['c2 put x=b to n3']);
 });
 
 it('offers a request on a card only while the challenge allows it', async () => {
-  const attempt = createAttempt(await loadChallenge('longest-log'), [], vi.fn());
-  const view = createAttemptView(attempt, false);
+  const attempt = createChallengeAttempt(await loadChallenge('longest-log'), [], vi.fn());
+  const view = createAttemptSession(attempt, false);
   const writers = () => ['c1', 'c2'].filter((id) => view.limits.allowsRequest(id, 'put'));
   expect(writers()).toEqual(['c2']);
   attempt.play('c2 put x=b to n3');
@@ -79,8 +79,8 @@ it('offers a request on a card only while the challenge allows it', async () => 
 const open = async (id, moves = []) => {
   const loaded = await loadChallenge(id);
   await loadNarrator(loaded.protocol);
-  const attempt = createAttempt(loaded, moves, vi.fn());
-  return { get: attempt.store.getState, view: createAttemptView(attempt, false) };
+  const attempt = createChallengeAttempt(loaded, moves, vi.fn());
+  return { get: attempt.store.getState, view: createAttemptSession(attempt, false) };
 };
 
 const playFrames = (view, count = 20_000) => {

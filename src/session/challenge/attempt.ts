@@ -6,7 +6,7 @@ import type { LoadedChallenge } from '../../course/challenges/library.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 
 /** The state of the challenge page. */
-export interface AttemptState {
+export interface ChallengeAttemptState {
   readonly game: Game;
   /** All moves, including those that have been undone. */
   readonly moves: readonly string[];
@@ -27,7 +27,7 @@ export interface AttemptState {
 const stateAfter = (
   { protocol, scenario }: LoadedChallenge,
   moves: readonly string[],
-): AttemptState => {
+): ChallengeAttemptState => {
   try {
     const { game, refusal } = replay(protocol, scenario, moves);
     return {
@@ -49,18 +49,18 @@ const stateAfter = (
  * Creates a player's attempt at a challenge. `onMove` reports only the player's own moves, so viewing a
  * solution does not count as a win.
  */
-export const createAttempt = (
+export const createChallengeAttempt = (
   challenge: LoadedChallenge,
   initialMoves: readonly string[],
   onMove: (moves: readonly string[], hasWon: boolean) => void,
 ) => {
   const { protocol, scenario } = challenge;
-  const store = createStore<AttemptState>()(() => stateAfter(challenge, initialMoves));
+  const store = createStore<ChallengeAttemptState>()(() => stateAfter(challenge, initialMoves));
   const { getState: get, setState: set } = store;
 
   const goTo = (
     position: number,
-    { moves, attack }: Pick<AttemptState, 'moves' | 'attack'> = get(),
+    { moves, attack }: Pick<ChallengeAttemptState, 'moves' | 'attack'> = get(),
   ): void => {
     if (position < 0 || position > moves.length) return;
     const played = moves.slice(0, position);
@@ -123,4 +123,4 @@ export const createAttempt = (
   };
 };
 
-export type ChallengeAttempt = ReturnType<typeof createAttempt>;
+export type ChallengeAttempt = ReturnType<typeof createChallengeAttempt>;

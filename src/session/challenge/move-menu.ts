@@ -47,7 +47,7 @@ const headingOf = (move: MoveKind | Intervention): string => {
  * Returns a short title for an allowance (a set of moves that the challenge permits), such as `Crash or drop` or `c1:
  * put x=1`.
  */
-export const titleOf = ({ moves }: Allowance): string => {
+export const allowanceTitleOf = ({ moves }: Allowance): string => {
   const clients = new Set(
     moves.map((move) => typeof move !== 'string' && move.kind === 'operation' && move.client),
   );
@@ -57,14 +57,14 @@ export const titleOf = ({ moves }: Allowance): string => {
 };
 
 /** Whether an allowance is one request to one server, which leaves nothing to choose in a menu. */
-export const isOneRequest = ({ moves: [move, other] }: Allowance): boolean =>
+export const allowsOnlyOneRequest = ({ moves: [move, other] }: Allowance): boolean =>
   other === undefined &&
   typeof move === 'object' &&
   move.kind === 'operation' &&
   move.to !== undefined;
 
 /** Names a move with its target. */
-export const labelOf = ({ protocol, world }: Run, action: Intervention): string => {
+export const moveLabelOf = ({ protocol, world }: Run, action: Intervention): string => {
   if (action.kind === 'operation')
     return `${action.client} → ${action.to}: ${operationText(action.operation)}`;
   if (action.kind === 'fireTimer') return `Fire ${action.node}’s ${wordsOf(action.timer)}`;
@@ -92,7 +92,10 @@ const listSides = (servers: readonly NodeId[]): readonly (readonly NodeId[])[] =
 ];
 
 /** Lists the moves of an allowance that are possible at a run's moment. */
-export const listOptions = ({ world }: Run, allowance: Allowance): readonly Intervention[] => [
+export const listPossibleMoves = (
+  { world }: Run,
+  allowance: Allowance,
+): readonly Intervention[] => [
   ...listActions(world, allowance).filter((action) => isApplicable(world, action)),
   ...(allowance.moves.includes('partition') ? listSides(serversOf(world)) : []).map(
     (side): Intervention => ({ kind: 'partition', groups: [side] }),
@@ -100,7 +103,7 @@ export const listOptions = ({ world }: Run, allowance: Allowance): readonly Inte
 ];
 
 /** Returns whether a move belongs in the menu of a node, or of the link between two. */
-export const concerns = (action: Intervention, node: NodeId, other?: NodeId): boolean => {
+export const isMoveInMenuOf = (action: Intervention, node: NodeId, other?: NodeId): boolean => {
   if (action.kind === 'heal') return true;
   if ('message' in action) return false;
   if (other !== undefined)
@@ -111,7 +114,10 @@ export const concerns = (action: Intervention, node: NodeId, other?: NodeId): bo
 };
 
 /** Returns whether a client sends requests of its own, or the goal or an allowed move names it. */
-export const usesClient = ({ challenge, run: { scenario } }: Game, client: NodeId): boolean =>
+export const challengeUsesClient = (
+  { challenge, run: { scenario } }: Game,
+  client: NodeId,
+): boolean =>
   scenario.clients[Number(client.slice(1)) - 1]?.workload !== undefined ||
   challenge.conditions.some((each) => 'node' in each && each.node === client) ||
   [

@@ -1,12 +1,12 @@
 import { movesQuery } from '../../course/challenges/address.ts';
 import { replaceAddress } from '../routing/browser-history.ts';
-import type { AttemptState, ChallengeAttempt } from './attempt.ts';
+import type { ChallengeAttempt, ChallengeAttemptState } from './attempt.ts';
 
 /**
  * Returns the moves to put in a link. While a win is being replayed with the protection restored, these are the
  * original winning moves.
  */
-export const playedMoves = ({ attack, game }: AttemptState): readonly string[] =>
+export const playedMoves = ({ attack, game }: ChallengeAttemptState): readonly string[] =>
   attack ?? game.moves;
 
 const currentPath = (): string => location.hash.replace(/\?.*/, '');

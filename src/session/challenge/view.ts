@@ -6,7 +6,12 @@ import { printMove } from '../../story/print-challenge.ts';
 import { createSession, type Session } from '../store.ts';
 import type { ChallengeAttempt } from './attempt.ts';
 import { createAttemptClock } from './clock.ts';
-import { concerns, labelOf, listOptions, usesClient } from './move-menu.ts';
+import {
+  challengeUsesClient,
+  isMoveInMenuOf,
+  listPossibleMoves,
+  moveLabelOf,
+} from './move-menu.ts';
 
 const USE_THE_LIST = 'Choose a move from the list below the stage.';
 /**
@@ -33,7 +38,7 @@ const withoutClients = (action: Intervention): Intervention =>
  * Creates the session that draws an attempt at a challenge. Its stage offers only the allowed moves, and every action
  * on it becomes a move of the attempt.
  */
-export const createAttemptView = (attempt: ChallengeAttempt, isAnimated: boolean) => {
+export const createAttemptSession = (attempt: ChallengeAttempt, isAnimated: boolean) => {
   const view = createSession();
   // Turn off the introductory caption, which would postpone loading the captions that the challenge waits for.
   view.store.setState({ greeting: 'none' });
@@ -51,7 +56,7 @@ export const createAttemptView = (attempt: ChallengeAttempt, isAnimated: boolean
   const optionsOf = (index: number): readonly Intervention[] => {
     const allowance = get().game.challenge.allowances[index];
     return allowance && clock.canMove() && remaining(index) > 0
-      ? listOptions(clock.runNow(), allowance)
+      ? listPossibleMoves(clock.runNow(), allowance)
       : [];
   };
   const allOptions = () => get().game.challenge.allowances.flatMap((_, index) => optionsOf(index));
@@ -89,12 +94,15 @@ export const createAttemptView = (attempt: ChallengeAttempt, isAnimated: boolean
     },
     limits: {
       allows: (action) => allOptions().some((each) => sameData(each, action)),
-      usesClient: (client) => usesClient(get().game, client),
+      usesClient: (client) => challengeUsesClient(get().game, client),
       allowsRequest: (client, kind) => requestsOf(client, kind).length > 0,
       actionsAt(node, other) {
         const actions = allOptions()
-          .filter((each) => concerns(each, node, other))
-          .map((each) => ({ label: labelOf(clock.runNow(), each), perform: () => perform(each) }));
+          .filter((each) => isMoveInMenuOf(each, node, other))
+          .map((each) => ({
+            label: moveLabelOf(clock.runNow(), each),
+            perform: () => perform(each),
+          }));
         return actions.length > 0 ? actions : NO_MOVES;
       },
     },
@@ -102,4 +110,4 @@ export const createAttemptView = (attempt: ChallengeAttempt, isAnimated: boolean
   return { ...session, ...clock, optionsOf, perform, remaining };
 };
 
-export type AttemptView = ReturnType<typeof createAttemptView>;
+export type AttemptSession = ReturnType<typeof createAttemptSession>;

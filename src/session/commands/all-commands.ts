@@ -1,6 +1,6 @@
 import { standalone } from '../../standalone/page.ts';
 import { cameraCommands } from './camera.ts';
-import type { Commands, PageCommand } from './command.ts';
+import type { PageCommand, PageCommandsByName } from './command.ts';
 import { crashCommands } from './crash.ts';
 import { dismissCommands } from './dismiss.ts';
 import { historyCommands } from './history.ts';
@@ -20,7 +20,7 @@ import { sideViewCommands } from './side-view.ts';
 import { speedCommands } from './speed.ts';
 import { themeCommands } from './theme.ts';
 
-const listOf = (...files: readonly Commands[]): readonly PageCommand[] =>
+const listOf = (...files: readonly PageCommandsByName[]): readonly PageCommand[] =>
   files.flatMap((commands) => Object.values(commands));
 
 /**

@@ -1,5 +1,5 @@
 import type { Session } from '../store.ts';
-import type { Commands } from './command.ts';
+import type { PageCommandsByName } from './command.ts';
 
 /** The factor by which one press zooms. */
 const ZOOM_FACTOR = 1.4;
@@ -54,4 +54,4 @@ export const cameraCommands = {
     repeats: true,
     run: pan,
   },
-} satisfies Commands;
+} satisfies PageCommandsByName;

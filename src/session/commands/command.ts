@@ -1,5 +1,5 @@
 import type { Shortcut } from '../../text/shortcut.ts';
-import type { KeyHandlingView, ViewHandlers } from '../page/controls.ts';
+import type { KeyHandlingView, ViewCommandHandlers } from '../page/controls.ts';
 import type { Session } from '../store.ts';
 
 /** What the page is showing, which decides the commands that are enabled. */
@@ -41,7 +41,7 @@ export interface PageCommand extends LabelledShortcut {
    * While a view such as a comparison receives the keys, returns that view's handler, which replaces `run`. If it
    * returns undefined, the key is disabled.
    */
-  readonly inView?: (handlers: ViewHandlers, key: string) => (() => void) | undefined;
+  readonly inView?: (handlers: ViewCommandHandlers, key: string) => (() => void) | undefined;
   /** Whether holding the key down repeats the command. */
   readonly repeats?: true;
   /** Whether a presenter's remote sends the key. It then works even if a slider or a button has the focus. */
@@ -49,4 +49,4 @@ export interface PageCommand extends LabelledShortcut {
 }
 
 /** The commands of one file, by name, in the order of the list of shortcuts. */
-export type Commands = Readonly<Record<string, PageCommand>>;
+export type PageCommandsByName = Readonly<Record<string, PageCommand>>;

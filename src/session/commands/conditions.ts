@@ -2,7 +2,7 @@
 import type { CommandContext } from './command.ts';
 
 /** Enables a command on every page, even one without a cluster. */
-export const always = (): boolean => true;
+export const isAlwaysEnabled = (): boolean => true;
 
 /** Whether the page shows its own run, and no other view has taken the keys. */
 export const isRunShown = ({ hasRun, view }: CommandContext): boolean => hasRun && view === null;

@@ -1,5 +1,5 @@
 import { restartLastCrashed, toggleCrash } from '../actions/commands.ts';
-import type { Commands } from './command.ts';
+import type { PageCommandsByName } from './command.ts';
 import { isClusterShown } from './conditions.ts';
 
 /** Crashing and restarting servers. */
@@ -16,4 +16,4 @@ export const crashCommands = {
     isEnabled: isClusterShown,
     run: restartLastCrashed,
   },
-} satisfies Commands;
+} satisfies PageCommandsByName;

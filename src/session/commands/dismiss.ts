@@ -1,10 +1,10 @@
 import { CANCEL } from '../../text/standard-shortcuts.ts';
-import { closeDial } from '../network/open-dial.ts';
-import { pageLayout, usePageLayout } from '../page/layout.ts';
+import { closeNetworkDial } from '../network/open-dial.ts';
+import { pageLayoutActions, usePageLayout } from '../page/layout.ts';
 import { isCodeOpen } from '../page/open-code.ts';
 import { pageSession } from '../store.ts';
-import { showsInspector } from '../view/use-inspector.ts';
-import type { Commands } from './command.ts';
+import { showsInspector } from '../view/use-inspector-location.ts';
+import type { PageCommandsByName } from './command.ts';
 import { isRunOrViewShown } from './conditions.ts';
 
 /** Closes or cancels the innermost thing that is open, or else clears the selection. */
@@ -18,9 +18,9 @@ const dismiss = (): void => {
   else if (slicing) pageSession.setSlicing(false);
   else if (held !== null) held.putBack();
   else if (actionError !== null) pageSession.dismissError();
-  else if (occupant === 'setup' && !showsInspector(state)) pageLayout.closeSetup();
-  else if (dial !== null && selection === null) closeDial();
-  else if (isPresenting && !showsSelection) pageLayout.present(false);
+  else if (occupant === 'setup' && !showsInspector(state)) pageLayoutActions.closeSetup();
+  else if (dial !== null && selection === null) closeNetworkDial();
+  else if (isPresenting && !showsSelection) pageLayoutActions.present(false);
   else pageSession.select(null);
 };
 
@@ -32,4 +32,4 @@ export const dismissCommands = {
     isEnabled: (context) => isRunOrViewShown(context) || context.isInLecture,
     run: dismiss,
   },
-} satisfies Commands;
+} satisfies PageCommandsByName;

@@ -1,6 +1,6 @@
-import { controls } from '../page/controls.ts';
+import { keyReceivers } from '../page/controls.ts';
 import { usePageLayout } from '../page/layout.ts';
-import { lectureExit } from '../page/stepping.ts';
+import { exitToAdjacentLectureItem } from '../page/stepping.ts';
 import { pageSession } from '../store.ts';
 import { ALL_COMMANDS } from './all-commands.ts';
 import type { CommandContext, PageCommand } from './command.ts';
@@ -8,13 +8,13 @@ import { isRunShown } from './conditions.ts';
 
 /** Returns what the page is showing now. */
 export const readCommandContext = (): CommandContext => {
-  const { deck, view } = controls.getState();
+  const { deck, view } = keyReceivers.getState();
   const { isEmbedded, isPresenting } = usePageLayout.getState();
   return {
     hasRun: pageSession.store.getState().run !== null,
     view,
     isPresenting,
-    isInLecture: lectureExit() !== undefined,
+    isInLecture: exitToAdjacentLectureItem() !== undefined,
     isEmbedded,
     isInDeck: deck !== null,
   };

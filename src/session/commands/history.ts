@@ -1,5 +1,5 @@
 import { UNDO } from '../../text/standard-shortcuts.ts';
-import type { Commands } from './command.ts';
+import type { PageCommandsByName } from './command.ts';
 import { isRunShownWithoutRemote } from './conditions.ts';
 
 /** A run's branches and its undo history. */
@@ -24,4 +24,4 @@ export const historyCommands = {
     run: (cluster) => cluster.redo(),
     inView: ({ redo }) => redo,
   },
-} satisfies Commands;
+} satisfies PageCommandsByName;

@@ -1,6 +1,6 @@
 import { toggleWholeRun } from '../page/column.ts';
 import { pageSession } from '../store.ts';
-import type { Commands } from './command.ts';
+import type { PageCommandsByName } from './command.ts';
 
 const toggleInspector = (): void => {
   const { inspectorPlace, isInspecting, selection } = pageSession.store.getState();
@@ -24,4 +24,4 @@ export const inspectCommands = {
     keys: ['V'],
     run: () => pageSession.openDialog('verdicts'),
   },
-} satisfies Commands;
+} satisfies PageCommandsByName;

@@ -3,7 +3,7 @@ import { milliseconds } from '../../sim/data/time.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { formatShortcut } from '../../text/shortcut.ts';
 import { pageSession } from '../store.ts';
-import type { Commands } from './command.ts';
+import type { PageCommandsByName } from './command.ts';
 import { selectionCommands } from './selection.ts';
 
 const DELAY_MILLIS = 50;
@@ -46,4 +46,4 @@ export const messageCommands = {
     keys: ['N'],
     run: onSelectedMessage('deliver', (message) => ({ kind: 'deliverNow', message })),
   },
-} satisfies Commands;
+} satisfies PageCommandsByName;

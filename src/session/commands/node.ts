@@ -2,9 +2,9 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { formatShortcut } from '../../text/shortcut.ts';
 import { pauseOrResume } from '../actions/node-actions.ts';
-import { isIsolated, isolate } from '../network/isolate.ts';
+import { isIsolated, isolateNode } from '../network/isolate.ts';
 import { pageSession } from '../store.ts';
-import type { Commands } from './command.ts';
+import type { PageCommandsByName } from './command.ts';
 import { selectionCommands } from './selection.ts';
 
 /**
@@ -34,7 +34,7 @@ export const nodeCommands = {
     keys: ['I'],
     run: onSelectedNode('isolate it', ({ world }, node) => {
       if (isIsolated(world, node)) pageSession.announce(`${node} is already isolated.`);
-      else isolate(node, pageSession);
+      else isolateNode(node, pageSession);
     }),
   },
   fireTimer: {
@@ -47,4 +47,4 @@ export const nodeCommands = {
       else pageSession.intervene({ kind: 'fireTimer', node, timer: ringTimer });
     }),
   },
-} satisfies Commands;
+} satisfies PageCommandsByName;

@@ -1,7 +1,7 @@
-import { step } from '../page/step-key.ts';
+import { stepShownView } from '../page/step-key.ts';
 import { pageSession } from '../store.ts';
-import { story } from '../story/story.ts';
-import type { Commands } from './command.ts';
+import { storyNavigation } from '../story/story.ts';
+import type { PageCommandsByName } from './command.ts';
 import { isRunOrViewShown } from './conditions.ts';
 
 /** The main buttons of a run: Play, Next and Back. */
@@ -16,17 +16,17 @@ export const playbackCommands = {
     label: 'Next',
     keys: ['ArrowRight'],
     isEnabled: isRunOrViewShown,
-    run: () => step('next'),
+    run: () => stepShownView('next'),
   },
   back: {
     label: 'Back',
     keys: ['ArrowLeft'],
     isEnabled: isRunOrViewShown,
-    run: () => step('back'),
+    run: () => stepShownView('back'),
   },
   returnToStory: {
     label: 'Return to the original story',
     keys: ['Backspace'],
-    run: () => story.return(),
+    run: () => storyNavigation.return(),
   },
-} satisfies Commands;
+} satisfies PageCommandsByName;

@@ -1,6 +1,6 @@
 import { enterFullScreen } from '../page/full-screen.ts';
-import { pageLayout, usePageLayout } from '../page/layout.ts';
-import type { Commands } from './command.ts';
+import { pageLayoutActions, usePageLayout } from '../page/layout.ts';
+import type { PageCommandsByName } from './command.ts';
 import { hasSteps, isRunOrViewShown } from './conditions.ts';
 
 /** Enlarging the page for a projector. */
@@ -9,7 +9,7 @@ export const presentCommands = {
     label: 'Start or exit Present',
     keys: ['P'],
     isEnabled: isRunOrViewShown,
-    run: () => pageLayout.present(!usePageLayout.getState().isPresenting),
+    run: () => pageLayoutActions.present(!usePageLayout.getState().isPresenting),
   },
   fullScreen: {
     label: 'Full screen',
@@ -18,4 +18,4 @@ export const presentCommands = {
     isEnabled: (context) => context.isPresenting && hasSteps(context),
     run: enterFullScreen,
   },
-} satisfies Commands;
+} satisfies PageCommandsByName;

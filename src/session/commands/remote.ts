@@ -1,6 +1,6 @@
-import { toggleBlank } from '../page/controls.ts';
-import { step } from '../page/step-key.ts';
-import type { CommandContext, Commands } from './command.ts';
+import { toggleBlankScreen } from '../page/controls.ts';
+import { stepShownView } from '../page/step-key.ts';
+import type { CommandContext, PageCommandsByName } from './command.ts';
 import { hasRemote, hasSteps } from './conditions.ts';
 
 /** Returns true if Page Down and Page Up step the page. Outside a presentation or an embed, they scroll as usual. */
@@ -14,14 +14,14 @@ export const remoteCommands = {
     keys: ['PageDown'],
     isOnRemote: true,
     isEnabled: takesPageKeys,
-    run: () => step('next'),
+    run: () => stepShownView('next'),
   },
   back: {
     label: 'Back, on a remote',
     keys: ['PageUp'],
     isOnRemote: true,
     isEnabled: takesPageKeys,
-    run: () => step('back'),
+    run: () => stepShownView('back'),
   },
   blank: {
     label: 'Blank the screen',
@@ -29,6 +29,6 @@ export const remoteCommands = {
     keysLabel: '. or B',
     isOnRemote: true,
     isEnabled: (context) => hasRemote(context) && hasSteps(context),
-    run: toggleBlank,
+    run: toggleBlankScreen,
   },
-} satisfies Commands;
+} satisfies PageCommandsByName;

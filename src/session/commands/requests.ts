@@ -1,7 +1,7 @@
 import { nextDefaultRead, nextDefaultWrite } from '../../narration/cluster.ts';
-import { draftOperation } from '../actions/commands.ts';
-import { readNow, writeNow } from '../actions/instant-requests.ts';
-import type { CommandContext, Commands } from './command.ts';
+import { openOperationForm } from '../actions/commands.ts';
+import { sendDefaultRead, sendDefaultWrite } from '../actions/instant-requests.ts';
+import type { CommandContext, PageCommandsByName } from './command.ts';
 import { isClusterShown } from './conditions.ts';
 
 /**
@@ -17,26 +17,26 @@ export const requestCommands = {
     label: 'Write the next value to the selected node or the leader',
     keys: ['W'],
     isEnabled: takesAnyRequest,
-    run: (cluster) => writeNow(undefined, cluster),
+    run: (cluster) => sendDefaultWrite(undefined, cluster),
   },
   customWrite: {
     label: 'Write with a chosen client, key and value',
     shortLabel: 'Custom operation…',
     keys: ['Shift+W'],
     isOffered: (cluster) => nextDefaultWrite(cluster.playback.theRun()) !== null,
-    run: (cluster) => draftOperation('write', cluster),
+    run: (cluster) => openOperationForm('write', cluster),
   },
   read: {
     label: 'Read from the selected node or the leader',
     keys: ['R'],
     isEnabled: takesAnyRequest,
-    run: (cluster) => readNow(undefined, cluster),
+    run: (cluster) => sendDefaultRead(undefined, cluster),
   },
   customRead: {
     label: 'Read with a chosen client and key',
     shortLabel: 'Custom read…',
     keys: ['Shift+R'],
     isOffered: (cluster) => nextDefaultRead(cluster.playback.theRun()) !== null,
-    run: (cluster) => draftOperation('read', cluster),
+    run: (cluster) => openOperationForm('read', cluster),
   },
-} satisfies Commands;
+} satisfies PageCommandsByName;

@@ -1,5 +1,5 @@
 import { pageSession } from '../store.ts';
-import type { Commands } from './command.ts';
+import type { PageCommandsByName } from './command.ts';
 import { isRunShownWithoutRemote } from './conditions.ts';
 
 /** Moving through a run by one event, by one outcome, or to either end. */
@@ -30,4 +30,4 @@ export const seekCommands = {
     run: () => pageSession.skipToEnding(),
     inView: ({ end }) => end,
   },
-} satisfies Commands;
+} satisfies PageCommandsByName;

@@ -1,15 +1,15 @@
 import { messageIdOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { openCard } from '../messages/open-card.ts';
+import { openMessageCard } from '../messages/open-card.ts';
 import { pageSession, type StageSelection } from '../store.ts';
-import { story } from '../story/story.ts';
-import type { Commands } from './command.ts';
+import { storyNavigation } from '../story/story.ts';
+import type { PageCommandsByName } from './command.ts';
 
 /**
  * Chooses the open question's option with this number or, if no question is open, selects the server with this number.
  */
 const chooseByNumber = (number: number): void => {
-  if (story.answerShown(number - 1)) return;
+  if (storyNavigation.answerShown(number - 1)) return;
   const { protocol, world } = pageSession.playback.theRun();
   const id = world.nodeIds.filter((node) => world.node(node).kind === 'server')[number - 1];
   if (id === undefined) {
@@ -42,7 +42,7 @@ const selectNextMessage = (): void => {
     pageSession.announce('No message is in flight.');
     return;
   }
-  openCard(pageSession, id);
+  openMessageCard(pageSession, id);
   const { label } = run.protocol.describeMessage(message.message);
   pageSession.say(`Message from ${message.from} to ${message.to} selected: ${label}.`);
 };
@@ -62,4 +62,4 @@ export const selectionCommands = {
     keys: ['M'],
     run: selectNextMessage,
   },
-} satisfies Commands;
+} satisfies PageCommandsByName;

@@ -1,5 +1,5 @@
 import { pageSession } from '../store.ts';
-import type { Commands } from './command.ts';
+import type { PageCommandsByName } from './command.ts';
 
 /** Sharing a link to the run. */
 export const shareCommands = {
@@ -9,4 +9,4 @@ export const shareCommands = {
     keys: ['L'],
     run: () => void import('../routing/copy-link.ts').then(({ copyLink }) => copyLink()),
   },
-} satisfies Commands;
+} satisfies PageCommandsByName;

@@ -1,13 +1,13 @@
-import { pageLayout, usePageLayout, VISIBLE_VIEW_CHOICES } from '../page/layout.ts';
-import { toggleLogs } from '../page/side-view.ts';
+import { pageLayoutActions, usePageLayout, VISIBLE_VIEW_CHOICES } from '../page/layout.ts';
+import { toggleServerLogsView } from '../page/side-view.ts';
 import { pageSession } from '../store.ts';
-import type { Commands } from './command.ts';
+import type { PageCommandsByName } from './command.ts';
 
 const showNextArrangement = (): void => {
   const { pairPictures, pictures } = usePageLayout.getState();
   const [shown, show] = pageSession.store.getState().companion
-    ? [pairPictures, pageLayout.showPairPictures]
-    : [pictures, pageLayout.showPictures];
+    ? [pairPictures, pageLayoutActions.showPairPictures]
+    : [pictures, pageLayoutActions.showPictures];
   show(VISIBLE_VIEW_CHOICES[VISIBLE_VIEW_CHOICES.indexOf(shown) + 1] ?? 'both');
 };
 
@@ -22,6 +22,6 @@ export const sideViewCommands = {
     label: 'Show the servers’ logs side by side',
     shortLabel: 'Show all logs and stored data',
     keys: ['G'],
-    run: toggleLogs,
+    run: toggleServerLogsView,
   },
-} satisfies Commands;
+} satisfies PageCommandsByName;

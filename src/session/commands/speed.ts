@@ -1,6 +1,6 @@
 import type { Shortcut } from '../../text/shortcut.ts';
 import { pageSession } from '../store.ts';
-import type { Commands } from './command.ts';
+import type { PageCommandsByName } from './command.ts';
 
 /** The factor by which one press changes the speed. Three presses change it tenfold. */
 const SPEED_FACTOR = 10 ** (1 / 3);
@@ -27,7 +27,7 @@ export const speedCommands = {
     keys: ['J'],
     run: () => pageSession.setConstantSpeed(!pageSession.store.getState().hasConstantSpeed),
   },
-} satisfies Commands;
+} satisfies PageCommandsByName;
 
 /** The shortcut shown on the speed button, which lists the keys for both faster and slower. */
 export const SPEED_SHORTCUT: Shortcut = {

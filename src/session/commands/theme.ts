@@ -1,18 +1,18 @@
 import { nextTheme } from '../page/theme.ts';
 import { pageSession } from '../store.ts';
-import type { Commands } from './command.ts';
-import { always } from './conditions.ts';
+import type { PageCommandsByName } from './command.ts';
+import { isAlwaysEnabled } from './conditions.ts';
 
 /** The page's colours. */
 export const themeCommands = {
   cycle: {
     label: 'Switch theme: light, dark or system',
     keys: ['T'],
-    isEnabled: always,
+    isEnabled: isAlwaysEnabled,
     run: () => {
       const theme = nextTheme(pageSession.store.getState().theme);
       pageSession.setTheme(theme);
       pageSession.announce(`Theme: ${theme}.`);
     },
   },
-} satisfies Commands;
+} satisfies PageCommandsByName;

@@ -8,21 +8,21 @@ import { isRead } from '../../sim/clients/operation.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { listStops } from './run-stops.ts';
-import { nameStagedCrash } from './staged-crash.ts';
+import { listComparisonStops } from './run-stops.ts';
+import { describeSimulatedInterruption } from './staged-crash.ts';
 import {
   alignStops,
   type ComparisonStep,
   isStepAt,
-  matchActions,
-  NO_STOP,
-  stepsThrough,
-  unionOf,
+  mergeSortedTimes,
+  NO_STOP_CAPTION,
+  stepsPassingThroughTimes,
+  syncTimesPerRun,
 } from './steps.ts';
-import { loadWriteCosts } from './write-costs.ts';
+import { loadWriteCostFormatter } from './write-costs.ts';
 
 /** The steps that show several protocols going through the same actions. */
-export interface ClusterSteps {
+export interface MultiClusterSteps {
   readonly steps: readonly ComparisonStep[];
   readonly difference: number | null;
   /**
@@ -37,10 +37,12 @@ export interface ClusterSteps {
 
 /** Lists the times of a run's actions. */
 const actionTimesOf = ({ scenario }: Run): readonly Micros[] =>
-  unionOf([scenario.script.map(({ atMicros }) => atMicros).filter((atMicros) => atMicros > 0)]);
+  mergeSortedTimes([
+    scenario.script.map(({ atMicros }) => atMicros).filter((atMicros) => atMicros > 0),
+  ]);
 
 /** Returns the times of all actions but reads, which not every protocol has. */
-export const syncTimesOf = (run: Run): readonly Micros[] =>
+export const comparisonSyncTimesOf = (run: Run): readonly Micros[] =>
   actionTimesOf(run).filter((micros) =>
     run.scenario.script.some(
       ({ atMicros, intervention }) =>
@@ -53,7 +55,7 @@ export const syncTimesOf = (run: Run): readonly Micros[] =>
  * Returns the index of the first step at which only some clusters have misled a client. Failing that, returns the first
  * with a difference that lasts, or else with any difference.
  */
-const findDifference = (results: ClusterSteps['results']): number | null => {
+const findDifference = (results: MultiClusterSteps['results']): number | null => {
   const last = results.at(-1)?.rows ?? [];
   const firstWith = (test: (cell: PairResultCell | null, row: PairActionRow) => boolean): number =>
     results.findIndex(({ rows }) =>
@@ -87,21 +89,23 @@ const keepDecisive = (
  * Returns the steps that show clusters without background traffic together: phase by phase, or only at decisions if the
  * story has a fault. One step is at `shownMicros`.
  */
-export const stepQuietClusters = async (
+export const planStepsForIdleClusters = async (
   runs: readonly Run[],
   scenes: readonly Scenario['script'][],
   hasFault: boolean,
   shownMicros?: readonly Micros[],
-): Promise<ClusterSteps> => {
+): Promise<MultiClusterSteps> => {
   // The user's actions happen at a different time in each cluster, so they are matched by their order where possible.
   const reads = runs.flatMap((run) =>
-    actionTimesOf(run).filter((micros) => !syncTimesOf(run).includes(micros)),
+    actionTimesOf(run).filter((micros) => !comparisonSyncTimesOf(run).includes(micros)),
   );
-  const syncs = matchActions(runs.map((run) => unionOf([syncTimesOf(run), reads])));
+  const syncs = syncTimesPerRun(
+    runs.map((run) => mergeSortedTimes([comparisonSyncTimesOf(run), reads])),
+  );
   const tracks = await Promise.all(
     runs.map(async (run, side) => ({
       syncMicros: syncs[side] ?? [],
-      stops: nameStagedCrash(run, await listStops(run, true)),
+      stops: describeSimulatedInterruption(run, await listComparisonStops(run, true)),
     })),
   );
   // A cluster that takes no part in an action keeps its last caption, which may say that it is blocked.
@@ -110,14 +114,16 @@ export const stepQuietClusters = async (
     .map((step, index, all) =>
       step.map(
         (stop, side) =>
-          all.slice(0, index + 1).findLast((each) => each[side]?.text !== NO_STOP)?.[side] ?? stop,
+          all.slice(0, index + 1).findLast((each) => each[side]?.text !== NO_STOP_CAPTION)?.[
+            side
+          ] ?? stop,
       ),
     );
-  const phases = stepsThrough(aligned, shownMicros);
+  const phases = stepsPassingThroughTimes(aligned, shownMicros);
   const steps = hasFault ? keepDecisive(phases, shownMicros) : phases;
   const bySide = await Promise.all(
     runs.map(async (run, side) => {
-      const describeCost = await loadWriteCosts(run);
+      const describeCost = await loadWriteCostFormatter(run);
       const endMicros = run.nowMicros;
       const columns = steps.map((step) => {
         run.seekTo(step[side]?.atMicros ?? 0);
@@ -147,21 +153,21 @@ export const stepQuietClusters = async (
  * Returns the steps that show the comparison table's runs, which have a steady workload, outcome by outcome. One step
  * is at `atMicros`, and one at `shownMicros`.
  */
-export const stepBusyClusters = async (
+export const planStepsForBusyClusters = async (
   runs: readonly Run[],
   atMicros: Micros,
   shownMicros?: readonly Micros[],
-): Promise<ClusterSteps> => {
-  const syncMicros = unionOf([[0, atMicros], ...runs.map(actionTimesOf)]);
+): Promise<MultiClusterSteps> => {
+  const syncMicros = mergeSortedTimes([[0, atMicros], ...runs.map(actionTimesOf)]);
   const linked = { atMicros, text: 'This run has the table’s workload.' };
   const tracks = await Promise.all(
     runs.map(async (run) => ({
       syncMicros,
-      stops: [...(await listStops(run, false)), linked],
+      stops: [...(await listComparisonStops(run, false)), linked],
     })),
   );
   return {
-    steps: stepsThrough(alignStops(tracks).flat(), shownMicros),
+    steps: stepsPassingThroughTimes(alignStops(tracks).flat(), shownMicros),
     results: [],
     difference: null,
   };

@@ -6,7 +6,7 @@ import { comparisonLink } from '../../scenario/links/comparison-link.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { withRuleExplained } from './describe-comparison.ts';
 import { openComparison } from './open-comparison.ts';
-import { alignStops, findKeyStep } from './steps.ts';
+import { alignStops, findDecidingComparisonStep } from './steps.ts';
 
 const stop = (atMicros, text) => ({ atMicros, text });
 const align = (syncMicros, ...lists) =>
@@ -51,7 +51,9 @@ describe('a comparison’s steps', () => {
       [phase(22, 'win', 'n2')],
     ];
     const rounds = alignStops(lists.map((stops) => ({ stops, syncMicros: [0, 10, 20, 30] })));
-    expect(findKeyStep(rounds, [21, Number.POSITIVE_INFINITY])[0].text).toBe('commit');
+    expect(findDecidingComparisonStep(rounds, [21, Number.POSITIVE_INFINITY])[0].text).toBe(
+      'commit',
+    );
   });
 });
 

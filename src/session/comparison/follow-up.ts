@@ -19,9 +19,9 @@ import { type Micros, seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { unlessRefused } from '../../sim/scenario/errors.ts';
 import type { Intervention, ScriptEntry } from '../../sim/scenario/intervention.ts';
-import type { RunPair } from './record-run.ts';
+import { describeMisledClient, findMisledClient } from './misled-clients.ts';
+import type { RunsWithAndWithoutRule } from './record-run.ts';
 import type { ComparisonStep } from './steps.ts';
-import { findVictim, tellVictim } from './victims.ts';
 
 /**
  * A follow-up to a comparison: further actions in both runs. A replay has shown that they harm a client in the run
@@ -55,7 +55,7 @@ const MIN_POLL_MICROS: Micros = 1_000;
 const MAX_WAIT_MICROS = seconds(3);
 
 /** Advances both runs to a time. Returns false if either run would exceed `MAX_EVENTS`. */
-const advanceBoth = (runs: RunPair, atMicros: Micros): boolean =>
+const advanceBoth = (runs: RunsWithAndWithoutRule, atMicros: Micros): boolean =>
   runs.every((run) => {
     run.prolong(atMicros);
     return run.eventCount < MAX_EVENTS && run.advanceSome(atMicros, MAX_EVENTS - run.eventCount);
@@ -68,7 +68,7 @@ const isWaiting = ({ operations }: Run): boolean =>
  * Advances both runs until no client is waiting and, after a repair, until that repair's ending. Returns false if
  * either run would exceed `MAX_EVENTS`.
  */
-const settle = (runs: RunPair, action?: Intervention): boolean => {
+const settle = (runs: RunsWithAndWithoutRule, action?: Intervention): boolean => {
   const [{ nowMicros, protocol, scenario }] = runs;
   const limitMicros = nowMicros + MAX_WAIT_MICROS * timeoutScaleOf(protocol, scenario);
   const isRepair = action !== undefined && action.kind !== 'operation';
@@ -85,10 +85,10 @@ const settle = (runs: RunPair, action?: Intervention): boolean => {
 
 /** Replays both runs with further actions, up to a time, and lets them settle. */
 const replay = (
-  [real, altered]: RunPair,
+  [real, altered]: RunsWithAndWithoutRule,
   atMicros: Micros,
   entries: readonly ScriptEntry[] = [],
-): RunPair | undefined => {
+): RunsWithAndWithoutRule | undefined => {
   const start = ({ protocol, scenario }: Run): Run => {
     const untilMicros = Math.max(scenario.untilMicros, atMicros);
     const script = [...scenario.script, ...entries];
@@ -154,7 +154,7 @@ function* listActions(
  * actions or more.
  */
 const tryPlan = (
-  runs: RunPair,
+  runs: RunsWithAndWithoutRule,
   plan: readonly Move[],
   witnesses: readonly NodeId[],
   limit: number,
@@ -170,7 +170,7 @@ const tryPlan = (
         entries.push({ atMicros, intervention });
       }
       if (!advanceBoth(runs, atMicros) || !settle(runs, actions.at(-1))) return undefined;
-      if (findVictim(runs)) return entries;
+      if (findMisledClient(runs)) return entries;
     }
   return undefined;
 };
@@ -198,16 +198,16 @@ const nameActions = (actions: readonly Intervention[]): string => {
  * only in the run without the rule.
  */
 export const confirmFollowUp = (
-  base: RunPair,
+  base: RunsWithAndWithoutRule,
   entries: readonly ScriptEntry[],
 ): FollowUpActions | undefined => {
   const [first, last] = [entries[0], entries.at(-1)];
   const runs = last && unlessRefused(() => replay(base, last.atMicros, entries));
-  const victim = runs && findVictim(runs);
+  const victim = runs && findMisledClient(runs);
   if (!first || !runs || !victim) return undefined;
   const { property, request } = victim;
   const subject = { nodes: [request.client], keys: [], messages: [], sinceMicros: first.atMicros };
-  const [kept, broken] = tellVictim(runs[0], victim);
+  const [kept, broken] = describeMisledClient(runs[0], victim);
   const atMicros = runs[0].nowMicros;
   return {
     label: nameActions(entries.map(({ intervention }) => intervention)),
@@ -231,8 +231,8 @@ interface Consequence {
  * followed by a repair. Otherwise it tries three fixed plans, and keeps the shortest that harms a client. The
  * protocol's narrator must be loaded.
  */
-export const findConsequence = (
-  base: RunPair,
+export const findFollowUpThatHarmsClient = (
+  base: RunsWithAndWithoutRule,
   afterMicros: Micros,
   witnesses: readonly NodeId[],
   {
@@ -242,15 +242,16 @@ export const findConsequence = (
 ): Consequence => {
   const [real] = base;
   const fromMicros = Math.max(afterMicros, ...real.scenario.script.map(({ atMicros }) => atMicros));
-  const open = (): RunPair | undefined => unlessRefused(() => replay(base, fromMicros));
+  const open = (): RunsWithAndWithoutRule | undefined =>
+    unlessRefused(() => replay(base, fromMicros));
   const settled = hasWorkload(real) || nextDefaultRead(real) === null ? undefined : open();
-  if (!settled || findVictim(settled)) return { reachesClient: settled !== undefined };
+  if (!settled || findMisledClient(settled)) return { reachesClient: settled !== undefined };
   // With no fault to repair, the first plan is the same as the second, so skip it.
   const plans = PLANS.slice(nextFaultRepair(settled[1].world) ? 0 : 1).filter(
     (plan) => mayWrite || !plan.includes('write'),
   );
   const attempt = (
-    runs: RunPair | undefined,
+    runs: RunsWithAndWithoutRule | undefined,
     plan: readonly Move[],
     limit: number,
   ): FollowUpActions | undefined => {

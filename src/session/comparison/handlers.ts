@@ -1,21 +1,21 @@
-import type { Direction, ViewHandlers } from '../page/controls.ts';
+import type { RemoteDirection, ViewCommandHandlers } from '../page/controls.ts';
 import { prefersReducedMotion } from '../page/reduced-motion.ts';
-import { viewExit } from '../page/step-key.ts';
+import { exitBeyondViewSteps } from '../page/step-key.ts';
 import type { ComparisonPlayer } from './player.ts';
 
 /**
  * Returns a comparison player's handlers for the page's keys. `beyond` says what Next does after the last step, and
  * Back before the first.
  */
-export const handlersOf = (
+export const comparisonKeyHandlersOf = (
   player: ComparisonPlayer,
-  beyond: Pick<ViewHandlers, Direction>,
+  beyond: Pick<ViewCommandHandlers, RemoteDirection>,
   firstIndex = 0,
-): ViewHandlers => {
+): ViewCommandHandlers => {
   const lastIndex = player.steps.length - 1;
-  const stepping = (direction: Direction, edge: number, move: () => void) => (): void => {
+  const stepping = (direction: RemoteDirection, edge: number, move: () => void) => (): void => {
     const { index, isMoving } = player.store.getState();
-    const leave = beyond[direction] ?? viewExit();
+    const leave = beyond[direction] ?? exitBeyondViewSteps();
     if (leave && index === edge && !isMoving) leave(direction);
     else move();
   };

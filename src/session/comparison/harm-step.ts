@@ -13,9 +13,9 @@ import { withoutAssumption } from '../../sim/protocol/assumptions.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { tokensOf } from '../../text/name-tokens.ts';
 import { propertyNameOf } from '../verdicts/criteria.ts';
-import { dateEnding } from './last-stop.ts';
-import { lookAt, type RunPair } from './record-run.ts';
-import type { RunStop } from './steps.ts';
+import { prefixEndingWithTime } from './last-stop.ts';
+import { type RunsWithAndWithoutRule, readRunAtTime } from './record-run.ts';
+import type { ComparedRunStop } from './steps.ts';
 
 /**
  * How long, in message delays, the last step waits after a violation for the clients' replies. It waits only if the
@@ -30,7 +30,7 @@ const MAX_CLAIMS = 2;
 const MAX_ENDING_CHARACTERS = 190;
 
 /** Returns the label that the stage shows for a property's violation at a run's current moment, if there is one. */
-export const calloutOf = (run: Run, property: string): MarkedViolation | undefined => {
+export const violationCalloutOf = (run: Run, property: string): MarkedViolation | undefined => {
   const marked = violationToMarkAt(run, { property });
   return marked?.id === property ? marked : undefined;
 };
@@ -50,14 +50,14 @@ const firstMicrosOf = (run: Run, harm: DescribedViolation): Micros => {
  * Returns the best time at which to show a violation: after the replies that follow it, provided that its evidence is
  * unchanged by then.
  */
-export const clearestMicrosOf = (run: Run, harm: DescribedViolation): Micros => {
+export const bestTimeToShowViolation = (run: Run, harm: DescribedViolation): Micros => {
   const firstMicros = firstMicrosOf(run, harm);
   const limitMicros = harm.atMicros + REPLY_DELAYS * usualMessageDelayOf(run.scenario);
   const replies = run.operations
     .flatMap(({ completedAtMicros }) => completedAtMicros ?? [])
     .filter((micros) => micros <= limitMicros);
   const evidenceAt = (micros: Micros): string =>
-    lookAt(run, micros, () => JSON.stringify(calloutOf(run, harm.id)?.evidence));
+    readRunAtTime(run, micros, () => JSON.stringify(violationCalloutOf(run, harm.id)?.evidence));
   const lateMicros = Math.max(firstMicros, ...replies);
   return lateMicros > firstMicros && evidenceAt(lateMicros) === evidenceAt(firstMicros)
     ? lateMicros
@@ -71,7 +71,7 @@ const requestsOf = ({ eventCount, operations }: Run): readonly OperationRecord[]
  * Returns the last request that succeeds only in the run without the rule. Its client's card would make that run look
  * better than the correct one.
  */
-const findFlattered = ([real, altered]: RunPair): OperationRecord | undefined =>
+const findFlattered = ([real, altered]: RunsWithAndWithoutRule): OperationRecord | undefined =>
   requestsOf(altered).findLast(
     ({ id, outcome }) =>
       outcome === 'ok' && real.operations.some((each) => each.id === id && each.outcome !== 'ok'),
@@ -109,7 +109,10 @@ const roleOf = ({ protocol, world }: Run, node: NodeId): string | null => {
  * If the violation is that two servers have the same role, says which of them has that role in the run with the rule.
  * Both runs must be at the time of the violation.
  */
-const tellRivals = ([real, altered]: RunPair, callout?: MarkedViolation): string | undefined => {
+const tellRivals = (
+  [real, altered]: RunsWithAndWithoutRule,
+  callout?: MarkedViolation,
+): string | undefined => {
   const evidence = callout?.evidence ?? [];
   const rivals = [...new Set(evidence.map(({ node }) => node))];
   const isServer = (node: NodeId): boolean => isServerId(node) && real.world.nodeIds.includes(node);
@@ -155,7 +158,7 @@ const stopBeforeLapse = (
   real: Run,
   harm: DescribedViolation,
   atMicros: Micros,
-): RunStop | undefined => {
+): ComparedRunStop | undefined => {
   const [verdict] = judgeRun(real, { properties: [harm.id], budgetSteps: BUDGET_STEPS });
   return verdict?.status === 'violated' && (verdict.atMicros ?? 0) > atMicros
     ? { atMicros, text: `At the same moment, “${propertyNameOf(harm)}” is not violated.` }
@@ -170,32 +173,34 @@ interface HarmMoment {
   readonly harmMicros: Micros;
   /** The ending of the run with the rule. `last` is that run's last stop. */
   readonly ending: NarrationStop | undefined;
-  readonly last: RunStop;
+  readonly last: ComparedRunStop;
 }
 
 /**
  * Returns the captions of a comparison's last step: what the run with the rule did, and the violation in the run
  * without it. Each caption ends with the property's name.
  */
-export const tellHarmStep = (
-  runs: RunPair,
+export const captionViolationStep = (
+  runs: RunsWithAndWithoutRule,
   harm: DescribedViolation,
   { ending, harmMicros, last }: HarmMoment,
-): readonly [RunStop, RunStop] => {
+): readonly [ComparedRunStop, ComparedRunStop] => {
   const [real, altered] = runs;
   const { nodes = [] } =
     altered.broken.find(({ monitor }) => monitor.id === harm.id)?.violation ?? {};
   const verdict = tellVerdict(real, harm);
   const isStory = altered.scenario.rulesOffFromMicros === undefined;
   const early = isStory ? stopBeforeLapse(real, harm, harmMicros) : undefined;
-  return lookAt(altered, harmMicros, () => {
-    const callout = calloutOf(altered, harm.id);
+  return readRunAtTime(altered, harmMicros, () => {
+    const callout = violationCalloutOf(altered, harm.id);
     const flattered = findFlattered(runs);
     const client = callout?.evidence?.findLast(({ node }) => !isServerId(node))?.node;
     const harmed = requestsOf(altered).findLast((each) => each.client === client) ?? flattered;
-    const rivals = lookAt(real, harmMicros, () => tellRivals(runs, callout));
+    const rivals = readRunAtTime(real, harmMicros, () => tellRivals(runs, callout));
     const atMicros = Math.max(last.atMicros, harmMicros);
-    const text = ending ? dateEnding(ending, last.atMicros, tellEnding(ending, harmed)) : last.text;
+    const text = ending
+      ? prefixEndingWithTime(ending, last.atMicros, tellEnding(ending, harmed))
+      : last.text;
     const kept = rivals ? { atMicros: harmMicros, text: rivals } : { ...last, atMicros, text };
     return [
       early ?? { ...kept, text: `${kept.text} ${verdict}`.trim() },

@@ -7,10 +7,10 @@ import { decodeLink } from '../../scenario/links/link.ts';
 import { readPairedView } from '../../scenario/links/paired-view.ts';
 import type { RunComparison } from '../state.ts';
 import { walkExperiment } from '../testing/walks.ts';
-import { type OpenedComparison, openComparison, withDetail } from './open-comparison.ts';
+import { type OpenedComparison, openComparison, withStepDetailLevel } from './open-comparison.ts';
 import { linkToComparison } from './page-comparison.ts';
 import { planComparison } from './plan-comparison.ts';
-import { shownStepOf } from './shown-stop.ts';
+import { shownComparisonStepOf } from './shown-stop.ts';
 
 const compareExperiment = async (id, rule, experimentId) => {
   const protocol = await loadProtocol(id);
@@ -45,7 +45,7 @@ describe('a run beside the same run without a rule', () => {
       ],
     ]);
     expect(followUp).toBeUndefined();
-    const all = withDetail(opened, 'all').player.steps;
+    const all = withStepDetailLevel(opened, 'all').player.steps;
     expect(all.length).toBeGreaterThan(steps.length);
     expect(all).toEqual(expect.arrayContaining(steps));
   });
@@ -92,22 +92,22 @@ describe('the actions that bring a harm to a client', () => {
   };
 
   it('are offered where Play rests, and their result is told once it can be seen', () => {
-    const { player } = withDetail(opened, 'main');
+    const { player } = withStepDetailLevel(opened, 'main');
     const state = player.store.getState;
     player.play();
     while (state().isPlaying) player.frame(100);
     expect(player.offerAt(state())).toBe('Heal the network');
     player.next();
-    expect(shownStepOf(player, state())[1].text).toBe('In both runs: Heal the network…');
+    expect(shownComparisonStepOf(player, state())[1].text).toBe('In both runs: Heal the network…');
     while (state().isMoving) player.frame(100);
-    expect(textsOf(shownStepOf(player, state()))).toEqual([
+    expect(textsOf(shownComparisonStepOf(player, state()))).toEqual([
       expect.stringContaining('c1 was never told that x=1 was saved'),
       expect.stringContaining('but the cluster has lost it'),
     ]);
   });
 
   it('are in a slide only if its author took them, and are then an ordinary step', async () => {
-    const own = withDetail(opened, 'main');
+    const own = withStepDetailLevel(opened, 'main');
     const { steps } = own.player;
     own.player.jumpTo(1);
     const before = await openAsSlide(linkToComparison(comparison, own, 'moment'));

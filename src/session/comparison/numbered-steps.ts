@@ -11,8 +11,8 @@ import {
 } from '../../narration/index.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { syncTimesOf } from './cluster-steps.ts';
-import { alignStops, matchActions, type RunStop, unionOf } from './steps.ts';
+import { comparisonSyncTimesOf } from './cluster-steps.ts';
+import { alignStops, type ComparedRunStop, mergeSortedTimes, syncTimesPerRun } from './steps.ts';
 
 /** In earlier releases, a summarised comparison had no stop between actions that were this close. */
 const BRIEF_MICROS = 50_000;
@@ -33,12 +33,12 @@ const listOutcomes = (run: Run): readonly NarrationStop[] =>
     .filter(({ isRoutine }) => !isRoutine)
     .filter(({ kind }, index, all) => kind !== 'answered' || all[index - 1]?.kind !== 'committed');
 
-const listCountedStops = (run: Run): readonly RunStop[] => {
+const listCountedStops = (run: Run): readonly ComparedRunStop[] => {
   const actions = run.interventions.filter(({ selected }) => selected?.isDone !== false);
   const consequences = (
     isSteppedByPhase(run) ? [...listPhases(run), ...violationOutcomesOf(run)] : listOutcomes(run)
   ).filter(({ kind }) => !['fault', 'repair', 'request'].includes(kind));
-  return unionOf([[...actions, ...consequences].map(({ atMicros }) => atMicros)])
+  return mergeSortedTimes([[...actions, ...consequences].map(({ atMicros }) => atMicros)])
     .filter((atMicros) => atMicros <= run.nowMicros)
     .map((atMicros) => {
       const own = consequences.filter((each) => each.atMicros === atMicros);
@@ -54,7 +54,10 @@ const listCountedStops = (run: Run): readonly RunStop[] => {
 };
 
 /** Keeps the actions, and the last consequence of each. */
-const summarise = (stops: readonly RunStop[], syncMicros: readonly Micros[]): readonly RunStop[] =>
+const summarise = (
+  stops: readonly ComparedRunStop[],
+  syncMicros: readonly Micros[],
+): readonly ComparedRunStop[] =>
   stops.filter(({ atMicros, role }, index) => {
     const next = stops[index + 1];
     const fromMicros = syncMicros.findLast((each) => each <= atMicros) ?? 0;
@@ -79,15 +82,15 @@ export const findNumberedStep = async (
   busyMicros: Micros | null,
 ): Promise<readonly Micros[] | undefined> => {
   await Promise.all(runs.map(({ protocol }) => loadNarrator(protocol)));
-  const own = runs.map(syncTimesOf);
+  const own = runs.map(comparisonSyncTimesOf);
   const tracks = runs.map((run, side) => {
     const all = listCountedStops(run);
     if (busyMicros !== null)
       return {
-        syncMicros: unionOf([[0, busyMicros], ...own]),
+        syncMicros: mergeSortedTimes([[0, busyMicros], ...own]),
         stops: [...all, { atMicros: busyMicros, text: '' }],
       };
-    const syncMicros = matchActions(own)[side] ?? [];
+    const syncMicros = syncTimesPerRun(own)[side] ?? [];
     const { verdict } = lostWritesOf(run);
     const loss =
       verdict.kind === 'violated' ? { atMicros: verdict.atMicros, text: verdict.sentence } : null;

@@ -4,20 +4,20 @@ import { isChanged } from '../../sim/changes/changes.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { firstDifference, visibleStateIn } from './first-difference.ts';
-import { findOwnResults, listStops } from './run-stops.ts';
+import { findFirstDifferingResults, listComparisonStops } from './run-stops.ts';
 import {
   alignStops,
+  type ComparedRunStop,
   type ComparisonStep,
-  differs,
-  findKeyStep,
-  matchActions,
-  NO_STOP,
-  type RunStop,
-  unionOf,
+  findDecidingComparisonStep,
+  haveDifferentCaptions,
+  mergeSortedTimes,
+  NO_STOP_CAPTION,
+  syncTimesPerRun,
 } from './steps.ts';
 
 /** Returns the time of the first event that differs between two runs, or null. */
-export const findParting = (one: Run, other: Run): Micros | null => {
+export const findDivergenceMicros = (one: Run, other: Run): Micros | null => {
   const index = firstDifference(
     one.records,
     other.records,
@@ -41,13 +41,14 @@ const syncTimesOf = (runs: readonly Run[], partingMicros: Micros, last: Comparis
         atMicros > 0 && atMicros >= partingMicros && atMicros < (last[side]?.atMicros ?? 0),
     ),
   );
-  const own = actions.map((each) => unionOf([each.map(({ atMicros }) => atMicros)]));
+  const own = actions.map((each) => mergeSortedTimes([each.map(({ atMicros }) => atMicros)]));
   const kinds = actions.map((each) =>
     [
       ...new Map(each.map(({ atMicros, entry }) => [atMicros, entry.intervention.kind])).values(),
     ].join(),
   );
-  const matched = new Set(kinds).size === 1 ? matchActions(own) : own.map(() => unionOf(own));
+  const matched =
+    new Set(kinds).size === 1 ? syncTimesPerRun(own) : own.map(() => mergeSortedTimes(own));
   // In free play, start at the first action. The cluster is already running by then, and how it started up is not what
   // is being compared.
   const skipsStart = runs.every(
@@ -110,7 +111,7 @@ const shorten = (shown: readonly ShownStep[]): readonly ShownStep[] => {
   // The start and the result are steps too.
   const spareCount = MAX_STEPS - 2;
   if (shown.length <= spareCount) return shown;
-  const isRepeat = ({ key, role }: RunStop, side: number, index: number): boolean =>
+  const isRepeat = ({ key, role }: ComparedRunStop, side: number, index: number): boolean =>
     (role === 'phase' || role === 'violation') &&
     shown.some(({ isKey, stops }, other) => (isKey || other < index) && stops[side]?.key === key);
   const optional = shown.flatMap((step, index) => {
@@ -133,7 +134,7 @@ const shorten = (shown: readonly ShownStep[]): readonly ShownStep[] => {
  * Maps steps to the author's captions that replace them in the first run. Each caption replaces the step that the runs
  * have reached at its time.
  */
-const placeCaptions = (steps: readonly ComparisonStep[], captions: readonly RunStop[]) => {
+const placeCaptions = (steps: readonly ComparisonStep[], captions: readonly ComparedRunStop[]) => {
   const startOf = (step: ComparisonStep, index: number): Micros =>
     Math.max(
       step[0]?.atMicros ?? 0,
@@ -146,7 +147,9 @@ const placeCaptions = (steps: readonly ComparisonStep[], captions: readonly RunS
   const placed = new Map<ComparisonStep, ComparisonStep[]>();
   for (const { atMicros, subject, text } of captions) {
     const step = steps.findLast((each, index) => startOf(each, index) <= atMicros) ?? [];
-    const others = step.slice(1).map((stop) => (stop.role ? stop : { ...stop, text: NO_STOP }));
+    const others = step
+      .slice(1)
+      .map((stop) => (stop.role ? stop : { ...stop, text: NO_STOP_CAPTION }));
     placed.set(step, [...(placed.get(step) ?? []), [{ atMicros, subject, text }, ...others]]);
   }
   return placed;
@@ -178,11 +181,11 @@ const inOrder = (
  * what is the same in all. `captions` are an author's stops in the first run. `difference` in the result is the index
  * of the step that matters most.
  */
-export const stepsFromParting = async (
+export const stepsFromDivergence = async (
   runs: readonly Run[],
   partingMicros: Micros,
   last: ComparisonStep,
-  captions: readonly RunStop[] = [],
+  captions: readonly ComparedRunStop[] = [],
 ): Promise<{ readonly steps: readonly ComparisonStep[]; readonly difference: number | null }> => {
   const syncs = syncTimesOf(runs, partingMicros, last);
   const start = syncs.map(([atMicros = 0]) => {
@@ -199,7 +202,7 @@ export const stepsFromParting = async (
       const isOver =
         (last[side]?.atMicros ?? 0) === partingMicros &&
         partingMicros === (start[side]?.atMicros ?? 0) + 1;
-      const stops = (isOver ? [] : await listStops(run, isFreePlay(run.scenario))).filter(
+      const stops = (isOver ? [] : await listComparisonStops(run, isFreePlay(run.scenario))).filter(
         ({ atMicros }) => atMicros < (last[side]?.atMicros ?? 0),
       );
       const lastActionMicros = run.interventions.at(-1)?.atMicros ?? 0;
@@ -215,7 +218,7 @@ export const stepsFromParting = async (
   const written = captions.filter(
     ({ atMicros }) => atMicros > (start[0]?.atMicros ?? 0) && atMicros < (last[0]?.atMicros ?? 0),
   );
-  const key = findKeyStep(rounds, findOwnResults(runs));
+  const key = findDecidingComparisonStep(rounds, findFirstDifferingResults(runs));
   const differing = selectSteps(rounds, written.length === 0);
   const isLong = differing.length + written.length > MAX_STEPS;
   const selected = new Set([key, ...differing.filter((step) => !isLong || !isDetail(step))]);
@@ -232,5 +235,5 @@ export const stepsFromParting = async (
   const steps = inOrder([start, ...shown.map(({ stops }) => stops)], last);
   const keyIndex = shown.findIndex(({ isKey }) => isKey);
   if (keyIndex >= 0) return { steps, difference: keyIndex + 1 };
-  return { steps, difference: differs(last) ? steps.length - 1 : null };
+  return { steps, difference: haveDifferentCaptions(last) ? steps.length - 1 : null };
 };

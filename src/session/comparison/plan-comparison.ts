@@ -4,17 +4,17 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { accountOf, stepsByAccount } from './account-steps.ts';
-import { lateRuleOf } from './describe-comparison.ts';
-import { confirmFollowUp, type FollowUpActions, findConsequence } from './follow-up.ts';
-import { finish, finishOrder } from './last-stop.ts';
-import { findParting, stepsFromParting } from './parting-steps.ts';
-import { type RecordedRun, recordRun } from './record-run.ts';
-import { findHarm, stepsToHarm } from './rule-steps.ts';
+import { stepsFromWholeScriptStops, wholeScriptStopsOf } from './account-steps.ts';
+import { ruleDisabledMidRunOf } from './describe-comparison.ts';
+import { confirmFollowUp, type FollowUpActions, findFollowUpThatHarmsClient } from './follow-up.ts';
+import { finishDeliveryOrderRun, playToEndingWithViolations } from './last-stop.ts';
+import { findDivergenceMicros, stepsFromDivergence } from './parting-steps.ts';
+import { type PresimulatedRun, presimulateRun } from './record-run.ts';
+import { findViolationWithoutRule, stepsToViolation } from './rule-steps.ts';
 import type { ComparisonStep } from './steps.ts';
 
 /** Two runs to step through, as plain data. */
-export interface PlanRequest {
+export interface ComparisonPlanRequest {
   /** The two scenarios. Neither has an action after `untilMicros`. */
   readonly scenarios: readonly [Scenario, Scenario];
   readonly untilMicros: Micros;
@@ -36,22 +36,26 @@ export interface ComparisonPlan {
 }
 
 /** A plan, or why one of its runs cannot be played. */
-export type PlanResult = ComparisonPlan | { readonly problem: string };
+export type ComparisonPlanResult = ComparisonPlan | { readonly problem: string };
 
 /** The worker's handler for planning a comparison. It returns null for a protocol that only the page has loaded. */
-export type ComparisonApi = {
-  readonly planComparison: (request: PlanRequest) => Promise<PlanResult | null>;
+export type ComparisonWorkerApi = {
+  readonly planComparison: (request: ComparisonPlanRequest) => Promise<ComparisonPlanResult | null>;
 };
 
-const stepsToEndings = async (one: RecordedRun, other: RecordedRun, partingMicros: Micros) => {
+const stepsToEndings = async (
+  one: PresimulatedRun,
+  other: PresimulatedRun,
+  partingMicros: Micros,
+) => {
   const runs = [one.run, other.run];
   const endings = [await endingOfLastAction(one.run), await endingOfLastAction(other.run)];
-  const accounts = runs.map(accountOf);
+  const accounts = runs.map(wholeScriptStopsOf);
   const last = [one, other].map((each, side) => {
     const { atMicros, subject, text } =
       accounts[side]?.at(-1) ??
-      (runs.some(isNarratedAsWholeScript) ? finishOrder(each) : null) ??
-      finish(
+      (runs.some(isNarratedAsWholeScript) ? finishDeliveryOrderRun(each) : null) ??
+      playToEndingWithViolations(
         each,
         endings[side],
         endings.flatMap((ending) => ending ?? []),
@@ -59,28 +63,28 @@ const stepsToEndings = async (one: RecordedRun, other: RecordedRun, partingMicro
     return { atMicros, subject, text };
   });
   return runs.some(isNarratedAsWholeScript)
-    ? stepsByAccount(runs, accounts, partingMicros, last)
-    : stepsFromParting(runs, partingMicros, last);
+    ? stepsFromWholeScriptStops(runs, accounts, partingMicros, last)
+    : stepsFromDivergence(runs, partingMicros, last);
 };
 
 const createPlan = async (
   protocol: Protocol,
-  { laterRequests = [], scenarios, followUp, untilMicros }: PlanRequest,
+  { laterRequests = [], scenarios, followUp, untilMicros }: ComparisonPlanRequest,
   signal?: AbortSignal,
 ): Promise<ComparisonPlan> => {
-  const one = await recordRun(protocol, scenarios[0], untilMicros, signal);
-  const other = await recordRun(protocol, scenarios[1], untilMicros, signal);
+  const one = await presimulateRun(protocol, scenarios[0], untilMicros, signal);
+  const other = await presimulateRun(protocol, scenarios[1], untilMicros, signal);
   const runs = [one.run, other.run] as const;
-  const partingMicros = findParting(...runs);
+  const partingMicros = findDivergenceMicros(...runs);
   const fromMicros = partingMicros ?? untilMicros;
-  const rule = lateRuleOf({
+  const rule = ruleDisabledMidRunOf({
     protocol,
     sides: [{ scenario: scenarios[0] }, { scenario: scenarios[1] }],
   });
-  const harm = rule ? findHarm(...runs, rule.id) : findFinalHarm(...runs);
+  const harm = rule ? findViolationWithoutRule(...runs, rule.id) : findFinalHarm(...runs);
   if (!harm)
     return { ...(await stepsToEndings(one, other, fromMicros)), partingMicros, endsOnHarm: false };
-  const stepped = await stepsToHarm(one, other.run, harm, fromMicros);
+  const stepped = await stepsToViolation(one, other.run, harm, fromMicros);
   const last = stepped.steps.at(-1) ?? [];
   const lastMicros = Math.max(...last.map(({ atMicros }) => atMicros));
   return {
@@ -89,8 +93,9 @@ const createPlan = async (
     endsOnHarm: true,
     followUp:
       followUp === 'search'
-        ? findConsequence(runs, lastMicros, last[1]?.subject?.nodes ?? [], { laterRequests })
-            .followUp
+        ? findFollowUpThatHarmsClient(runs, lastMicros, last[1]?.subject?.nodes ?? [], {
+            laterRequests,
+          }).followUp
         : confirmFollowUp(
             runs,
             followUp.filter(({ atMicros }) => atMicros > lastMicros),
@@ -104,9 +109,9 @@ const createPlan = async (
  */
 export const planComparison = async (
   protocol: Protocol,
-  request: PlanRequest,
+  request: ComparisonPlanRequest,
   signal?: AbortSignal,
-): Promise<PlanResult> => {
+): Promise<ComparisonPlanResult> => {
   try {
     return await createPlan(protocol, request, signal);
   } catch (error) {

@@ -3,14 +3,14 @@ import type { Safeguard } from '../../hunt/safeguards/safeguard.ts';
 import { loadNarrator } from '../../narration/index.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { findConsequence } from './follow-up.ts';
-import { recordRun } from './record-run.ts';
+import { findFollowUpThatHarmsClient } from './follow-up.ts';
+import { presimulateRun } from './record-run.ts';
 
 /**
  * Returns true if, without a safeguard's rule, one of the user's writes is lost or missed by a read, either at once or
  * after further repairs and reads.
  */
-export const reachesClient = async (
+export const isViolationVisibleToClient = async (
   protocol: Protocol,
   scenario: Scenario,
   safeguard: Safeguard,
@@ -18,11 +18,11 @@ export const reachesClient = async (
   await loadNarrator(protocol);
   const { harmMicros, property, untilMicros } = safeguard;
   const { sides } = compareSafeguard(protocol, scenario, safeguard);
-  const { run: real } = await recordRun(protocol, sides[0].scenario, 0);
-  const { run: altered } = await recordRun(protocol, sides[1].scenario, harmMicros);
+  const { run: real } = await presimulateRun(protocol, sides[0].scenario, 0);
+  const { run: altered } = await presimulateRun(protocol, sides[1].scenario, harmMicros);
   const finding = altered.broken.find(({ monitor }) => monitor.id === property);
   // Continue from the end of the search. By then, a value that only one server discarded has been restored.
-  return findConsequence([real, altered], untilMicros, finding?.violation.nodes ?? [], {
+  return findFollowUpThatHarmsClient([real, altered], untilMicros, finding?.violation.nodes ?? [], {
     mayWrite: false,
   }).reachesClient;
 };

@@ -11,17 +11,17 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 const EVENTS_PER_SLICE = 1_000;
 
 /** A run that has been simulated in advance, and is positioned at its end. */
-export interface RecordedRun {
+export interface PresimulatedRun {
   readonly run: Run;
   /** A sentence that says why the run ended early, or null. */
   readonly halt: string | null;
 }
 
 /** A run, and the same run without a rule. */
-export type RunPair = readonly [real: Run, altered: Run];
+export type RunsWithAndWithoutRule = readonly [real: Run, altered: Run];
 
 /** Reads a run at an earlier time, and then returns it to its position. */
-export const lookAt = <Result>(run: Run, atMicros: Micros, read: () => Result): Result => {
+export const readRunAtTime = <Result>(run: Run, atMicros: Micros, read: () => Result): Result => {
   const { nowMicros } = run;
   run.seekTo(Math.min(atMicros, nowMicros));
   const result = read();
@@ -30,12 +30,12 @@ export const lookAt = <Result>(run: Run, atMicros: Micros, read: () => Result): 
 };
 
 /** Simulates a scenario without its story, yielding to the page. Rejects with a `ScenarioError` if it cannot start. */
-export const recordRun = async (
+export const presimulateRun = async (
   protocol: Protocol,
   scenario: Scenario,
   untilMicros: Micros,
   signal?: AbortSignal,
-): Promise<RecordedRun> => {
+): Promise<PresimulatedRun> => {
   const run = Run.start(
     protocol,
     {

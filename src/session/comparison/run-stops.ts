@@ -13,7 +13,7 @@ import { joinClaimsIntoCaption, rewordForThirdParty } from '../../narration/text
 import { scriptedWrites } from '../../scenario/scripted-writes.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
-import type { RunStop } from './steps.ts';
+import type { ComparedRunStop } from './steps.ts';
 
 const ACTION_KINDS: readonly OutcomeKind[] = ['fault', 'repair', 'request'];
 const MINOR_KINDS: readonly OutcomeKind[] = ['step', 'suspected', 'blocked', 'recovered'];
@@ -22,14 +22,14 @@ const MAX_SENTENCES = 2;
 const isAnswered = ({ request }: CaptionClaim): boolean =>
   request !== undefined && request.outcome !== 'open';
 
-const roleOf = ({ ending, kind }: NarrationStop): NonNullable<RunStop['role']> => {
+const roleOf = ({ ending, kind }: NarrationStop): NonNullable<ComparedRunStop['role']> => {
   if (ending !== undefined) return 'ending';
   if (kind === 'violated') return 'violation';
   if (!ACTION_KINDS.includes(kind)) return 'phase';
   return kind === 'request' ? 'request' : 'fault';
 };
 
-const toRunStop = (run: Run, stop: NarrationStop, hasEndings: boolean): RunStop => {
+const toRunStop = (run: Run, stop: NarrationStop, hasEndings: boolean): ComparedRunStop => {
   const { atMicros, ending, event, kind, phase, type } = stop;
   const claims = ending?.claims.filter((each) => hasEndings || isAnswered(each));
   // A comparison seeks by time only. So a stop at whose instant an action was taken is moved one microsecond earlier,
@@ -59,7 +59,10 @@ const toRunStop = (run: Run, stop: NarrationStop, hasEndings: boolean): RunStop 
  * Lists a run's stops for a comparison, one for each instant. If `hasEndings` is false, an ending keeps only the
  * replies that it reports, since the script continues after it.
  */
-export const listStops = async (run: Run, hasEndings: boolean): Promise<readonly RunStop[]> => {
+export const listComparisonStops = async (
+  run: Run,
+  hasEndings: boolean,
+): Promise<readonly ComparedRunStop[]> => {
   await loadNarrator(run.protocol);
   // Compute and cache each action's stops first, yielding between actions so that the page can draw.
   for (const actions of groupBy(run.interventions, ({ atMicros }) => `${atMicros}`)) {
@@ -85,7 +88,7 @@ export const listStops = async (run: Run, hasEndings: boolean): Promise<readonly
  * Returns the time at which each run first has a violation that another run lacks. If no run has one, uses replies
  * instead. The time is infinity for a run that has none.
  */
-export const findOwnResults = (runs: readonly Run[]): readonly Micros[] => {
+export const findFirstDifferingResults = (runs: readonly Run[]): readonly Micros[] => {
   const violations = runs.map(({ broken }) =>
     broken.map(({ atMicros, monitor }) => ({ atMicros, key: monitor.id })),
   );

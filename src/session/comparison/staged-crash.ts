@@ -1,13 +1,16 @@
 import { narratedOutcomesOf } from '../../narration/index.ts';
 import type { Run } from '../../sim/run/run.ts';
-import type { RunStop } from './steps.ts';
+import type { ComparedRunStop } from './steps.ts';
 
 /**
  * Rewrites the captions of a crash that interrupts a broadcast. To do that in any protocol, a comparison cuts the
  * sender's outgoing links, and heals them as it crashes. The new captions describe the interrupted broadcast instead of
  * the cuts.
  */
-export const nameStagedCrash = (run: Run, stops: readonly RunStop[]): readonly RunStop[] => {
+export const describeSimulatedInterruption = (
+  run: Run,
+  stops: readonly ComparedRunStop[],
+): readonly ComparedRunStop[] => {
   const faults = narratedOutcomesOf(run).filter(
     ({ action, atMicros }) => atMicros > 0 && action && action.intervention.kind !== 'operation',
   );

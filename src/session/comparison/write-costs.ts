@@ -41,7 +41,7 @@ const describeWrite = (run: Run, write: OperationRecord, blocking: NumberAt | nu
  * Returns a function that describes the cost of the latest write up to the run's position at the time of the call. The
  * run must be at its end when this is loaded.
  */
-export const loadWriteCosts = async (run: Run): Promise<() => string> => {
+export const loadWriteCostFormatter = async (run: Run): Promise<() => string> => {
   const blocking = await findBlocking(run);
   return () => {
     const write = operationsAfter(run.operations, run.eventCount).findLast(

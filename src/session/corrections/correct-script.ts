@@ -8,7 +8,10 @@ import { sameData } from '../../scenario/schema/same-data.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { findStaleInSteps, switchedOffText } from '../branches/stale-interventions.ts';
+import {
+  describeDisabledEntries,
+  findStaleInterventionsIncrementally,
+} from '../branches/stale-interventions.ts';
 
 /** A story's script after its later actions have been adapted to an edit. */
 export interface CorrectedScript {
@@ -21,25 +24,25 @@ export interface CorrectedScript {
 }
 
 /** Leaves an edited story's actions at their times, except those that have become impossible. */
-export function* keepTimes(
+export function* keepActionTimes(
   protocol: Protocol,
   edited: Scenario,
 ): InterruptibleTask<CorrectedScript> {
-  const stale = yield* findStaleInSteps(protocol, edited);
+  const stale = yield* findStaleInterventionsIncrementally(protocol, edited);
   const script =
     stale.length === 0 ? edited.script : edited.script.filter((entry) => !stale.includes(entry));
-  return { script, stale, notice: switchedOffText(stale) };
+  return { script, stale, notice: describeDisabledEntries(stale) };
 }
 
 /** Repeats the actions after an edit, each after the same phase as in the `original` story and on the server with the same role. */
-export function* repeatByPhase(
+export function* repeatActionsByPhase(
   protocol: Protocol,
   edited: Scenario,
   original: Scenario,
 ): InterruptibleTask<CorrectedScript> {
   const correction = splitScriptAtEdit(original.script, edited.script);
-  if (correction === null) return yield* keepTimes(protocol, edited);
-  const { notice, script, stale } = yield* keepTimes(protocol, {
+  if (correction === null) return yield* keepActionTimes(protocol, edited);
+  const { notice, script, stale } = yield* keepActionTimes(protocol, {
     ...edited,
     script: correction.script,
   });
@@ -58,6 +61,6 @@ export function* repeatByPhase(
   } catch (error) {
     // A run that a changed formula halts with an error has no phases to match, so keep the original times.
     if (!(error instanceof ScenarioError && endsRunEarly(error))) throw error;
-    return yield* keepTimes(protocol, edited);
+    return yield* keepActionTimes(protocol, edited);
   }
 }

@@ -1,30 +1,35 @@
 import { describe, expect, it } from 'vitest';
 import { messageIdOf } from '../../sim/run/record.ts';
-import { uncorrectedOf } from '../branches/branches.ts';
+import { runBeforeCorrectionOf } from '../branches/branches.ts';
 import { replaceEntry } from '../branches/script-edits.ts';
-import { clearActions } from '../free-play/actions.ts';
+import { restartWithoutActions } from '../free-play/actions.ts';
 import { applySetup } from '../setup/apply-setup.ts';
 import { useAuthoring } from '../story/authoring.ts';
-import { authorStory } from '../testing/author-story.ts';
+import { turnFreePlayIntoStory } from '../testing/author-story.ts';
 import { playAfterRequest, sendMainRequest } from '../testing/main-request.ts';
-import type { FreePlay } from '../testing/open-free-play.ts';
+import type { TestFreePlaySession } from '../testing/open-free-play.ts';
 import { summariseCluster } from '../view/cluster-summary.ts';
 import { repeatLaterActions } from './repeat-later.ts';
-import { describeStopsToCheck } from './stops-to-check.ts';
+import { describeOutdatedCaptions } from './stops-to-check.ts';
 
-const crash = ({ session }: FreePlay) => session.intervene({ kind: 'kill', node: 'n3' });
-const kindsIn = ({ run }: FreePlay) => run().scenario.script.map((each) => each.intervention.kind);
+const crash = ({ session }: TestFreePlaySession) => session.intervene({ kind: 'kill', node: 'n3' });
+const kindsIn = ({ run }: TestFreePlaySession) =>
+  run().scenario.script.map((each) => each.intervention.kind);
 const textsOf = (captions) => captions.map(({ text }) => text);
-const noticeIn = ({ session }: FreePlay) => describeStopsToCheck(session.store.getState());
+const noticeIn = ({ session }: TestFreePlaySession) =>
+  describeOutdatedCaptions(session.store.getState());
 
-const propose = ({ run, session }: FreePlay, value: string): void => {
+const propose = ({ run, session }: TestFreePlaySession, value: string): void => {
   const [entry] = run().scenario.script;
   const intervention = { ...entry.intervention, operation: { kind: 'propose', value } };
   session.edit(replaceEntry(session.scriptNow(), entry, { ...entry, intervention }));
 };
 
 /** Goes back to the first request's PREPARE, and drops the one to a server. */
-const dropPrepare = ({ next, run, session, settle }: FreePlay, receiver: string): void => {
+const dropPrepare = (
+  { next, run, session, settle }: TestFreePlaySession,
+  receiver: string,
+): void => {
   session.seekTo(run().scenario.script[0].atMicros);
   settle();
   next();
@@ -44,7 +49,7 @@ const ask = {
 describe('a story with computed captions', () => {
   it('names a reworded step that changed and every question, but no other stop', async () => {
     const play = await playAfterRequest('paxos', []);
-    const story = await authorStory(play, ([request, prepare, promise, ...rest]) => [
+    const story = await turnFreePlayIntoStory(play, ([request, prepare, promise, ...rest]) => [
       { ...request, text: 'A client wants its value chosen.' },
       { ...prepare, text: 'Phase 1 begins.' },
       { ...promise, ask },
@@ -58,7 +63,8 @@ describe('a story with computed captions', () => {
   });
 
   it.each(['chain-replication', 'abd'])('keeps the colours of free play in %s', async (id) => {
-    const crashFirst = ({ session }: FreePlay) => session.intervene({ kind: 'kill', node: 'n1' });
+    const crashFirst = ({ session }: TestFreePlaySession) =>
+      session.intervene({ kind: 'kill', node: 'n1' });
     const play = await playAfterRequest(id, [crashFirst, sendMainRequest]);
     const colours = () => {
       const { world } = play.run();
@@ -69,14 +75,14 @@ describe('a story with computed captions', () => {
       ).colours;
     };
     const before = colours();
-    await authorStory(play);
+    await turnFreePlayIntoStory(play);
     expect(before.size).toBeGreaterThan(1);
     expect(colours()).toEqual(before);
   });
 
   it('catches up after edits, Undo and Redo that do not wait for it', async () => {
     const play = await playAfterRequest('paxos', [crash]);
-    const story = await authorStory(play);
+    const story = await turnFreePlayIntoStory(play);
     propose(play, 'Y');
     propose(play, 'Z');
     for (const step of [() => {}, play.session.undo, play.session.redo]) {
@@ -87,7 +93,7 @@ describe('a story with computed captions', () => {
 
   it('moves reworded and added captions with their steps into another setup', async () => {
     const play = await playAfterRequest('paxos', []);
-    const story = await authorStory(play, (captions) =>
+    const story = await turnFreePlayIntoStory(play, (captions) =>
       captions.toSpliced(
         2,
         1,
@@ -105,7 +111,7 @@ describe('a story with computed captions', () => {
 
   it('keeps an end that the author has set', async () => {
     const play = await playAfterRequest('paxos', []);
-    const story = await authorStory(play);
+    const story = await turnFreePlayIntoStory(play);
     play.session.rewrite({ ...play.run().scenario, untilMicros: 9_000_000 });
     await story.captions();
     applySetup(play.session, { network: { latencyMicros: [2_000, 3_000] } });
@@ -116,7 +122,7 @@ describe('a story with computed captions', () => {
   it('updates an older story, whose captions say “your value”', async () => {
     const play = await playAfterRequest('paxos', []);
     const text = play.look();
-    const story = await authorStory(play, (all) => all.with(-1, { ...all.at(-1), text }));
+    const story = await turnFreePlayIntoStory(play, (all) => all.with(-1, { ...all.at(-1), text }));
     propose(play, 'Z');
     expect(text).toContain('Your value A');
     expect((await story.captions()).at(-1).text).toContain('The value Z');
@@ -124,7 +130,7 @@ describe('a story with computed captions', () => {
 
   it('is left alone once every caption is the author’s', async () => {
     const play = await playAfterRequest('paxos', []);
-    const story = await authorStory(play);
+    const story = await turnFreePlayIntoStory(play);
     const captions = [{ atMicros: 5_000, text: 'Only mine.' }];
     play.session.setCaptions({ captions });
     propose(play, 'Z');
@@ -133,7 +139,7 @@ describe('a story with computed captions', () => {
 
   it('leaves out a later action that a correction makes impossible, and says so', async () => {
     const play = await playAfterRequest('paxos', [(each) => dropPrepare(each, 'n2')]);
-    const story = await authorStory(play);
+    const story = await turnFreePlayIntoStory(play);
     const { scenario } = play.run();
     const [{ atMicros }, drop] = scenario.script;
     play.session.seekTo(atMicros);
@@ -146,7 +152,7 @@ describe('a story with computed captions', () => {
 
   it('disables such an action if the author has typed its time', async () => {
     const play = await playAfterRequest('paxos', [(each) => dropPrepare(each, 'n2')]);
-    const story = await authorStory(play);
+    const story = await turnFreePlayIntoStory(play);
     const { scenario } = play.run();
     const [request, drop] = scenario.script;
     const kill = { atMicros: request.atMicros + 1, intervention: { kind: 'kill', node: 'n1' } };
@@ -170,15 +176,15 @@ describe('Repeat my later actions', () => {
     play.settle();
     expect(kindsIn(play)).toEqual([...corrected, 'kill', 'operation']);
     expect(play.stop().type).toBe('ending');
-    expect(uncorrectedOf(play.session.treeNow())).toBeUndefined();
+    expect(runBeforeCorrectionOf(play.session.treeNow())).toBeUndefined();
     play.session.undo();
     expect(kindsIn(play)).toEqual(corrected);
-    expect(uncorrectedOf(play.session.treeNow())).toBeDefined();
+    expect(runBeforeCorrectionOf(play.session.treeNow())).toBeDefined();
   });
 
   it('keeps an action at its phase', async () => {
     const play = await playAfterRequest('paxos', []);
-    clearActions(play.session);
+    restartWithoutActions(play.session);
     sendMainRequest(play);
     for (let presses = 0; presses < 3; presses++) play.next();
     const { id } = play.stop().phase;
@@ -197,12 +203,12 @@ describe('Repeat my later actions', () => {
   it('is not offered without later actions, or after a reset', async () => {
     const play = await playAfterRequest('paxos', []);
     dropPrepare(play, 'n2');
-    expect(uncorrectedOf(play.session.treeNow())).toBeUndefined();
+    expect(runBeforeCorrectionOf(play.session.treeNow())).toBeUndefined();
     play.follow();
     crash(play);
     dropPrepare(play, 'n4');
-    expect(uncorrectedOf(play.session.treeNow())).toBeDefined();
-    clearActions(play.session);
-    expect(uncorrectedOf(play.session.treeNow())).toBeUndefined();
+    expect(runBeforeCorrectionOf(play.session.treeNow())).toBeDefined();
+    restartWithoutActions(play.session);
+    expect(runBeforeCorrectionOf(play.session.treeNow())).toBeUndefined();
   });
 });

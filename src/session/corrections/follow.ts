@@ -4,12 +4,16 @@ import { isSameValue } from '../../sim/data/same-value.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { branchOf, currentBranch } from '../branches/branches.ts';
-import { runInSlices, type SlicedTask } from '../moments/slices.ts';
+import { runInTimeSlices, type TimeSlicedTask } from '../moments/slices.ts';
 import type { Session, SessionState } from '../store.ts';
 import { useAuthoring } from '../story/authoring.ts';
-import { keepSteps, mayRetell, showBorrowedStep } from '../story/edited-run.ts';
+import {
+  copyStepsToStoryVersion,
+  mayRecomputeCaptions,
+  showFreePlayStepOfStop,
+} from '../story/edited-run.ts';
 import { isStory, stopAt } from '../story/story-state.ts';
-import { createReteller } from './reteller.ts';
+import { createCaptionUpdater } from './caption-updater.ts';
 import { createStoryEditor } from './story-editor.ts';
 
 /**
@@ -38,11 +42,11 @@ const storyBeforeEdit = ({
  * Keeps the computed captions of a session's story correct after every edit, and publishes `ownWords`, which says
  * whether they are outdated and which ones the author should check. Returns a function that stops this.
  */
-export const followOwnWords = (session: Session): (() => void) => {
+export const keepComputedCaptionsInSync = (session: Session): (() => void) => {
   const { playback, store } = session;
-  const reteller = createReteller();
+  const reteller = createCaptionUpdater();
   let isNarrated = false;
-  let job: { task?: SlicedTask } | null = null;
+  let job: { task?: TimeSlicedTask } | null = null;
 
   const editor = createStoryEditor(reteller);
   const accept = (): void => {
@@ -66,7 +70,7 @@ export const followOwnWords = (session: Session): (() => void) => {
     const run = playback.theRun();
     run.annotate({ captions });
     run.prolong(untilMicros);
-    keepSteps(retold, run.scenario);
+    copyStepsToStoryVersion(retold, run.scenario);
     playback.player.send({ type: 'prolong', endMicros: run.scenario.untilMicros });
     session.redraw({ tree: session.treeNow() });
   };
@@ -97,7 +101,7 @@ export const followOwnWords = (session: Session): (() => void) => {
     );
     if (isNew && stopAt(scenario, nowMicros)?.eventCount !== undefined)
       session.seekTo(nowMicros + 1);
-    else showBorrowedStep(session);
+    else showFreePlayStepOfStop(session);
   };
 
   const fail = (error: unknown): void => {
@@ -131,13 +135,13 @@ export const followOwnWords = (session: Session): (() => void) => {
   const restart = (): void => {
     cancel();
     const { run } = store.getState();
-    if (run === null || !mayRetell(run)) isNarrated = false;
+    if (run === null || !mayRecomputeCaptions(run)) isNarrated = false;
     else if (useAuthoring.getState().isAuthoring || reteller.isOutdated(run.scenario)) {
       const started: NonNullable<typeof job> = {};
       job = started;
       loadNarrator(run.protocol).then(
         () => {
-          if (job === started) started.task = runInSlices(update(run));
+          if (job === started) started.task = runInTimeSlices(update(run));
         },
         (error) => job === started && fail(error),
       );
@@ -157,7 +161,7 @@ export const followOwnWords = (session: Session): (() => void) => {
     if (run && state.loadCount !== loadCount) {
       isNarrated = false;
       reteller.markCurrent(run.scenario);
-    } else if (run && before && mayRetell(run))
+    } else if (run && before && mayRecomputeCaptions(run))
       reteller.noteEdit(before, run.scenario, isCorrection(state));
     seen = { scenario: run?.scenario, visit };
     loadCount = state.loadCount;

@@ -10,26 +10,31 @@ import { streamKey } from '../../sim/data/random.ts';
 import type { Caption } from '../../sim/scenario/scenario.ts';
 import { deleteEntry, moveEntry } from '../branches/script-edits.ts';
 import { findStaleInterventions } from '../branches/stale-interventions.ts';
-import { holdAction } from '../moments/hold.ts';
+import { startMovingAction } from '../moments/hold.ts';
 import { applySetup } from '../setup/apply-setup.ts';
-import { authorStory } from '../testing/author-story.ts';
+import { turnFreePlayIntoStory } from '../testing/author-story.ts';
 import { sendMainRequest } from '../testing/main-request.ts';
-import { type FreePlay, openFreePlay } from '../testing/open-free-play.ts';
-import { actAtRandom, createPick, drawSetup, type Pick } from '../testing/walks.ts';
+import { openFreePlay, type TestFreePlaySession } from '../testing/open-free-play.ts';
+import {
+  actAtRandom,
+  createRandomPicker,
+  generateRandomSetup,
+  type RandomPicker,
+} from '../testing/walks.ts';
 import { repeatLaterActions } from './repeat-later.ts';
 
 const REGRESSION_SEEDS = { 'send-to-all': [961_739_175], snapshot: [591_946_199] };
 
 const OWN = 'In my own words.';
 
-const actAt = (play: FreePlay, pick: Pick, atMicros: number): void => {
+const actAt = (play: TestFreePlaySession, pick: RandomPicker, atMicros: number): void => {
   play.session.seekTo(atMicros);
   play.settle();
   actAtRandom(play, pick);
   play.settle();
 };
 
-const EDITS: Record<string, (play: FreePlay, pick: Pick) => unknown> = {
+const EDITS: Record<string, (play: TestFreePlaySession, pick: RandomPicker) => unknown> = {
   'Repeat my later actions': ({ session }) => repeatLaterActions(session),
   'the author panel': ({ run, session }, pick) => {
     const { protocol, scenario } = run();
@@ -60,7 +65,7 @@ const EDITS: Record<string, (play: FreePlay, pick: Pick) => unknown> = {
       scenario,
       actionIndex: action.index,
     });
-    holdAction(session, action, filling);
+    startMovingAction(session, action, filling);
     const { snapPoints } = await filling;
     const { held } = session.store.getState();
     held.moveTo(pick([...snapPoints.keys()]));
@@ -80,8 +85,8 @@ export const tests: SharedTests = (protocol) => {
     { count: 1, cost: 60, regressions: REGRESSION_SEEDS[protocol.id] },
     async (seeds) => {
       for (const seed of seeds) {
-        const pick = createPick(streamKey(seed, protocol.id));
-        const play = await openFreePlay(protocol, undefined, drawSetup(protocol, pick));
+        const pick = createRandomPicker(streamKey(seed, protocol.id));
+        const play = await openFreePlay(protocol, undefined, generateRandomSetup(protocol, pick));
         const { run, session } = play;
         for (const act of [sendMainRequest, actAtRandom, actAtRandom]) {
           act(play, pick);
@@ -90,7 +95,7 @@ export const tests: SharedTests = (protocol) => {
         actAt(play, pick, run().scenario.script.at(-1).atMicros - 1_000);
         let reworded: Caption;
         let dropped: Caption | undefined;
-        const story = await authorStory(play, (captions) => {
+        const story = await turnFreePlayIntoStory(play, (captions) => {
           reworded = pick(captions);
           dropped = pick(captions.filter((each) => each !== reworded).slice(1));
           return captions

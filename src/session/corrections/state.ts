@@ -14,7 +14,7 @@ export interface StoryEditor {
 }
 
 /** The state of the open story's captions. */
-export interface OwnWords {
+export interface StoryCaptionsState {
   /** The author's captions and questions that an edit may have made false. */
   readonly toCheck: readonly string[];
   /** True if the captions are out of date, because they still describe the run from before an edit. */

@@ -5,11 +5,11 @@ import { runOptions } from '../../scenario/run-options.ts';
 import { Run } from '../../sim/run/run.ts';
 import { withoutOrigin } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { Reteller } from './reteller.ts';
+import type { CaptionUpdater } from './caption-updater.ts';
 import type { StoryEditor } from './state.ts';
 
 /** Creates the conversions between a story and the run of free play that it narrates. */
-export const createStoryEditor = ({ retell }: Reteller): StoryEditor => {
+export const createStoryEditor = ({ retell }: CaptionUpdater): StoryEditor => {
   function* asStory(
     story: Scenario,
     { nowMicros, protocol, scenario }: Run,

@@ -4,8 +4,8 @@
 
 import { delay } from 'es-toolkit/promise';
 import { createStore, del, entries, set } from 'idb-keyval';
-import { useDeviceStorage } from '../storage/device.ts';
-import { listStored, readStored, writeStored } from '../storage/local.ts';
+import { useUnsavedTexts } from '../storage/device.ts';
+import { listLocalStorageKeys, readLocalStorage, writeLocalStorage } from '../storage/local.ts';
 import { useWorkStorage } from './storage.ts';
 
 /** Ignores a failure of IndexedDB. The work is still in local storage, and the platform has its own copy. */
@@ -29,12 +29,14 @@ const keepBackup = async (names: readonly string[], signal: AbortSignal): Promis
   // it is present, a missing key was deleted by the student.
   const marker = `quorate.backed-up${names.join('')}`;
   const update = (): void => {
-    if (readStored(marker) === null) {
-      const restored = [...backup].map(([key, text]) => writeStored(key, readStored(key) ?? text));
-      if (!restored.every(Boolean) || !writeStored(marker, '')) return;
+    if (readLocalStorage(marker) === null) {
+      const restored = [...backup].map(([key, text]) =>
+        writeLocalStorage(key, readLocalStorage(key) ?? text),
+      );
+      if (!restored.every(Boolean) || !writeLocalStorage(marker, '')) return;
     }
-    for (const key of new Set([...listStored().filter(isOwn), ...backup.keys()])) {
-      const text = readStored(key);
+    for (const key of new Set([...listLocalStorageKeys().filter(isOwn), ...backup.keys()])) {
+      const text = readLocalStorage(key);
       if (key === marker || text === backup.get(key)) continue;
       if (text === null) backup.delete(key);
       else backup.set(key, text);
@@ -46,7 +48,7 @@ const keepBackup = async (names: readonly string[], signal: AbortSignal): Promis
   update();
   // A login in another tab clears the storage of a running visit.
   for (const type of ['storage', 'pageshow']) window.addEventListener(type, update, { signal });
-  for (const stop of [useDeviceStorage.subscribe(update), useWorkStorage.subscribe(update)])
+  for (const stop of [useUnsavedTexts.subscribe(update), useWorkStorage.subscribe(update)])
     signal.addEventListener('abort', stop);
 };
 

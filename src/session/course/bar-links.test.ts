@@ -7,8 +7,8 @@ import { listCourse } from '../../course/listing.ts';
 import { contentsOf, membersOf } from '../../course/unit-path.ts';
 import { courseLinksAt } from './bar-links.ts';
 import { useCourseContext } from './context.ts';
-import { followCourse } from './follow.ts';
-import { findPosition, itemAddress } from './position.ts';
+import { setActiveCourse } from './follow.ts';
+import { findCoursePosition, itemAddress } from './position.ts';
 
 const course = await listCourse(loadBuiltInCourse(), {
   stories: storyIndex,
@@ -17,14 +17,14 @@ const course = await listCourse(loadBuiltInCourse(), {
 });
 
 const follow = (address = COURSE_HOME) => {
-  followCourse(course, course.items, address);
+  setActiveCourse(course, course.items, address);
   return useCourseContext.getState().course;
 };
 
 const linksAt = (screen, lastScreen = '') => {
   const context = useCourseContext.getState();
-  const last = findPosition(context, lastScreen);
-  return courseLinksAt(findPosition(context, screen), {
+  const last = findCoursePosition(context, lastScreen);
+  return courseLinksAt(findCoursePosition(context, screen), {
     last,
     isAssigned: false,
     isOnPlatform: false,

@@ -1,7 +1,12 @@
 import type { PathStep } from '../../course/unit-path.ts';
-import type { BarLink, CourseLinks } from './bar.ts';
+import type { CourseLinks, TopBarLink } from './bar.ts';
 import type { UnitPathStop } from './context.ts';
-import { type CoursePosition, itemAddress, placeInLecture, placeInUnit } from './position.ts';
+import {
+  type CoursePosition,
+  describePositionInLecture,
+  describePositionInUnit,
+  itemAddress,
+} from './position.ts';
 import type { UnitPosition } from './unit-position.ts';
 
 const STEP_LABELS: Readonly<Record<PathStep<UnitPathStop>['kind'], string>> = {
@@ -51,10 +56,12 @@ export const courseLinksAt = (
 ): CourseLinks => {
   if (inUnit) return unitLinks(inUnit, backAddress);
   const isLecture = path.texts !== undefined && !isAssigned;
-  const [noun, placeOf] = isLecture ? ['slide', placeInLecture] : ['item', placeInUnit];
+  const [noun, placeOf] = isLecture
+    ? ['slide', describePositionInLecture]
+    : ['item', describePositionInUnit];
   // On a learning platform, avoid the label "Finish", which there means ending the attempt.
   const lastLabel = isOnPlatform ? 'Overview' : 'Finish';
-  const onward = (): BarLink | null => {
+  const onward = (): TopBarLink | null => {
     if (next !== null) {
       const label = next.address === backAddress ? lastLabel : `Next ${noun}`;
       return { label, href: next.address, tip: next.title };

@@ -21,11 +21,15 @@ import { findName } from '../../story/names.ts';
 import { readQuestion } from '../../story/stop-words.ts';
 import { Reader, StorySyntaxError, tokenize } from '../../story/tokens.ts';
 import { excerpt } from '../../text/characters.ts';
-import { findParting, stepsFromParting } from '../comparison/parting-steps.ts';
-import { type ComparisonPlayer, createComparisonPlayer, openSide } from '../comparison/player.ts';
-import { recordRun } from '../comparison/record-run.ts';
-import type { RunStop } from '../comparison/steps.ts';
-import { describeResult } from './figure-result.ts';
+import { findDivergenceMicros, stepsFromDivergence } from '../comparison/parting-steps.ts';
+import {
+  type ComparisonPlayer,
+  createComparisonPlayer,
+  openComparisonSide,
+} from '../comparison/player.ts';
+import { presimulateRun } from '../comparison/record-run.ts';
+import type { ComparedRunStop } from '../comparison/steps.ts';
+import { describeChangedFigureResult } from './figure-result.ts';
 
 /** A figure's run and the stops that the reader steps through. */
 export interface ShownFigure {
@@ -40,7 +44,10 @@ const MOST_EVENTS = 10_000;
  * Returns the time at which a figure's changed runs end. Unless the author sets it, this is just before the part of the
  * story that the figure leaves out.
  */
-export const endOfChange = ({ run: { played }, stops }: ShownFigure, part: FigurePart): Micros => {
+export const changedFigureEndMicros = (
+  { run: { played }, stops }: ShownFigure,
+  part: FigurePart,
+): Micros => {
   const lastMicros = stops.at(-1)?.atMicros ?? 0;
   const next = stopsOf(played.captions).find(({ atMicros }) => atMicros > lastMicros);
   if (next === undefined) return part.whatIf.untilMicros ?? played.untilMicros;
@@ -52,7 +59,7 @@ export const endOfChange = ({ run: { played }, stops }: ShownFigure, part: Figur
  * Parses the query of a figure's `when` line. A query that needs a time and gives none refers to `endMicros`. Throws a
  * `CourseError` if it is invalid.
  */
-export const readQuery = (
+export const parseWhenLineQuery = (
   { played, protocol }: FigureRun,
   query: string,
   endMicros: Micros,
@@ -98,7 +105,7 @@ const endingAt = (scenario: Scenario, untilMicros: Micros): Scenario => ({
 });
 
 /** A figure with its controls. */
-export interface ControlledFigure extends ShownFigure {
+export interface FigureWithControls extends ShownFigure {
   readonly controls: readonly LoadedControl[];
 }
 
@@ -106,13 +113,13 @@ export interface ControlledFigure extends ShownFigure {
  * Plays a figure with its controls in these positions. Its result is the author's sentence, or else is
  * generated from the run. Throws a `CourseError`.
  */
-export const changeFigure = async (
-  figure: ControlledFigure,
+export const playFigureWithControls = async (
+  figure: FigureWithControls,
   part: FigurePart,
   positions: readonly number[],
-): Promise<{ readonly run: Run; readonly result: RunStop }> => {
+): Promise<{ readonly run: Run; readonly result: ComparedRunStop }> => {
   const { played, protocol } = figure.run;
-  const endMicros = endOfChange(figure, part);
+  const endMicros = changedFigureEndMicros(figure, part);
   const run = play(
     protocol,
     endingAt(await changeScenario(figure.run, figure.controls, positions), endMicros),
@@ -128,8 +135,10 @@ export const changeFigure = async (
       },
     };
   const queries = new Set(part.whatIf.facts.map(({ query }) => query));
-  const questions = [...queries].map((query) => readQuery(figure.run, query, endMicros));
-  const text = describeResult(run, questions, () => play(protocol, endingAt(played, endMicros)));
+  const questions = [...queries].map((query) => parseWhenLineQuery(figure.run, query, endMicros));
+  const text = describeChangedFigureResult(run, questions, () =>
+    play(protocol, endingAt(played, endMicros)),
+  );
   return { run, result: { atMicros: endMicros, text } };
 };
 
@@ -137,22 +146,22 @@ export const changeFigure = async (
  * Creates a comparison of a figure's original and changed runs, starting where they first differ. Its last step shows
  * both results. Throws a `CourseError`.
  */
-export const compareFigure = async (
-  figure: ControlledFigure,
+export const compareChangedFigure = async (
+  figure: FigureWithControls,
   part: FigurePart,
   positions: readonly number[],
 ): Promise<ComparisonPlayer> => {
   const { controls, run: story, stops } = figure;
-  const endMicros = endOfChange(figure, part);
+  const endMicros = changedFigureEndMicros(figure, part);
   const initial = controls.map((control) => control.initial);
-  const changed = await changeFigure(figure, part, positions);
-  const { run: original } = await recordRun(story.protocol, story.played, endMicros);
+  const changed = await playFigureWithControls(figure, part, positions);
+  const { run: original } = await presimulateRun(story.protocol, story.played, endMicros);
   const before =
     findResult(controls, part.whatIf.results, initial) ??
     stops.findLast(({ atMicros }) => atMicros <= endMicros);
-  const stepped = await stepsFromParting(
+  const stepped = await stepsFromDivergence(
     [original, changed.run],
-    findParting(original, changed.run) ?? endMicros,
+    findDivergenceMicros(original, changed.run) ?? endMicros,
     [
       {
         atMicros: before?.atMicros ?? endMicros,
@@ -171,8 +180,8 @@ export const compareFigure = async (
       : controls.map((each) => `${each.label}: ${each.positions[each.initial]?.label}`).join('; ');
   return createComparisonPlayer({
     sides: [
-      openSide(originalLabel, original),
-      openSide(describeChange(controls, positions), changed.run),
+      openComparisonSide(originalLabel, original),
+      openComparisonSide(describeChange(controls, positions), changed.run),
     ],
     ...stepped,
   });

@@ -1,6 +1,6 @@
 import type { FigureRun } from '../../course/chapters/embeds.ts';
 import type { Caption } from '../../sim/scenario/scenario.ts';
-import type { SideView } from '../state.ts';
+import type { SideViewTab } from '../state.ts';
 import { createSession, type Session } from '../store.ts';
 
 /** Creates the session that plays a figure, at one of its stops and with one tab of its diagram open. */
@@ -8,7 +8,7 @@ export const createFigureSession = (
   { played, protocol }: FigureRun,
   stops: readonly Caption[],
   stop: number,
-  tab: SideView,
+  tab: SideViewTab,
 ): Session => {
   const view = createSession();
   view.open(protocol, { ...played, captions: stops }, stops.at(stop)?.atMicros, {

@@ -4,11 +4,16 @@ import { parseCourse } from '../../course/course-text.ts';
 import { loadCourse } from '../../course/load-course.ts';
 import { measureProgress } from '../../course/progress.ts';
 import { answerAll } from '../../course/testing/homework.ts';
-import { bestScore, clearCheckMistakes, listCheckMistakes, recordCheck } from './check-results.ts';
-import { reportChanges, restoreFromPlatform } from './platform.ts';
+import {
+  bestQuizScore,
+  clearQuizMistakes,
+  listQuizMistakes,
+  recordQuizAttempt,
+} from './check-results.ts';
+import { reportWorkChangesToPlatform, restoreFromPlatform } from './platform.ts';
 import { listPracticeMistakes } from './practice-mistakes.ts';
 import { recordExercise } from './results.ts';
-import { mergeWork, readWork } from './stored-work.ts';
+import { mergeStudentWork, readStudentWork } from './stored-work.ts';
 
 const course = await loadCourse(
   parseCourse('# Course: C\n- abd/first-visit\n- exercise/check/quorums\n- exercise/check/final'),
@@ -22,19 +27,19 @@ beforeEach(() => {
 });
 
 test('the best attempt counts, also against an imported one, and the latest gives the mistakes', () => {
-  recordCheck('quorums', { score: 0.75, mistakes: ['a'] });
-  recordCheck('quorums', { score: 0.5, mistakes: ['b', 'c'] });
-  clearCheckMistakes(['b']);
-  mergeWork(items, { 'exercise/check/quorums': { score: 0.6 } });
-  expect([bestScore('quorums'), listCheckMistakes()]).toEqual([0.75, ['c']]);
-  mergeWork(items, { 'exercise/check/quorums': { score: 0.9 } });
-  expect(bestScore('quorums')).toBe(0.9);
+  recordQuizAttempt('quorums', { score: 0.75, mistakes: ['a'] });
+  recordQuizAttempt('quorums', { score: 0.5, mistakes: ['b', 'c'] });
+  clearQuizMistakes(['b']);
+  mergeStudentWork(items, { 'exercise/check/quorums': { score: 0.6 } });
+  expect([bestQuizScore('quorums'), listQuizMistakes()]).toEqual([0.75, ['c']]);
+  mergeStudentWork(items, { 'exercise/check/quorums': { score: 0.9 } });
+  expect(bestQuizScore('quorums')).toBe(0.9);
 });
 
 test('predictions keep their points, but only checks make the score of a course that has them', async () => {
-  mergeWork(items, answerAll(items, 1));
-  recordCheck('quorums', { score: 0.5, mistakes: [] });
-  const progress = await measureProgress(items, readWork(items));
+  mergeStudentWork(items, answerAll(items, 1));
+  recordQuizAttempt('quorums', { score: 0.5, mistakes: [] });
+  const progress = await measureProgress(items, readStudentWork(items));
   expect(progress.items[0].points).toBe(3);
   expect(scoreByChecks(course, progress)).toEqual({ score: 0.25 });
   expect(
@@ -50,30 +55,30 @@ test.each([
   [0.7449, 'started'],
   [0.7451, 'done'],
 ])('a check with the stored score %d keeps it, and is %s', async (score, status) => {
-  mergeWork(items, { 'exercise/check/quorums': { score, edition: 2 } });
-  const progress = await measureProgress(items, readWork(items));
+  mergeStudentWork(items, { 'exercise/check/quorums': { score, edition: 2 } });
+  const progress = await measureProgress(items, readStudentWork(items));
   expect(progress.items[1]).toMatchObject({ status, points: score });
 });
 
 test('a platform keeps an earlier score until the checks exceed it', async () => {
   const send = vi.fn();
-  const stop = reportChanges(course, items, send, { savedScore: 0.4 });
+  const stop = reportWorkChangesToPlatform(course, items, send, { savedScore: 0.4 });
   for (const [id, report] of [
     ['quorums', { score: 0.4 }],
     ['final', { score: 0.5 }],
   ]) {
-    recordCheck(id, { score: 0.5, mistakes: [] });
+    recordQuizAttempt(id, { score: 0.5, mistakes: [] });
     await vi.waitFor(() => expect(send).toHaveBeenLastCalledWith(expect.objectContaining(report)));
   }
   stop();
 });
 
 test('the review lists wrong predictions and exercises, but no answer that can still change', async () => {
-  mergeWork(items, answerAll(items, 0, 'open'));
+  mergeStudentWork(items, answerAll(items, 0, 'open'));
   expect(await listPracticeMistakes()).toEqual([]);
-  mergeWork(items, answerAll(items, 0));
+  mergeStudentWork(items, answerAll(items, 0));
   recordExercise('retries', 1, ['99', '99', '99'], 0);
-  recordCheck('quorums', { score: 0, mistakes: [] });
+  recordQuizAttempt('quorums', { score: 0, mistakes: [] });
   expect((await listPracticeMistakes()).map(({ item, wrong }) => [item.key, wrong.length])).toEqual(
     [
       ['abd/first-visit', 3],

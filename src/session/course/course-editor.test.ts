@@ -5,7 +5,7 @@ import { assignmentIdOf, itemBlocksOf } from '../../course/course.ts';
 import { parseCourse } from '../../course/course-text.ts';
 import { addBlock } from '../../course/edits.ts';
 import { formatCourse } from '../../course/format-course.ts';
-import { assignLink } from './assign.ts';
+import { addLinkToAssignment } from './assign.ts';
 import { createCourseEditor, formerTitleOf } from './course-editor.ts';
 import { createDraftSaver, listDrafts } from './drafts.ts';
 
@@ -101,7 +101,7 @@ it('renames a lecture without leaving the old one, or hiding one whose title is 
 
 it('names a new assignment, but copies one that students may have', async () => {
   typeTitle(
-    createCourseEditor(readCourseAddress(await assignLink(linkOf(1), 'Quorums'))),
+    createCourseEditor(readCourseAddress(await addLinkToAssignment(linkOf(1), 'Quorums'))),
     'Week 1',
   );
   expect(titles()).toEqual(['Week 1']);

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { loadText } from '../storage/device.ts';
-import { readStored } from '../storage/local.ts';
-import { parseValue, saveValue } from '../storage/values.ts';
+import { loadStoredText } from '../storage/device.ts';
+import { readLocalStorage } from '../storage/local.ts';
+import { parseStoredValue, saveStoredValue } from '../storage/values.ts';
 
 const STORAGE_KEY = 'quorate.courses';
 const MAX_DRAFTS = 40;
@@ -29,7 +29,7 @@ const draftSchema = v.object({
 export type StoredDraft = v.InferOutput<typeof draftSchema>;
 
 /** Returns the ID that a draft shares with its other versions. */
-export const idOf = ({ id, title }: StoredDraft): string => id ?? title;
+export const draftIdOf = ({ id, title }: StoredDraft): string => id ?? title;
 
 const firstOfEach = (
   drafts: readonly StoredDraft[],
@@ -41,20 +41,22 @@ const firstOfEach = (
 export const readDrafts = (key = STORAGE_KEY): readonly StoredDraft[] => {
   // Read both this tab's unsaved list and the stored one. If the browser refused this tab's list, another tab may have
   // stored its own.
-  const all = [...new Set([loadText(key), readStored(key)])].flatMap(
-    (text) => parseValue(text, v.array(draftSchema)) ?? [],
+  const all = [...new Set([loadStoredText(key), readLocalStorage(key)])].flatMap(
+    (text) => parseStoredValue(text, v.array(draftSchema)) ?? [],
   );
   return all.filter(
-    (draft) => all.find((each) => each.text === draft.text && idOf(each) === idOf(draft)) === draft,
+    (draft) =>
+      all.find((each) => each.text === draft.text && draftIdOf(each) === draftIdOf(draft)) ===
+      draft,
   );
 };
 
 /** Lists the latest version of each course, newest first. */
-export const listDrafts = (): readonly StoredDraft[] => firstOfEach(readDrafts(), idOf);
+export const listDrafts = (): readonly StoredDraft[] => firstOfEach(readDrafts(), draftIdOf);
 
 /** Lists the versions of one course, newest first. */
 export const listVersions = (id: string): readonly StoredDraft[] =>
-  readDrafts().filter((draft) => idOf(draft) === id);
+  readDrafts().filter((draft) => draftIdOf(draft) === id);
 
 const numbered = (name: string, taken: readonly string[]): string => {
   let unused = name;
@@ -70,12 +72,12 @@ const numbered = (name: string, taken: readonly string[]): string => {
 export const unusedTitle = (title: string, ownId?: string): string =>
   numbered(
     title,
-    listDrafts().flatMap((draft) => (idOf(draft) === ownId ? [] : draft.title)),
+    listDrafts().flatMap((draft) => (draftIdOf(draft) === ownId ? [] : draft.title)),
   );
 
 /** Returns an ID for a new draft that no stored draft has. */
 export const unusedId = (title: string, key = STORAGE_KEY): string =>
-  numbered(title, readDrafts(key).map(idOf));
+  numbered(title, readDrafts(key).map(draftIdOf));
 
 /**
  * Stores the list of drafts. To stay within the limit, it drops only superseded versions, so saving one course never
@@ -83,13 +85,13 @@ export const unusedId = (title: string, key = STORAGE_KEY): string =>
  */
 const writeDrafts = (key: string, drafts: readonly StoredDraft[]): void => {
   const needed = new Set([
-    ...firstOfEach(drafts, idOf),
+    ...firstOfEach(drafts, draftIdOf),
     ...drafts.filter(({ isSuperseded }) => !isSuperseded),
   ]);
   // Always keep some room for superseded versions. Earlier releases marked nothing as superseded, so their versions
   // could otherwise use it all.
   const room = Math.max(MAX_DRAFTS - needed.size, MAX_DRAFTS / 4);
-  saveValue(key, [...needed, ...drafts.filter((draft) => !needed.has(draft)).slice(0, room)]);
+  saveStoredValue(key, [...needed, ...drafts.filter((draft) => !needed.has(draft)).slice(0, room)]);
 };
 
 /**
@@ -103,12 +105,12 @@ export const createDraftSaver = (
   let addedText: string | null = null;
   return (draft, baseTexts) => {
     const stored = readDrafts(key);
-    const namesake = firstOfEach(stored, idOf).find(({ title }) => title === draft.title);
-    const id = draft.id ?? (namesake ? idOf(namesake) : unusedId(draft.title, key));
-    const versions = stored.filter((each) => idOf(each) === id);
+    const namesake = firstOfEach(stored, draftIdOf).find(({ title }) => title === draft.title);
+    const id = draft.id ?? (namesake ? draftIdOf(namesake) : unusedId(draft.title, key));
+    const versions = stored.filter((each) => draftIdOf(each) === id);
     const bases = baseTexts ?? versions.slice(0, 1).map(({ text }) => text);
     const others = stored.flatMap((each) => {
-      if (idOf(each) !== id) return [each];
+      if (draftIdOf(each) !== id) return [each];
       if (each.text === draft.text || (each.text === addedText && !each.isSuperseded)) return [];
       return [bases.includes(each.text) ? { ...each, isSuperseded: true } : each];
     });
@@ -123,7 +125,7 @@ export const deleteDrafts = (id: string): (() => void) => {
   const versions = listVersions(id);
   writeDrafts(
     STORAGE_KEY,
-    readDrafts().filter((draft) => idOf(draft) !== id),
+    readDrafts().filter((draft) => draftIdOf(draft) !== id),
   );
   return () => writeDrafts(STORAGE_KEY, [...versions, ...readDrafts()]);
 };

@@ -121,7 +121,7 @@ const describeDifferences = (
  * Says how a changed run has ended, by answering the author's questions about it.
  * @param playOriginal plays the unchanged story for as long; it is needed only if there are no questions
  */
-export const describeResult = (
+export const describeChangedFigureResult = (
   run: Run,
   questions: readonly RunQuestion[],
   playOriginal: () => Run,

@@ -5,9 +5,9 @@ import { parseCourse } from '../../course/course-text.ts';
 import { loadCourse } from '../../course/load-course.ts';
 import { decodeState, encodeState } from '../../course/platforms/saved-state.ts';
 import { measureProgress } from '../../course/progress.ts';
-import { recordCheck } from './check-results.ts';
+import { recordQuizAttempt } from './check-results.ts';
 import { restoreFromPlatform } from './platform.ts';
-import { mergeWork, readWork } from './stored-work.ts';
+import { mergeStudentWork, readStudentWork } from './stored-work.ts';
 
 const LATER = ['transactions', 'reconfiguration'];
 const ids = checks.map(({ id }) => id);
@@ -18,14 +18,17 @@ const courseOf = (list) =>
 const course = await courseOf(ids);
 
 const scoreOf = async (scored = course) => {
-  const work = decodeState(scored.items, encodeState(scored.items, readWork(scored.items)).state);
+  const work = decodeState(
+    scored.items,
+    encodeState(scored.items, readStudentWork(scored.items)).state,
+  );
   return scoreByChecks(scored, await measureProgress(scored.items, work)).score;
 };
 const take = (list, score) => {
-  for (const id of list) recordCheck(id, { score, mistakes: [] });
+  for (const id of list) recordQuizAttempt(id, { score, mistakes: [] });
 };
 const storeReleased = (list, score) =>
-  mergeWork(
+  mergeStudentWork(
     course.items,
     Object.fromEntries(list.map((id) => [`exercise/check/${id}`, { responses: [], score }])),
   );

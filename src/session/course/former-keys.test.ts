@@ -6,8 +6,8 @@ import { loadCourse } from '../../course/load-course.ts';
 import { decodeScores, decodeState } from '../../course/platforms/saved-state.ts';
 import { packText } from '../../scenario/links/pack-text.ts';
 import { textChecksum } from '../../scenario/links/payload.ts';
-import { loadResult } from './results.ts';
-import { writeRow } from './storage.ts';
+import { loadStoredResult } from './results.ts';
+import { writeWorkRow } from './storage.ts';
 
 const STORED_KEYS = ['lab/broadcast?credit=skills', 'lab/broadcast?credit=skills&grader=2'];
 const best = { code: 'best', score: 0.5 };
@@ -36,7 +36,7 @@ it.each(cases)('a link that ends in %j opens the work stored as %s', async (quer
   expect(decodeScores(items, new Map([[id, 0.5]]))).toEqual({ [key]: { score: 0.5 } });
 
   localStorage.setItem('quorate.results', JSON.stringify(rows));
-  expect(loadResult(key)).toEqual(best);
-  writeRow('results', key, null);
-  expect(loadResult(key)).toBeNull();
+  expect(loadStoredResult(key)).toEqual(best);
+  writeWorkRow('results', key, null);
+  expect(loadStoredResult(key)).toBeNull();
 });

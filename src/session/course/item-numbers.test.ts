@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { readCourseAddress } from '../../course/address.ts';
 import { itemBlocksOf } from '../../course/course.ts';
 import { ruleBasedKinds } from '../../course/exercises/units/index.ts';
-import { foldedLessonOf, itemIndexOf, itemNumberAt } from './item-numbers.ts';
+import { itemIndexOf, itemNumberAt, lessonOfRetiredItemNumber } from './item-numbers.ts';
 
 const released = [
   'two-generals/first-visit',
@@ -126,7 +126,8 @@ const links = itemBlocksOf(readCourseAddress('#/course')).map(({ link }) => link
 
 it('opens the same item as the release for every number', () => {
   const linkOf = (number) =>
-    links[itemIndexOf('#/course', number)] ?? `lesson/${foldedLessonOf('#/course', number).id}`;
+    links[itemIndexOf('#/course', number)] ??
+    `lesson/${lessonOfRetiredItemNumber('#/course', number).id}`;
   expect(released.map((_, index) => linkOf(index + 1))).toEqual(released);
 });
 

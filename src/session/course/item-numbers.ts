@@ -70,7 +70,10 @@ export const itemIndexOf = (courseAddress: string, number: number): number =>
   isBuiltIn(courseAddress) ? (INDEXES[number - 1] ?? withoutLessons(number - 1)) : number - 1;
 
 /** Returns the lesson that a number names, if it is no longer an item of the built-in course. */
-export const foldedLessonOf = (courseAddress: string, number: number): Lesson | undefined =>
+export const lessonOfRetiredItemNumber = (
+  courseAddress: string,
+  number: number,
+): Lesson | undefined =>
   lessons.find(
     ({ id }) => isBuiltIn(courseAddress) && id === FOLDED.get(UNFOLDED_INDEXES[number - 1] ?? -1),
   );

@@ -1,15 +1,15 @@
 import type { ListedItem } from '../../course/listing.ts';
 import { measureProgress, type Progress } from '../../course/progress.ts';
 import type { ItemWork, StudentWork } from '../../course/work.ts';
-import { loadResult } from './results.ts';
-import { readTable } from './storage.ts';
+import { loadStoredResult } from './results.ts';
+import { readWorkTable } from './storage.ts';
 
 const hasAnswers = ({ kind, questionCount }: ListedItem): boolean =>
   kind === 'story' && questionCount > 0;
 
 /** Reads the student's answers to stories. It loads only the stories that may have stored answers. */
 const readAnswers = async (stories: readonly ListedItem[]): Promise<StudentWork> => {
-  const names = [...readTable('answers').keys(), ...readTable('predictions').keys()];
+  const names = [...readWorkTable('answers').keys(), ...readWorkTable('predictions').keys()];
   const started = stories.filter(({ key }) => {
     const [protocol] = key.split('/');
     // A lecturer's own stories, and all stories of earlier releases, are stored under their titles.
@@ -18,20 +18,22 @@ const readAnswers = async (stories: readonly ListedItem[]): Promise<StudentWork>
     );
   });
   if (started.length === 0) return {};
-  const [{ readWork }, items] = await Promise.all([
+  const [{ readStudentWork }, items] = await Promise.all([
     import('./stored-work.ts'),
     Promise.all(started.map(({ load }) => load())),
   ]);
-  return readWork(items);
+  return readStudentWork(items);
 };
 
 /**
  * Computes the student's progress in the current course or assignment, without loading the items that have not been
  * started.
  */
-export const measureListedProgress = async (items: readonly ListedItem[]): Promise<Progress> => {
+export const computeProgressWithoutLoading = async (
+  items: readonly ListedItem[],
+): Promise<Progress> => {
   const results = items.flatMap((item) => {
-    const result = hasAnswers(item) ? null : loadResult(item.key);
+    const result = hasAnswers(item) ? null : loadStoredResult(item.key);
     return result === null ? [] : [[item.key, result] as const];
   });
   return measureProgress(

@@ -4,7 +4,7 @@ import { formatCourse } from '../../course/format-course.ts';
 import type { StoredDraft } from './drafts.ts';
 
 /** A stored version of a course, with work that the editor does not show. */
-export interface OtherVersion {
+export interface OtherCourseVersion {
   readonly draft: StoredDraft;
   readonly course: Course;
   /** True if this is the version that was saved last. */
@@ -37,11 +37,11 @@ const findMissing = (course: Course, other: Course): readonly (readonly UnitBloc
 };
 
 /** Counts the items, texts, slides and widgets of `other` that a course lacks. */
-export const countMissing = (course: Course, other: Course): number =>
+export const countMissingCourseBlocks = (course: Course, other: Course): number =>
   findMissing(course, other).flat().length;
 
 /** Appends to each unit of a course the blocks that only `other` has there. */
-export const addMissing = (course: Course, other: Course): Course => {
+export const addMissingCourseBlocks = (course: Course, other: Course): Course => {
   const missing = findMissing(course, other);
   const newUnits = other.units.slice(course.units.length).map((unit) => ({ ...unit, blocks: [] }));
   const units = [...course.units, ...newUnits].map((unit, index) => ({
@@ -52,13 +52,13 @@ export const addMissing = (course: Course, other: Course): Course => {
 };
 
 /** Returns true if a stored version contains no work that `course` lacks, so that it need not be offered. */
-export const isCoveredBy = (draft: StoredDraft, course: Course): boolean => {
+export const isVersionCoveredByCourse = (draft: StoredDraft, course: Course): boolean => {
   const stored = tryParseCourse(draft.text);
   if (stored === null) return false;
   // A draft without an ID is from an earlier release, which did not record which versions were superseded. It counts as
   // covered if `course` has all its blocks.
   return draft.id === undefined
-    ? countMissing(course, stored) === 0
+    ? countMissingCourseBlocks(course, stored) === 0
     : formatCourse(stored) === formatCourse(course);
 };
 
@@ -69,16 +69,18 @@ export const isCoveredBy = (draft: StoredDraft, course: Course): boolean => {
 export const findOtherVersions = (
   shown: Course,
   versions: readonly StoredDraft[],
-): readonly OtherVersion[] => {
+): readonly OtherCourseVersion[] => {
   const shownText = formatCourse(shown);
-  const rank = ({ course, isLatest }: OtherVersion): number =>
-    isLatest ? Number.MAX_SAFE_INTEGER : countMissing(shown, course);
+  const rank = ({ course, isLatest }: OtherCourseVersion): number =>
+    isLatest ? Number.MAX_SAFE_INTEGER : countMissingCourseBlocks(shown, course);
   return versions
     .flatMap((draft, index) => {
       const course = draft.isSuperseded ? null : tryParseCourse(draft.text);
       if (course === null || formatCourse(course) === shownText) return [];
       const isLatest = index === 0;
-      return isLatest || !isCoveredBy(draft, shown) ? [{ draft, course, isLatest }] : [];
+      return isLatest || !isVersionCoveredByCourse(draft, shown)
+        ? [{ draft, course, isLatest }]
+        : [];
     })
     .sort((a, b) => rank(b) - rank(a));
 };

@@ -30,7 +30,7 @@ export const needsFullScreen = (): boolean =>
   !canFitFrame();
 
 /** Limits the platform's frame to the height of the window, and scrolls it into view. */
-export const fitFrame = (): void => {
+export const fitPlatformFrameToWindow = (): void => {
   const frame = window.frameElement;
   // The frame's element belongs to another window, so `instanceof` would fail.
   const style: CSSStyleDeclaration | undefined = frame && Reflect.get(frame, 'style');

@@ -5,8 +5,8 @@ import { decodeState, encodeScores, encodeState } from '../../course/platforms/s
 import type { PlatformReport } from '../../course/platforms/scorm.ts';
 import { measureProgress, withFinalAnswers } from '../../course/progress.ts';
 import { useWorkStorage } from './storage.ts';
-import { mergeWork, readWork } from './stored-work.ts';
-import { watchWork } from './watch-work.ts';
+import { mergeStudentWork, readStudentWork } from './stored-work.ts';
+import { subscribeToWorkBatched } from './watch-work.ts';
 
 /** Switches from the device's own progress to the state that a platform saved for its student. */
 export const restoreFromPlatform = (
@@ -18,7 +18,7 @@ export const restoreFromPlatform = (
   const platformProblem =
     work === null ? 'Your saved work could not be read. New answers will replace it.' : null;
   useWorkStorage.setState({ isOnPlatform: true, attemptScope, pendingRows: {}, platformProblem });
-  mergeWork(items, work ?? {});
+  mergeStudentWork(items, work ?? {});
 };
 
 interface ReportOptions {
@@ -31,13 +31,13 @@ interface ReportOptions {
  * Returns the report for the learning platform about the student's current work on `savedItems`. Those items include
  * the ones inside lessons, which earn no points.
  */
-export const measureReport = async (
+export const buildPlatformReport = async (
   course: LoadedCourse,
   savedItems: readonly Item[],
   { countsOpenAnswers = false, savedScore = null }: ReportOptions = {},
 ): Promise<PlatformReport> => {
   const { items } = course;
-  const work = readWork(savedItems);
+  const work = readStudentWork(savedItems);
   const progress = await measureProgress(items, countsOpenAnswers ? withFinalAnswers(work) : work);
   const total = countQuestions(items);
   const earned =
@@ -56,20 +56,20 @@ export const measureReport = async (
 };
 
 /** Sends a report whenever the work on `savedItems` changes. Returns a function that stops. */
-export const reportChanges = (
+export const reportWorkChangesToPlatform = (
   course: LoadedCourse,
   savedItems: readonly Item[],
   send: (report: PlatformReport) => void,
   options: ReportOptions = {},
 ): (() => void) => {
-  const describeWork = (): string => JSON.stringify(readWork(savedItems));
+  const describeWork = (): string => JSON.stringify(readStudentWork(savedItems));
   let latest = describeWork();
   const report = async (): Promise<void> => {
     const work = describeWork();
     if (work === latest) return;
     latest = work;
-    const measured = await measureReport(course, savedItems, options);
+    const measured = await buildPlatformReport(course, savedItems, options);
     if (work === latest) send(measured);
   };
-  return watchWork(() => void report().catch(reportError));
+  return subscribeToWorkBatched(() => void report().catch(reportError));
 };

@@ -2,8 +2,8 @@ import { CHECK_PREFIX } from '../../course/checks/library.ts';
 import { CourseError } from '../../course/course.ts';
 import type { Item } from '../../course/items/item.ts';
 import { loadItem } from '../../course/load-course.ts';
-import { readTable } from './storage.ts';
-import { readWork } from './stored-work.ts';
+import { readWorkTable } from './storage.ts';
+import { readStudentWork } from './stored-work.ts';
 
 /** A story or exercise, with the questions that the student got wrong and their answers. */
 export interface PracticeMistakes {
@@ -21,7 +21,7 @@ const loadIfKnown = (key: string): Promise<Item | null> =>
   });
 
 const findMistakes = async (item: Item): Promise<PracticeMistakes> => {
-  const work = readWork([item])[item.key] ?? {};
+  const work = readStudentWork([item])[item.key] ?? {};
   const marks = (await item.mark?.(work)) ?? [];
   // An open answer can still be changed, so listing it would give the outcome away.
   const wrong = marks.flatMap(({ response, score, status }, index) =>
@@ -37,8 +37,8 @@ const findMistakes = async (item: Item): Promise<PracticeMistakes> => {
  */
 export const listPracticeMistakes = async (): Promise<readonly PracticeMistakes[]> => {
   const keys = [
-    ...[...readTable('predictions').keys()].filter((key) => /^[\w-]+\/[\w-]+$/.test(key)),
-    ...[...readTable('results').keys()].filter(
+    ...[...readWorkTable('predictions').keys()].filter((key) => /^[\w-]+\/[\w-]+$/.test(key)),
+    ...[...readWorkTable('results').keys()].filter(
       (key) => key.startsWith('exercise/') && !key.startsWith(CHECK_PREFIX),
     ),
   ];

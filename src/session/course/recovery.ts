@@ -9,12 +9,12 @@ import { decodeScores } from '../../course/platforms/saved-state.ts';
 import type { ScormSession } from '../../course/platforms/scorm.ts';
 import { withFinalAnswers } from '../../course/progress.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
-import { writeStored } from '../storage/local.ts';
-import { loadValue } from '../storage/values.ts';
+import { writeLocalStorage } from '../storage/local.ts';
+import { loadStoredValue } from '../storage/values.ts';
 import { backUpWork } from './backup.ts';
 import { restoreFromPlatform } from './platform.ts';
 import { useWorkStorage } from './storage.ts';
-import { mergeWork, readWork } from './stored-work.ts';
+import { mergeStudentWork, readStudentWork } from './stored-work.ts';
 
 const scopeOf = (studentId: string, attemptId: string): string =>
   `.attempt.${hashOf([studentId, attemptId])}`;
@@ -34,24 +34,24 @@ const unusedKey = (studentId: string): string =>
  * Returns an ID for an attempt that has none. Tabs that open at about the same time get the same ID, until one of them
  * does some work.
  */
-export const nameAttempt = (studentId: string): string => {
-  const unused = loadValue(unusedKey(studentId), unusedSchema);
+export const createScormAttemptId = (studentId: string): string => {
+  const unused = loadStoredValue(unusedKey(studentId), unusedSchema);
   if (unused !== null && Date.now() - unused.atMillis < LAUNCH_MILLIS) return unused.id;
   const id = crypto.getRandomValues(new Uint32Array(2)).join('-');
   if (studentId !== '')
-    writeStored(unusedKey(studentId), JSON.stringify({ id, atMillis: Date.now() }));
+    writeLocalStorage(unusedKey(studentId), JSON.stringify({ id, atMillis: Date.now() }));
   return id;
 };
 
 /** Records that the current attempt's ID is in use, so that a later attempt gets a new one. */
-export const markAttemptUsed = ({ studentId }: ScormSession): void =>
-  void writeStored(unusedKey(studentId), null);
+export const markScormAttemptUsed = ({ studentId }: ScormSession): void =>
+  void writeLocalStorage(unusedKey(studentId), null);
 
 /**
  * Merges everything that the platform has stored into the device's copy of this student's attempt. Until the signal
  * aborts, it also backs that copy up, since a login to the platform may clear local storage.
  */
-export const openAttempt = async (
+export const openScormAttempt = async (
   scorm: ScormSession,
   items: readonly Item[],
   signal: AbortSignal,
@@ -60,20 +60,20 @@ export const openAttempt = async (
   const [learner, scope] = [hashOf(studentId).slice(0, 8), scopeOf(studentId, attemptId)];
   await backUpWork([scope, `.${learner}`], signal);
   useWorkStorage.setState({ learner });
-  if (scorm.wasSubmitted) markAttemptUsed(scorm);
+  if (scorm.wasSubmitted) markScormAttemptUsed(scorm);
   restoreFromPlatform(items, savedState, attemptId === '' ? null : scope);
-  mergeWork(items, decodeScores(items, savedItemScores));
+  mergeStudentWork(items, decodeScores(items, savedItemScores));
   // Make open answers final. The platform's score has already counted an option that was chosen but not yet marked, so
   // the page must count it too.
-  mergeWork(items, withFinalAnswers(readWork(items)));
+  mergeStudentWork(items, withFinalAnswers(readStudentWork(items)));
 };
 
 /**
  * Ends the attempt's storage on the device. Further work is kept only in memory, so that practice after the attempt
  * never counts as part of it.
  */
-export const closeAttempt = (items: readonly Item[]): void => {
-  const work = readWork(items);
+export const closeScormAttempt = (items: readonly Item[]): void => {
+  const work = readStudentWork(items);
   useWorkStorage.setState({ attemptScope: null, pendingRows: {} });
-  mergeWork(items, work);
+  mergeStudentWork(items, work);
 };

@@ -10,11 +10,11 @@ import {
 import { formatPoints } from '../../course/progress.ts';
 import { createGlobalStore } from '../../runtime/stores.ts';
 import { saveWhenHidden } from '../storage/page-hidden.ts';
-import { measureReport, reportChanges } from './platform.ts';
-import { closeAttempt, markAttemptUsed } from './recovery.ts';
-import { STALE_MINUTES, watchStaleness } from './stale-visit.ts';
-import { readTable, useWorkStorage, writeRow } from './storage.ts';
-import { watchWork } from './watch-work.ts';
+import { buildPlatformReport, reportWorkChangesToPlatform } from './platform.ts';
+import { closeScormAttempt, markScormAttemptUsed } from './recovery.ts';
+import { STALE_VISIT_MINUTES, watchVisitStaleness } from './stale-visit.ts';
+import { readWorkTable, useWorkStorage, writeWorkRow } from './storage.ts';
+import { subscribeToWorkBatched } from './watch-work.ts';
 
 /** A student's attempt at a SCORM package, which stays open until they finish it. */
 export interface ScormAttempt {
@@ -36,7 +36,7 @@ export interface ScormAttempt {
 }
 
 /** The store of the current attempt, which is null unless a learning platform is recording this visit. */
-export const useAttempt = createGlobalStore<{ readonly attempt: ScormAttempt | null }>(() => ({
+export const useScormAttempt = createGlobalStore<{ readonly attempt: ScormAttempt | null }>(() => ({
   attempt: null,
 }));
 
@@ -49,7 +49,7 @@ const IF_STILL_REFUSED =
 const NOT_SAVED = `The learning platform did not receive your last answer. ${IF_STILL_REFUSED}`;
 const NOT_SUBMITTED = `The learning platform did not receive your finished attempt. ${IF_STILL_REFUSED}`;
 /** Explains why a stale visit has stopped writing. */
-export const STALE_WARNING = `This page was not used for ${STALE_MINUTES} minutes, so it has stopped saving to the learning platform, which may have newer work from another device. Reopen the activity to continue. Your work stays in this browser, and is sent then.`;
+export const STALE_VISIT_WARNING = `This page was not used for ${STALE_VISIT_MINUTES} minutes, so it has stopped saving to the learning platform, which may have newer work from another device. Reopen the activity to continue. Your work stays in this browser, and is sent then.`;
 const REOPENED =
   'You have finished this attempt, but the platform lets you go on. New work updates your result.';
 const FINISHED = 'You have finished this attempt, so nothing more is recorded.';
@@ -64,19 +64,19 @@ const REPAIRED =
  */
 const FINISH_COUNT = 'finishes';
 
-const countFinishes = (): number => Number(readTable('results').get(FINISH_COUNT)) || 0;
+const countFinishes = (): number => Number(readWorkTable('results').get(FINISH_COUNT)) || 0;
 
 const exceedsPlatform = ({ score }: PlatformReport, { savedScore }: ScormSession): boolean =>
   score > savedScore + SCORE_ROUNDING;
 
 /** Opens a finished attempt for review. If the platform's score is too low, the result is sent again. */
-export const reviewAttempt = async (
+export const reviewScormAttempt = async (
   scorm: ScormSession,
   course: LoadedCourse,
   savedItems: readonly Item[],
 ): Promise<void> => {
-  closeAttempt(savedItems);
-  const report = await measureReport(course, savedItems);
+  closeScormAttempt(savedItems);
+  const report = await buildPlatformReport(course, savedItems);
   const isRepaired = exceedsPlatform(report, scorm) && scorm.repair(report);
   useWorkStorage.setState({
     platformProblem: isRepaired ? `${NOT_RECORDED} ${REPAIRED}` : NOT_RECORDED,
@@ -101,7 +101,7 @@ const describeOpenAttempt = ({ passMark, withholdsScore }: ScormSession): string
   ].join(' ');
 
 const updateAttempt = (changes: Partial<ScormAttempt>): void =>
-  useAttempt.setState(({ attempt }) => ({ attempt: attempt && { ...attempt, ...changes } }));
+  useScormAttempt.setState(({ attempt }) => ({ attempt: attempt && { ...attempt, ...changes } }));
 
 /**
  * Returns a function that sends a report to the platform. Until the signal aborts, the last report is sent again
@@ -110,9 +110,9 @@ const updateAttempt = (changes: Partial<ScormAttempt>): void =>
 const createSender = (scorm: ScormSession, signal: AbortSignal) => {
   let resend = (): void => {};
   let isDelivered = false;
-  const isStale = watchStaleness(() => {
+  const isStale = watchVisitStaleness(() => {
     if (isDelivered) return;
-    useWorkStorage.setState({ platformProblem: STALE_WARNING, hasUnsentWork: false });
+    useWorkStorage.setState({ platformProblem: STALE_VISIT_WARNING, hasUnsentWork: false });
     updateAttempt({
       summary: 'To continue or finish, reopen the activity.',
       finishing: null,
@@ -120,7 +120,7 @@ const createSender = (scorm: ScormSession, signal: AbortSignal) => {
     });
   }, signal);
   const send = (report: PlatformReport, isFinal = false): void => {
-    markAttemptUsed(scorm);
+    markScormAttemptUsed(scorm);
     if (isStale()) return;
     resend = () => send(report, isFinal);
     // Also check that the browser is online, because Moodle reports success for a commit that it cannot send.
@@ -147,8 +147,8 @@ const createSender = (scorm: ScormSession, signal: AbortSignal) => {
   return send;
 };
 
-/** Reports the student's work until they finish the attempt or the signal aborts, and offers finishing in `useAttempt`. */
-export const recordAttempt = async (
+/** Reports the student's work until they finish the attempt or the signal aborts, and offers finishing in `useScormAttempt`. */
+export const reportScormAttempt = async (
   scorm: ScormSession,
   course: LoadedCourse,
   savedItems: readonly Item[],
@@ -159,7 +159,7 @@ export const recordAttempt = async (
   const options = { countsOpenAnswers: true, savedScore: scorm.savedScore };
   const send = createSender(scorm, signal);
   const explain = async (): Promise<readonly string[]> => {
-    const { score } = await measureReport(course, savedItems, options);
+    const { score } = await buildPlatformReport(course, savedItems, options);
     return [
       `You would finish with ${describeResult(score, scorm.passMark)}.`,
       'After that you cannot change an answer or improve this score. If your lecturer allows another attempt, it starts empty.',
@@ -170,16 +170,16 @@ export const recordAttempt = async (
   const finishCount = countFinishes();
   const confirm = async (): Promise<void> => {
     isOpen = false;
-    writeRow('results', FINISH_COUNT, finishCount + 1);
-    closeAttempt(savedItems);
-    send(await measureReport(course, savedItems, options), true);
+    writeWorkRow('results', FINISH_COUNT, finishCount + 1);
+    closeScormAttempt(savedItems);
+    send(await buildPlatformReport(course, savedItems, options), true);
   };
   const attempt = scorm.wasSubmitted
     ? { summary: REOPENED, finishing: null }
     : { summary: describeOpenAttempt(scorm), finishing: { explain, confirm } };
-  useAttempt.setState({ attempt });
+  useScormAttempt.setState({ attempt });
 
-  const opening = await measureReport(course, savedItems, options);
+  const opening = await buildPlatformReport(course, savedItems, options);
   const [own, saved] = [opening.state, scorm.savedState].map((each) =>
     decodeState(savedItems, each),
   );
@@ -188,10 +188,15 @@ export const recordAttempt = async (
     send({ ...opening, score: Math.max(opening.score, scorm.savedScore) });
 
   // Check `isOpen` when sending, because a report may still be being computed when the student finishes.
-  const stopReports = reportChanges(course, savedItems, (each) => isOpen && send(each), options);
-  const stopWatching = watchWork(() => {
+  const stopReports = reportWorkChangesToPlatform(
+    course,
+    savedItems,
+    (each) => isOpen && send(each),
+    options,
+  );
+  const stopWatching = subscribeToWorkBatched(() => {
     const isFinishedElsewhere = isOpen && countFinishes() > finishCount;
-    if (isFinishedElsewhere && !useAttempt.getState().attempt?.isStale)
+    if (isFinishedElsewhere && !useScormAttempt.getState().attempt?.isStale)
       confirm().catch(reportError);
   });
   for (const stop of [stopReports, stopWatching]) signal.addEventListener('abort', stop);

@@ -90,12 +90,12 @@ const createDevice = (moodle, name) => {
   const device = {
     isDown: false,
     isOpen: () => window !== null,
-    attempt: () => page.useAttempt.getState().attempt,
+    attempt: () => page.useScormAttempt.getState().attempt,
     problem: () => page.useWorkStorage.getState().platformProblem,
     enter: async () => {
       window = Object.assign(new EventTarget(), { API: moodle.enter({ browser: name }) });
       window.parent = window;
-      for (const store of [page.useWorkStorage, page.useAttempt])
+      for (const store of [page.useWorkStorage, page.useScormAttempt])
         store.setState(store.getInitialState(), true);
       await act(page.connectScorm);
       ({ items } = await page.loadCourseAt(ADDRESS));
@@ -133,7 +133,7 @@ const createDevice = (moodle, name) => {
           const answer = options[option]?.text ?? null;
           return { question, option, answer, status: each === index ? status : 'open' };
         });
-        page.mergeWork(items, { [STORY]: { answers } });
+        page.mergeStudentWork(items, { [STORY]: { answers } });
       }),
     write: (id, source) =>
       work(() => {
@@ -150,7 +150,7 @@ const createDevice = (moodle, name) => {
     /** Lists the questions, exercises and labs that the page shows as answered. */
     listAnswered: () =>
       act(() =>
-        Object.entries(page.readWork(items)).flatMap(([key, { answers }]) =>
+        Object.entries(page.readStudentWork(items)).flatMap(([key, { answers }]) =>
           answers
             ? answers.flatMap(({ status }, index) => (status === 'open' ? [] : `question ${index}`))
             : key.replace(/^(lab\/.*)\?.*/, '$1'),

@@ -5,9 +5,9 @@ import { type ScormApi, startScormSession } from '../../course/platforms/scorm.t
 import { readClock } from '../../runtime/clock.ts';
 import { replaceAddress } from '../routing/browser-history.ts';
 import { enterCourse, loadCourseAt } from './enter.ts';
-import { fitFrame } from './platform-frame.ts';
-import { nameAttempt, openAttempt } from './recovery.ts';
-import { recordAttempt, reviewAttempt, useAttempt } from './scorm-attempt.ts';
+import { fitPlatformFrameToWindow } from './platform-frame.ts';
+import { createScormAttemptId, openScormAttempt } from './recovery.ts';
+import { reportScormAttempt, reviewScormAttempt, useScormAttempt } from './scorm-attempt.ts';
 import { useWorkStorage } from './storage.ts';
 
 type Player = Window & { readonly API: ScormApi };
@@ -34,7 +34,7 @@ const findPlayer = (): Player | null =>
  * Starts a new SCORM visit by reloading the platform's page. Reloading only the package's frame would read the previous
  * visit's values.
  */
-export const reopenActivity = (): void => findPlayer()?.location.reload();
+export const reopenScormActivity = (): void => findPlayer()?.location.reload();
 
 const NOT_CONNECTED =
   'No learning platform is connected. Your work stays on this device and your score is not reported.';
@@ -43,10 +43,10 @@ const NOT_CONNECTED =
 export const connectScorm = async (): Promise<void> => {
   const { passMark, scorm: address = COURSE_HOME } = document.documentElement.dataset;
   if (location.hash === '') replaceAddress(address);
-  fitFrame();
-  window.addEventListener('hashchange', fitFrame);
+  fitPlatformFrameToWindow();
+  window.addEventListener('hashchange', fitPlatformFrameToWindow);
   const api = findPlayer()?.API ?? null;
-  const scorm = api && startScormSession(api, Number(passMark) || null, nameAttempt);
+  const scorm = api && startScormSession(api, Number(passMark) || null, createScormAttemptId);
   const course = await loadCourseAt(address);
   if (scorm === null) useWorkStorage.setState({ platformProblem: NOT_CONNECTED });
   else {
@@ -55,14 +55,14 @@ export const connectScorm = async (): Promise<void> => {
       ...(await loadSavedItems(course)),
       ...(address === COURSE_HOME ? ROLE_PLAY_ITEMS.values() : []),
     ];
-    await openAttempt(scorm, savedItems, visit.signal);
-    if (scorm.isReadOnly) await reviewAttempt(scorm, course, savedItems);
-    else await recordAttempt(scorm, course, savedItems, visit.signal);
+    await openScormAttempt(scorm, savedItems, visit.signal);
+    if (scorm.isReadOnly) await reviewScormAttempt(scorm, course, savedItems);
+    else await reportScormAttempt(scorm, course, savedItems, visit.signal);
     window.addEventListener('pagehide', ({ persisted }) => {
       if (persisted) return;
       // Do not finish a stale attempt. Some platforms store all of a visit's values when it finishes, which would
       // overwrite newer work.
-      if (!useAttempt.getState().attempt?.isStale) scorm.finish(readClock());
+      if (!useScormAttempt.getState().attempt?.isStale) scorm.finish(readClock());
       visit.abort();
     });
   }

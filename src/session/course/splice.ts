@@ -12,9 +12,9 @@ import type { PlatformReport } from '../../course/platforms/scorm.ts';
 import { normalizeLink } from '../../scenario/links/link-text.ts';
 import { lockPassedQuestions } from '../story/lock-questions.ts';
 import { enterCourse, loadCourseAt } from './enter.ts';
-import { reportChanges, restoreFromPlatform } from './platform.ts';
+import { reportWorkChangesToPlatform, restoreFromPlatform } from './platform.ts';
 import { pageKey } from './position.ts';
-import { mergeWork, readWork } from './stored-work.ts';
+import { mergeStudentWork, readStudentWork } from './stored-work.ts';
 
 /**
  * How long to wait for the host page's saved state before sending reports anyway. Some hosts accept scores but keep no
@@ -44,7 +44,7 @@ const loadEmbedded = async (hash: string): Promise<LoadedCourse | null> => {
 };
 
 /** Restores and reports the work in an embed by the SPLICE protocol. An embed without questions sends nothing. */
-export const connectSplice = async (host: Window, link: string): Promise<void> => {
+export const connectSpliceProtocol = async (host: Window, link: string): Promise<void> => {
   const course = await loadEmbedded(normalizeLink(link));
   if (course === null || countQuestions(course.items) === 0) return;
   const post = (subject: string, fields: object = {}): string => {
@@ -58,10 +58,10 @@ export const connectSplice = async (host: Window, link: string): Promise<void> =
     void post('SPLICE.reportScoreAndState', { score, state: { quorate: state } });
 
   const savedItems = await loadSavedItems(course);
-  const onDevice = readWork(savedItems);
+  const onDevice = readStudentWork(savedItems);
   let latest: PlatformReport | null = null;
   let isWaiting = true;
-  const stopLocalReports = reportChanges(course, savedItems, (report) => {
+  const stopLocalReports = reportWorkChangesToPlatform(course, savedItems, (report) => {
     latest = report;
     if (!isWaiting) send(report);
   });
@@ -79,8 +79,8 @@ export const connectSplice = async (host: Window, link: string): Promise<void> =
     // Merge only the work done during this visit. Work that was already on the device may be another student's.
     const recent = savedItems.filter(({ key }) => !(key in onDevice));
     restoreFromPlatform(savedItems, output.state.quorate);
-    reportChanges(course, savedItems, send);
-    mergeWork(recent, decodeState(recent, latest?.state ?? '') ?? {});
+    reportWorkChangesToPlatform(course, savedItems, send);
+    mergeStudentWork(recent, decodeState(recent, latest?.state ?? '') ?? {});
     lockPassedQuestions();
   };
   window.addEventListener('message', onMessage);

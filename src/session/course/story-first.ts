@@ -1,6 +1,6 @@
 import type { LoadedChallenge } from '../../course/challenges/library.ts';
 import { loadAnswers } from '../story/answers.ts';
-import { openQuestions } from '../story/lock-questions.ts';
+import { listUnrevealedQuestions } from '../story/lock-questions.ts';
 import { useCourseContext } from './context.ts';
 import { itemAddress } from './position.ts';
 import { indexOfStory } from './story-position.ts';
@@ -11,7 +11,7 @@ export const storyToAnswerFirst = (challenge: LoadedChallenge): string | null =>
   const index = indexOfStory(course, challenge.scenario);
   if (course === null || index < 0) return null;
   const answers = loadAnswers(challenge.protocol.scenarios, challenge.scenario);
-  return openQuestions(challenge).every((question) => question in answers)
+  return listUnrevealedQuestions(challenge).every((question) => question in answers)
     ? null
     : itemAddress(course.address, index);
 };

@@ -5,7 +5,10 @@ import { type FollowedCourse, isAssignedWork, useCourseContext } from './context
  * Returns the key under which these courses or lessons list a story. A path that an earlier release stored lists a
  * library story by the title that it had then.
  */
-export const nameOn = (paths: readonly (FollowedCourse | null)[], story: StoryIdentity): string => {
+export const storyNameOnPaths = (
+  paths: readonly (FollowedCourse | null)[],
+  story: StoryIdentity,
+): string => {
   const name = storyName(story);
   const released = `${story.protocol}: ${story.title}`;
   const step = paths
@@ -18,7 +21,7 @@ export const nameOn = (paths: readonly (FollowedCourse | null)[], story: StoryId
 
 /** Returns the index of a story on a path, or -1. */
 export const indexOfStory = (path: FollowedCourse | null, story: StoryIdentity): number => {
-  const name = nameOn([path], story);
+  const name = storyNameOnPaths([path], story);
   return path?.steps.findIndex(({ match }) => match === name) ?? -1;
 };
 

@@ -25,7 +25,7 @@ const orderAround = (unit: UnitPath<UnitPathStop>, stop: UnitPathStop): readonly
  * Finds the screen in the units' paths.
  * @param end the item that follows the last unit
  */
-export const findInUnits = (
+export const findUnitPosition = (
   units: readonly UnitPath<UnitPathStop>[],
   screen: string,
   end: UnitPosition['following'],

@@ -1,13 +1,13 @@
 import { STORAGE_WARNING } from '../storage/device.ts';
 import { askBeforeUnload } from '../storage/page-hidden.ts';
-import { useWorkStorage, type WorkStorage } from './storage.ts';
+import { type StudentWorkStorage, useWorkStorage } from './storage.ts';
 
 /** Returns a warning if the student's work is at risk, or else null. */
 export const storageProblemOf = ({
   pendingRows,
   isOnPlatform,
   platformProblem,
-}: WorkStorage): string | null =>
+}: StudentWorkStorage): string | null =>
   isOnPlatform || Object.keys(pendingRows).length === 0 ? platformProblem : STORAGE_WARNING;
 
 /** Makes the browser ask before it unloads a page whose work the platform has refused. Returns a function that stops. */
@@ -25,7 +25,7 @@ export const subscribeToWork = (listener: () => void): (() => void) => {
 };
 
 /** Like `subscribeToWork`, but calls once for each batch of changes. */
-export const watchWork = (listener: () => void): (() => void) => {
+export const subscribeToWorkBatched = (listener: () => void): (() => void) => {
   let isQueued = false;
   const notify = (): void => {
     if (isQueued) return;

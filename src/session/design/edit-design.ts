@@ -12,7 +12,7 @@ import type { WorldRegion } from '../../sim/scenario/world-regions.ts';
  * Returns the number of servers at the end of a design's list that store no data: 1 for a chain's master or a
  * controller, and otherwise 0.
  */
-export const countManagers = (design: LearnerDesign): number =>
+export const countNonStorageServers = (design: LearnerDesign): number =>
   Number(
     design.protocol === 'chain-replication' ||
       modesOfDesign(design).some(
@@ -24,11 +24,14 @@ export const countManagers = (design: LearnerDesign): number =>
  * Adds a replica after the other replicas, but before any master or controller, which must stay last to keep its
  * region.
  */
-export const addServer = (design: LearnerDesign, region: WorldRegion): LearnerDesign => {
+export const addDesignServer = (design: LearnerDesign, region: WorldRegion): LearnerDesign => {
   const { servers } = design;
   return servers.length >= DESIGN_SIZES.maximum
     ? design
-    : { ...design, servers: servers.toSpliced(servers.length - countManagers(design), 0, region) };
+    : {
+        ...design,
+        servers: servers.toSpliced(servers.length - countNonStorageServers(design), 0, region),
+      };
 };
 
 /**
@@ -36,7 +39,7 @@ export const addServer = (design: LearnerDesign, region: WorldRegion): LearnerDe
  * freed name and the others keep theirs. If the protocol's roles follow the order of names, the later servers move up
  * instead.
  */
-export const removeServer = (
+export const removeDesignServer = (
   design: LearnerDesign,
   index: number,
   leaderIndex = -1,
@@ -56,7 +59,7 @@ export const removeServer = (
 };
 
 /** Moves a server to a region. If it is the first leader, it stays the leader there. */
-export const moveServer = (
+export const moveServerToRegion = (
   design: LearnerDesign,
   index: number,
   region: WorldRegion,
@@ -82,8 +85,8 @@ export const resizeDesign = (design: LearnerDesign, size: number): LearnerDesign
   const [emptiest = 'virginia'] = servers.toSorted((a, b) => countIn(a) - countIn(b));
   const next =
     size > servers.length
-      ? addServer(design, emptiest)
-      : removeServer(design, servers.length - 1 - countManagers(design));
+      ? addDesignServer(design, emptiest)
+      : removeDesignServer(design, servers.length - 1 - countNonStorageServers(design));
   return size === servers.length || next === design ? design : resizeDesign(next, size);
 };
 

@@ -19,7 +19,7 @@ export const editProblem = (
 ): OwnProblem => ({ title, users, requirements, start, ...changes });
 
 /** Returns the change that gives a problem other users. A requirement that loses all its users applies to those that remain. */
-export const setUsers = (
+export const problemUsersChange = (
   { requirements }: DesignProblem,
   users: readonly WorldRegion[],
 ): Partial<OwnProblem> => ({

@@ -12,7 +12,7 @@ import type { DesignDraft } from './workbench.ts';
 type AnyProblem = LinkedProblem['problem'];
 
 /** Returns a design problem's position in the course, its task, what makes it hard, and the problem that follows it. */
-export const introduce = (problem: AnyProblem) => {
+export const problemIntroductionOf = (problem: AnyProblem) => {
   if (!('id' in problem))
     return {
       context: 'Design problem',
@@ -30,7 +30,7 @@ export const introduce = (problem: AnyProblem) => {
 };
 
 /** Summarises the verdicts on the requirements that the learner has not dropped. */
-export const summarise = (
+export const summariseRequirementVerdicts = (
   { dropped, problem, source }: DesignDraft,
   report: DesignReport | undefined,
 ) => {
@@ -58,7 +58,10 @@ export const summarise = (
  * Returns a sentence if a prepared solution needs fewer servers than the learner's design, and otherwise an empty
  * string. A problem with an objective is judged by time instead.
  */
-export const compareSize = (problem: AnyProblem, { design, dropped }: DesignAttempt): string => {
+export const describeSmallerSolution = (
+  problem: AnyProblem,
+  { design, dropped }: DesignAttempt,
+): string => {
   const sizes = ('id' in problem && !problem.objective ? problem.solutions : [])
     .filter((each) => each.dropped === dropped[0])
     .map((each) => each.design.servers.length);
@@ -72,7 +75,7 @@ export const compareSize = (problem: AnyProblem, { design, dropped }: DesignAtte
  * Explains why the requirements that the learner has `picked` are not a conflict, given that they match no known
  * impossibility argument exactly. `met` lists the requirements that the design meets.
  */
-export const refuteConflict = (
+export const explainWhyNoConflict = (
   problem: AnyProblem,
   picked: readonly number[],
   met: readonly number[],

@@ -4,23 +4,23 @@ import { findLowerBound } from '../../course/design/conflicts.ts';
 import type { DesignReport } from '../../course/design/judge-design.ts';
 import { describeObjective, findImprovement, timeMillisOf } from '../../course/design/objective.ts';
 import type { DesignSolution } from '../../course/design/problem.ts';
-import { summarise } from './goal-view.ts';
-import type { DesignDraft, TimedDesign } from './workbench.ts';
+import { summariseRequirementVerdicts } from './goal-view.ts';
+import type { DesignDraft, DesignWithLatency } from './workbench.ts';
 
 /** The hints that apply now, and the solution to which they lead. */
-export interface Help {
+export interface DesignHints {
   readonly hints: readonly { readonly number: number; readonly text: string }[];
   readonly solution: DesignSolution | undefined;
 }
 
-const NO_HELP: Help = { hints: [], solution: undefined };
+const NO_HELP: DesignHints = { hints: [], solution: undefined };
 
 /** Returns the help towards a solution, or in a problem with an objective towards the next improvement. */
-export const findHelp = (
+export const findDesignHints = (
   { dropped, problem }: DesignDraft,
   isSolved: boolean,
   reachedMillis: number | undefined,
-): Help => {
+): DesignHints => {
   if (!('id' in problem)) return NO_HELP;
   const { objective, solutions } = problem;
   const hints = problem.hints.map((text, index) => ({ number: index + 1, text }));
@@ -51,7 +51,7 @@ export interface DesignScore {
   /** True if the design's slowest request can be watched. */
   readonly hasRun: boolean;
   /** The learner's best design, if this one is worse. */
-  readonly better: TimedDesign | undefined;
+  readonly better: DesignWithLatency | undefined;
 }
 
 const remarkOn = (gapMillis: number, slowest = ''): string => {
@@ -60,15 +60,15 @@ const remarkOn = (gapMillis: number, slowest = ''): string => {
 };
 
 /** Scores a draft, if its problem has an objective. */
-export const scoreDraft = (
+export const scoreDesignDraft = (
   draft: DesignDraft,
   report: DesignReport | undefined,
-  best: TimedDesign | undefined,
+  best: DesignWithLatency | undefined,
 ): DesignScore | undefined => {
   const { problem, source } = draft;
   if (!('id' in problem) || !problem.objective) return undefined;
   const measuredMillis = timeMillisOf(problem, report);
-  const millis = summarise(draft, report).isSolved ? measuredMillis : undefined;
+  const millis = summariseRequirementVerdicts(draft, report).isSolved ? measuredMillis : undefined;
   const recordMillis = problem.solutions.at(-1)?.timeMillis ?? 0;
   const label = source === 'solution' || source === 'link' ? 'Its time' : 'Yours';
   const isBest = best?.design === draft.design || (millis ?? Number.NaN) <= (best?.timeMillis ?? 0);

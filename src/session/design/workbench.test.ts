@@ -10,25 +10,25 @@ import { DESIGN_PROTOCOLS, type LearnerDesign } from '../../course/design/proble
 import { PROBLEMS } from '../../course/design/problems.ts';
 import { mergeResults } from '../../course/merge-work.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { loadResult } from '../course/results.ts';
+import { loadStoredResult } from '../course/results.ts';
 import {
-  addServer,
+  addDesignServer,
   changeProtocol,
-  moveServer,
-  removeServer,
+  moveServerToRegion,
+  removeDesignServer,
   resizeDesign,
 } from './edit-design.ts';
-import { parseLimitMillis, setUsers } from './edit-problem.ts';
-import { findHelp } from './score-view.ts';
+import { parseLimitMillis, problemUsersChange } from './edit-problem.ts';
+import { findDesignHints } from './score-view.ts';
 import { isKnownSolvable } from './shared-view.ts';
-import { createWorkbench } from './workbench.ts';
+import { createDesignWorkbench } from './workbench.ts';
 
 const blog = PROBLEMS[0]!;
-const three = addServer(blog.start, 'virginia');
+const three = addDesignServer(blog.start, 'virginia');
 
 const open = (linked: LinkedProblem = { problem: blog }) => {
   const addresses: string[] = [];
-  const workbench = createWorkbench(linked, (hash) => addresses.push(hash));
+  const workbench = createDesignWorkbench(linked, (hash) => addresses.push(hash));
   const draft = () => workbench.store.getState().draft;
   return {
     ...workbench,
@@ -46,7 +46,7 @@ describe('the design page’s state', () => {
     page.showSolution(blog.solutions[0]!);
     page.solve();
     open({ problem: blog, attempt: { design: three, dropped: [] } }).solve();
-    expect(loadResult('design/blog')).toBeNull();
+    expect(loadStoredResult('design/blog')).toBeNull();
   });
 
   it('counts the learner’s design, also after a reload before its verdicts', () => {
@@ -54,14 +54,14 @@ describe('the design page’s state', () => {
     page.setDesign(three);
     open(readDesignAddress(page.addresses[0]!) as LinkedProblem).solve();
     page.setDesign(blog.start);
-    expect(loadResult('design/blog')?.score).toBe(1);
+    expect(loadStoredResult('design/blog')?.score).toBe(1);
     expect(open().draft().design).toEqual(three);
   });
 
   it('undoes Start again and edits of the problem', () => {
     const page = open();
     page.setDesign(three);
-    page.editProblem(setUsers(blog, ['tokyo']));
+    page.editProblem(problemUsersChange(blog, ['tokyo']));
     expect(readDesignAddress(page.addresses.at(-1)!)).toMatchObject({
       problem: { users: ['tokyo'] },
     });
@@ -86,7 +86,7 @@ describe('a problem with a record', () => {
     }
     page.showSolution(faster);
     page.solve(faster.timeMillis);
-    expect(findHelp(page.draft(), true, page.store.getState().reachedMillis).solution).toBe(
+    expect(findDesignHints(page.draft(), true, page.store.getState().reachedMillis).solution).toBe(
       fastest,
     );
     const best = { design: fast.design, timeMillis: fast.timeMillis };
@@ -110,7 +110,7 @@ it('stores a named conflict, and keeps it through Undo', () => {
   page.setDesign(blog.start);
   page.nameConflict([0, 1]);
   page.undo();
-  expect(JSON.parse(loadResult('design/ledger').moves[0])).toEqual({
+  expect(JSON.parse(loadStoredResult('design/ledger').moves[0])).toEqual({
     design: three,
     dropped: [],
     conflict: [0, 1],
@@ -120,7 +120,7 @@ it('stores a named conflict, and keeps it through Undo', () => {
 describe('editing a problem', () => {
   it('knows of a solution until the users or requirements change', () => {
     const page = open();
-    page.editProblem(setUsers(blog, ['tokyo']));
+    page.editProblem(problemUsersChange(blog, ['tokyo']));
     expect(isKnownSolvable(page.store.getState())).toBe(false);
     page.solve();
     page.editProblem({ title: 'Tickets' });
@@ -163,7 +163,9 @@ describe('editing a design', () => {
     const servers = ['virginia', 'virginia', 'dublin', 'dublin', 'california'];
     const { design, leader } = build({ protocol: id, modes: {}, servers });
     for (const [index, region] of design.servers.entries()) {
-      const left = build(removeServer(design, index, Number(leader?.slice(1) ?? 0) - 1)).design;
+      const left = build(
+        removeDesignServer(design, index, Number(leader?.slice(1) ?? 0) - 1),
+      ).design;
       expect([...left.servers, region].sort()).toEqual(servers.toSorted());
       expect(left.leader).toBe(design.leader);
       const moved = left.servers.filter((each, at) => each !== design.servers[at]);
@@ -172,7 +174,7 @@ describe('editing a design', () => {
   });
 
   it('keeps the placement and the leader’s region in another protocol', () => {
-    const raft = moveServer(changeProtocol(chain, 'raft'), 1, 'pune', true);
+    const raft = moveServerToRegion(changeProtocol(chain, 'raft'), 1, 'pune', true);
     for (const protocol of DESIGN_PROTOCOLS.filter((each) => each !== 'raft'))
       expect(changeProtocol(raft, protocol).servers).toEqual(['pune', 'virginia', 'tokyo']);
   });

@@ -12,12 +12,12 @@ import type { ItemWork } from '../../course/work.ts';
 import type { WhatIfTrial } from '../../narration/what-if.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import { loadResult, recordAttempt } from '../course/results.ts';
-import { folderOf, inFolder } from '../course/storage.ts';
-import { playTrial } from '../free-play/play-case.ts';
-import { recordsAnswers } from '../lecture/slides.ts';
+import { loadStoredResult, recordChallengeOrDesignAttempt } from '../course/results.ts';
+import { runInWorkFolder, workFolderOf } from '../course/storage.ts';
+import { playWhatIfTrial } from '../free-play/play-case.ts';
+import { shouldRecordAnswers } from '../lecture/slides.ts';
 import { createSession, type Session } from '../store.ts';
-import { LATEST_WAIT } from '../view/wait-tab.ts';
+import { LATEST_WAIT_TAB } from '../view/wait-tab.ts';
 import { editProblem } from './edit-problem.ts';
 
 /** A problem and the attempt at it: one step of the undo history. */
@@ -31,7 +31,7 @@ export interface DesignDraft extends DesignAttempt {
 }
 
 /** A run on the stage, in place of the map. */
-export interface WatchedRun {
+export interface DesignRunOnStage {
   readonly session: Session;
   readonly protocol: Protocol;
   readonly trial: WhatIfTrial;
@@ -42,19 +42,19 @@ export interface WatchedRun {
 }
 
 /** A design that solves a problem with an objective. */
-export interface TimedDesign {
+export interface DesignWithLatency {
   readonly design: LearnerDesign;
   readonly timeMillis: number;
 }
 
 /** The state of the design page. */
-export interface WorkbenchState {
+export interface DesignWorkbenchState {
   readonly draft: DesignDraft;
   /** The earlier drafts, the latest last. */
   readonly past: readonly DesignDraft[];
-  readonly watched: WatchedRun | null;
+  readonly watched: DesignRunOnStage | null;
   /** The learner's fastest solution. */
-  readonly best: TimedDesign | undefined;
+  readonly best: DesignWithLatency | undefined;
   /** The shortest time of any solution that has been shown, whoever made it. The hints continue from that time. */
   readonly reachedMillis: number | undefined;
   /** The versions of the problem, including edited ones, that some design has solved since the page opened. */
@@ -78,9 +78,14 @@ const record = (
   isSolved: boolean,
   timeMillis?: number,
 ): void => {
-  if (isOwn(draft, isSolved) && recordsAnswers())
-    inFolder(folder, () =>
-      recordAttempt(designKey(draft.problem), [formatAttempt(draft)], isSolved, timeMillis),
+  if (isOwn(draft, isSolved) && shouldRecordAnswers())
+    runInWorkFolder(folder, () =>
+      recordChallengeOrDesignAttempt(
+        designKey(draft.problem),
+        [formatAttempt(draft)],
+        isSolved,
+        timeMillis,
+      ),
     );
 };
 
@@ -89,9 +94,9 @@ const record = (
  * lecturer's solution.
  */
 const loadWork = (problem: DesignDraft['problem']): ItemWork =>
-  (recordsAnswers() && loadResult(designKey(problem))) || {};
+  (shouldRecordAnswers() && loadStoredResult(designKey(problem))) || {};
 
-const loadBest = (problem: DesignDraft['problem']): TimedDesign | undefined => {
+const loadBest = (problem: DesignDraft['problem']): DesignWithLatency | undefined => {
   const { moves: [text = ''] = [], timeMillis } = loadWork(problem);
   const stored = parseAttempt(problem.requirements, text);
   return typeof stored === 'string' || timeMillis === undefined
@@ -110,12 +115,15 @@ const resume = ({ attempt, problem }: LinkedProblem): DesignDraft => {
 };
 
 /** Creates the state of the design page. It opens with the link's design, or else the learner's last one. */
-export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: string) => void) => {
+export const createDesignWorkbench = (
+  linked: LinkedProblem,
+  showAddress: (hash: string) => void,
+) => {
   // Find the storage folder now. A verdict can arrive as the page closes, when the browser is already in another
   // assignment.
-  const folder = folderOf(designKey(linked.problem));
+  const folder = workFolderOf(designKey(linked.problem));
   const stored = loadBest(linked.problem);
-  const store = createStore<WorkbenchState>()(() => ({
+  const store = createStore<DesignWorkbenchState>()(() => ({
     draft: resume(linked),
     past: [],
     watched: null,
@@ -194,10 +202,10 @@ export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: strin
     /** Plays a run in a separate session, so that the page keeps its address and its design. */
     watch(protocol: Protocol, trial: WhatIfTrial, requirement?: number): void {
       const session = get().watched?.session ?? createSession();
-      playTrial(session, protocol, trial);
+      playWhatIfTrial(session, protocol, trial);
       const isTimed = listJudged(get().draft.problem)[requirement ?? -1]?.kind === 'time';
       session.store.setState({
-        sideView: isTimed ? LATEST_WAIT : session.store.getInitialState().sideView,
+        sideView: isTimed ? LATEST_WAIT_TAB : session.store.getInitialState().sideView,
       });
       set({ watched: { session, protocol, trial, requirement, isTimed } });
     },
@@ -211,4 +219,4 @@ export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: strin
   };
 };
 
-export type Workbench = ReturnType<typeof createWorkbench>;
+export type DesignWorkbench = ReturnType<typeof createDesignWorkbench>;

@@ -13,7 +13,7 @@ import type { Run } from '../../sim/run/run.ts';
 import { sentencesOf } from '../../text/prose.ts';
 import { isServerStep } from '../inspector/find-step.ts';
 import { storyPositionOf } from '../story/story-state.ts';
-import { changesServer } from './step-changes.ts';
+import { changesStateOrVariable } from './step-changes.ts';
 
 /** Returns the run's last event if that is a server's step at this very instant. */
 export const stepJustTaken = ({ eventCount, nowMicros, records }: Run): EventRecord | null => {
@@ -47,7 +47,7 @@ const stepOfMove = (run: Run, action: EventRecord): EventRecord | null => {
         !each.isRoutine &&
         each.kind !== 'step',
     );
-    const change = events.findLast((each) => isServerStep(each) && changesServer(each));
+    const change = events.findLast((each) => isServerStep(each) && changesStateOrVariable(each));
     return (result && stepBehind(run, result.event)) ?? change ?? null;
   }
   const first = events.find((each) => isServerStep(each) || each.kind === 'deliver');

@@ -7,13 +7,13 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import { restartLastCrashed } from '../actions/commands.ts';
 import { sendMainRequest } from '../testing/main-request.ts';
 import { openByHand, takeRandomMove } from '../testing/moves-by-hand.ts';
-import { type FreePlay, openFreePlay } from '../testing/open-free-play.ts';
-import { shortMachineSource } from '../user-protocol/short-machine-sources.ts';
+import { openFreePlay, type TestFreePlaySession } from '../testing/open-free-play.ts';
+import { exampleMachineSource } from '../user-protocol/short-machine-sources.ts';
 import { createStepChooser } from './choose-step.ts';
 
 const MACHINES = ['raft-election', 'two-phase-commit', 'primary-backup', 'abd'];
 
-const shownIn = ({ run }: FreePlay, server: string | null = null): EventRecord | null =>
+const shownIn = ({ run }: TestFreePlaySession, server: string | null = null): EventRecord | null =>
   createStepChooser(run(), createVariableReader(run().protocol), server).choose({
     isPlaying: false,
     hasAside: false,
@@ -22,7 +22,7 @@ const shownIn = ({ run }: FreePlay, server: string | null = null): EventRecord |
 const statesIn = (state): string => JSON.stringify(state?.context.stateValue ?? state?.value);
 
 /** Checks the shown step against the words of the caption's first sentence. Returns whether those name a step. */
-const checkCaption = (play: FreePlay): boolean => {
+const checkCaption = (play: TestFreePlaySession): boolean => {
   const stop = play.stop();
   if (stop === null) return false;
   const caption = captionOfStop(stop, play.run());
@@ -62,7 +62,7 @@ const checkCaption = (play: FreePlay): boolean => {
 };
 
 describe.each(MACHINES)('%s', (name) => {
-  const load = () => loadSource(shortMachineSource(name));
+  const load = () => loadSource(exampleMachineSource(name));
 
   it.each([1, 2])('shows the caption’s step at every stop of Next, with seed %i', async (seed) => {
     const play = await openFreePlay(await load(), undefined, { seed });
@@ -103,7 +103,7 @@ describe.each(MACHINES)('%s', (name) => {
 });
 
 it('shows a selected server’s latest step after a partition, and its crash', async () => {
-  const play = await openFreePlay(await loadSource(shortMachineSource('raft-election')));
+  const play = await openFreePlay(await loadSource(exampleMachineSource('raft-election')));
   play.follow();
   const latest = [...play.run().records.between(0, play.run().eventCount)].findLast(
     ({ kind, node }) => node === 'n2' && kind !== 'diskDone',

@@ -7,21 +7,21 @@ import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import {
+  createLastStepTracker,
   findRecentStep,
-  followSteps,
   isServerStep,
-  type StepTest,
+  type StepPredicate,
 } from '../inspector/find-step.ts';
-import { isCrash, isNotableFor } from '../inspector/notable-steps.ts';
-import { mattersIn } from '../inspector/step-matters.ts';
+import { isCrash, notableStepPredicateFor } from '../inspector/notable-steps.ts';
+import { significantStepPredicateIn } from '../inspector/step-matters.ts';
 import { captionStepOf, stepJustTaken } from './caption-step.ts';
-import { changesServer, changesStateValue } from './step-changes.ts';
+import { changesStateOrVariable, changesStateValue } from './step-changes.ts';
 
 /** Play looks at most this many events back for a step that has changed something. */
 const EVENTS_FOR_PLAY = 200;
 
 /** The state of the page in which a step is chosen. */
-export interface StepView {
+export interface StepChoiceInput {
   readonly isPlaying: boolean;
   /** True if other text, such as the answer to "Why?", has replaced the caption. */
   readonly hasAside: boolean;
@@ -33,16 +33,16 @@ export interface StepView {
 
 /** Chooses steps of one run, for one node or for any server. It reads each event once. */
 export interface StepChooser {
-  readonly choose: (view: StepView) => EventRecord | null;
+  readonly choose: (view: StepChoiceInput) => EventRecord | null;
   /** Tests whether a step is still worth showing once time has moved past it. */
-  readonly isShown: StepTest;
+  readonly isShown: StepPredicate;
   /** Returns whether none of the recent events passes `isShown`. */
   readonly isIdle: () => boolean;
 }
 
 /** Returns a test for a server's steps and its crash, or with null for the steps of any server. */
-export const isStepOf =
-  (server: NodeId | null): StepTest =>
+export const serverStepPredicateFor =
+  (server: NodeId | null): StepPredicate =>
   (record) =>
     server === null
       ? isServerStep(record)
@@ -63,9 +63,15 @@ export const lastActionIndexOf = ({ eventCount, interventions }: Run): number =>
  * step that mattered.
  */
 const createNotableChooser = (run: Run, reader: VariableReader, node: NodeId): StepChooser => {
-  const [isNotable, matters] = [isNotableFor(reader, node), mattersIn(run, reader)];
-  const isShown: StepTest = (record) => isNotable(record) && matters(record);
-  const [findLast, findShown] = [followSteps(run, isNotable), followSteps(run, isShown)];
+  const [isNotable, matters] = [
+    notableStepPredicateFor(reader, node),
+    significantStepPredicateIn(run, reader),
+  ];
+  const isShown: StepPredicate = (record) => isNotable(record) && matters(record);
+  const [findLast, findShown] = [
+    createLastStepTracker(run, isNotable),
+    createLastStepTracker(run, isShown),
+  ];
   return {
     isShown,
     isIdle: () => findShown() === null,
@@ -87,14 +93,14 @@ const createNotableChooser = (run: Run, reader: VariableReader, node: NodeId): S
  * Creates the chooser for a user's protocol, whose author needs to see every step, even a routine or an ignored one.
  */
 const createCodeChooser = (run: Run, server: NodeId | null): StepChooser => {
-  const isShown = isStepOf(server);
-  const findLast = followSteps(run, isShown);
+  const isShown = serverStepPredicateFor(server);
+  const findLast = createLastStepTracker(run, isShown);
   const findChange = (start: number): EventRecord | null => {
     const { eventCount } = run;
     const first = Math.max(start, eventCount - EVENTS_FOR_PLAY);
-    const find = (changes: StepTest) =>
+    const find = (changes: StepPredicate) =>
       findRecentStep(run, (each) => isShown(each) && changes(each), eventCount, first);
-    return find(changesStateValue) ?? find(changesServer);
+    return find(changesStateValue) ?? find(changesStateOrVariable);
   };
   return {
     isShown,
@@ -110,7 +116,8 @@ const createCodeChooser = (run: Run, server: NodeId | null): StepChooser => {
       const caption = server === null ? captionStepOf(run, hasAside) : null;
       if (caption?.record) return caption.record;
       const named =
-        caption?.server && findRecentStep(run, isStepOf(caption.server), run.eventCount, start);
+        caption?.server &&
+        findRecentStep(run, serverStepPredicateFor(caption.server), run.eventCount, start);
       return named || latest;
     },
   };

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { describeContext } from './describe-context.ts';
+import { describeServerVariables } from './describe-context.ts';
 
 const list = (before: object, after: object): readonly string[] =>
-  describeContext({
+  describeServerVariables({
     before: { value: 'up', context: { ...before, self: 1 } },
     after: { value: 'up', context: { ...after, self: 2, stateValue: 'up' } },
   }).map(({ before: old, change, name, value }) =>
@@ -58,7 +58,7 @@ it.each([
 
 it('counts the members of a long value that has not changed, and keeps them for its tip', () => {
   const state = { value: 'up', context: { log: entries(1, 2) } };
-  expect(describeContext({ before: state, after: state })).toEqual([
+  expect(describeServerVariables({ before: state, after: state })).toEqual([
     {
       name: 'log',
       change: 'none',

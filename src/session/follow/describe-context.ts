@@ -22,7 +22,7 @@ const MAX_CHANGED_MEMBERS = 3;
 const MAX_TIP_ITEMS = 12;
 
 /** A variable, or a member of one that has changed. */
-export interface ContextItem {
+export interface ContextVariableItem {
   /** The path of the variable or member, such as `votes`, `log[3]` or `pending[c1#1].acks`. */
   readonly name: string;
   /** How the step changed it. For `added` and `removed`, `value` is the member that was added or removed. */
@@ -55,7 +55,7 @@ const membersOf = (value: unknown): Members | null => {
 };
 
 /** Formats a value, or counts its members if it is long: `[12 items]`. */
-const formatBrief = (value: unknown, change: ContextItem['change']): string => {
+const formatBrief = (value: unknown, change: ContextVariableItem['change']): string => {
   const count = isShort(value, MAX_VALUE_CHARACTERS[change]) ? undefined : membersOf(value)?.size;
   if (count === undefined) return formatValue(value);
   return Array.isArray(value) || value instanceof Set
@@ -63,7 +63,11 @@ const formatBrief = (value: unknown, change: ContextItem['change']): string => {
     : `{${count} ${count === 1 ? 'entry' : 'entries'}}`;
 };
 
-const toItem = (name: string, change: ContextItem['change'], value: unknown): ContextItem => {
+const toItem = (
+  name: string,
+  change: ContextVariableItem['change'],
+  value: unknown,
+): ContextVariableItem => {
   const detail = formatValue(value, MAX_TIP_ITEMS);
   const text = formatBrief(value, change);
   return { name, change, value: text, ...(text !== detail && { detail }) };
@@ -79,7 +83,7 @@ const withoutCommonEnd = (old: unknown, now: unknown): readonly unknown[] => {
   return [old.slice(0, old.length - count), now.slice(0, now.length - count)];
 };
 
-const listChanges = (name: string, old: unknown, now: unknown): readonly ContextItem[] => {
+const listChanges = (name: string, old: unknown, now: unknown): readonly ContextVariableItem[] => {
   const whole = [{ ...toItem(name, 'set', now), before: formatBrief(old, 'set') }];
   const [was, is] = withoutCommonEnd(old, now).map(membersOf);
   if ((isShort(old) && isShort(now)) || !was || !is) return whole;
@@ -95,10 +99,10 @@ const listChanges = (name: string, old: unknown, now: unknown): readonly Context
 };
 
 /** Lists a server's variables after a step, the changed ones first. Of a long value, only the changed members are listed. */
-export const describeContext = ({
+export const describeServerVariables = ({
   after,
   before,
-}: Pick<EventRecord, 'before' | 'after'>): readonly ContextItem[] => {
+}: Pick<EventRecord, 'before' | 'after'>): readonly ContextVariableItem[] => {
   const old = before?.context ? new Map(variablesOf(before)) : null;
   const items = (after ? variablesOf(after) : []).flatMap(([name, value]) =>
     old && !isSameValue(old.get(name), value)

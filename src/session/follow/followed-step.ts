@@ -22,6 +22,6 @@ export interface FollowedStep {
  * The step that the editor highlights, or why there is none: the code has been edited, a question is open, or the run
  * has no user's code.
  */
-export type Following =
+export type FollowedStepOrReason =
   | ({ readonly status: 'following' } & FollowedStep)
   | { readonly status: 'edited' | 'asking' | 'none' };

@@ -3,7 +3,7 @@ import { assign, defineProtocol, setup } from '../../kit/index.ts';
 import { createVariableReader } from '../../narration/variables.ts';
 import { Run } from '../../sim/run/run.ts';
 import { createStepChooser } from './choose-step.ts';
-import { holdStep } from './hold-step.ts';
+import { keepStepOnScreen } from './hold-step.ts';
 
 /** Ticks every 10 ms without a change, counts at 25 ms and moves at 45 ms. */
 const machine = setup({}).createMachine({
@@ -38,8 +38,8 @@ const start = () => {
   const show = (atMillis: number, view = {}): number | null => {
     run.seekTo(atMillis * 1_000);
     const whole = { hasAside: false, isGliding: false, isOfNode: false, isPlaying: true, ...view };
-    held = holdStep(run, chooser, held, whole);
-    expect(holdStep(run, chooser, held, whole)).toBe(held);
+    held = keepStepOnScreen(run, chooser, held, whole);
+    expect(keepStepOnScreen(run, chooser, held, whole)).toBe(held);
     return held.record && Math.round(held.record.atMicros / 1_000);
   };
   const markRead = (): void => {

@@ -3,13 +3,13 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { isCrash } from '../inspector/notable-steps.ts';
 import { captionStepOf, stepJustTaken } from './caption-step.ts';
-import { lastActionIndexOf, type StepChooser, type StepView } from './choose-step.ts';
+import { lastActionIndexOf, type StepChoiceInput, type StepChooser } from './choose-step.ts';
 
 /** Play shows a step for at least this long. */
-export const HOLD_MILLIS = 1_500;
+export const MIN_STEP_DISPLAY_MILLIS = 1_500;
 
 /** The step on screen. */
-export interface HeldStep {
+export interface StepOnScreen {
   readonly chooser: StepChooser;
   readonly record: EventRecord | null;
   /** The revision of the run's records when the step was chosen. */
@@ -23,7 +23,7 @@ export interface HeldStep {
 }
 
 /** The state of the page in which a step is held. */
-export interface HoldView extends Omit<StepView, 'held'> {
+export interface StepDisplayInput extends Omit<StepChoiceInput, 'held'> {
   /** True if the view shows the steps of one node, and false if it shows those of any server. */
   readonly isOfNode: boolean;
   /** Whether Next is moving the run to a stop. The steps on the way are neither shown nor traced. */
@@ -31,7 +31,7 @@ export interface HoldView extends Omit<StepView, 'held'> {
 }
 
 /** Returns the held step if it is still in the run's past and, for a view of the whole cluster, no action has followed it. */
-const validRecordOf = (run: Run, held: HeldStep, isOfNode: boolean): EventRecord | null => {
+const validRecordOf = (run: Run, held: StepOnScreen, isOfNode: boolean): EventRecord | null => {
   const { record, revision } = held;
   const end = Math.min(run.eventCount, run.records.keptSince(revision));
   const start = isOfNode ? 0 : lastActionIndexOf(run) + 1;
@@ -39,12 +39,12 @@ const validRecordOf = (run: Run, held: HeldStep, isOfNode: boolean): EventRecord
 };
 
 /** Returns the step to show next. If nothing has changed, it returns the same object as `before`. */
-export const holdStep = (
+export const keepStepOnScreen = (
   run: Run,
   chooser: StepChooser,
-  before: HeldStep | null,
-  view: HoldView,
-): HeldStep => {
+  before: StepOnScreen | null,
+  view: StepDisplayInput,
+): StepOnScreen => {
   const { hasAside, isGliding, isOfNode, isPlaying } = view;
   const held = before?.chooser === chooser ? before : null;
   const valid = held && validRecordOf(run, held, isOfNode);

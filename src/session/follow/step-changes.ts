@@ -17,7 +17,7 @@ export const changesStateValue = ({ after, before }: EventRecord): boolean =>
     : before !== after;
 
 /** Returns whether a step has changed its server's state or any variable. */
-export const changesServer = (record: EventRecord): boolean => {
+export const changesStateOrVariable = (record: EventRecord): boolean => {
   const { after, before } = record;
   return (
     changesStateValue(record) ||

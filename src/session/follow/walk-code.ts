@@ -10,14 +10,14 @@ import {
   findNextStep,
   findPreviousStep,
   isServerStep,
+  type StepPredicate,
   type StepSearch,
-  type StepTest,
 } from '../inspector/find-step.ts';
 import { goToStep, searchLimitOf } from '../inspector/walk-steps.ts';
 import { pageSession } from '../store.ts';
 import { formatTime } from '../text/format.ts';
-import { useCodeStatus } from '../user-protocol/code-status.ts';
-import { isStepOf } from './choose-step.ts';
+import { useUserCodeStatus } from '../user-protocol/code-status.ts';
+import { serverStepPredicateFor } from './choose-step.ts';
 import type { FollowedStep } from './followed-step.ts';
 
 const narrate = ({ protocol }: Run, record: EventRecord): string =>
@@ -29,8 +29,9 @@ const isPosition = ({ firstEventCount }: Run, { index }: EventRecord): boolean =
 
 /** Goes to the step before the one that the editor shows, even if that step is routine or ignored its input. */
 export const goToStepBefore = ({ record, run, server }: FollowedStep): void => {
-  const isStep = isStepOf(server);
-  const matches: StepTest = (each) => isStep(each) && (server !== null || isPosition(run, each));
+  const isStep = serverStepPredicateFor(server);
+  const matches: StepPredicate = (each) =>
+    isStep(each) && (server !== null || isPosition(run, each));
   goToStep(
     pageSession,
     (each) => findPreviousStep(each, matches, record?.index ?? each.eventCount),
@@ -44,7 +45,7 @@ export const goToStepBefore = ({ record, run, server }: FollowedStep): void => {
  */
 export const goToStepAfter = ({ record, run, server }: FollowedStep): void => {
   const { limit, untilMicros } = searchLimitOf(pageSession);
-  const isStep = isStepOf(server);
+  const isStep = serverStepPredicateFor(server);
   function* find(each: Run): StepSearch {
     const start = record ? record.index + 1 : each.eventCount;
     for (const past of each.records.between(start, each.eventCount)) if (isStep(past)) return past;
@@ -59,7 +60,7 @@ export const goToStepAfter = ({ record, run, server }: FollowedStep): void => {
 
 /** Removes a caption at the next edit of the code, after which the line number that it names may be wrong. */
 const dismissAtEdit = (caption: string): void => {
-  const stop = useCodeStatus.subscribe(({ editedCode }) => {
+  const stop = useUserCodeStatus.subscribe(({ editedCode }) => {
     if (editedCode === null) return;
     stop();
     if (pageSession.store.getState().aside === caption) pageSession.store.setState({ aside: null });
@@ -70,9 +71,9 @@ const dismissAtEdit = (caption: string): void => {
  * Goes to the next step in which any server runs a line of the code or, if there is none, to the last step that ran it.
  * @param runsLine tests a server's step, which may come from a copy of the run
  */
-export const goToLineRun = (line: number, runsLine: StepTest): void => {
+export const goToStepRunningLine = (line: number, runsLine: StepPredicate): void => {
   const { limit, untilMicros } = searchLimitOf(pageSession);
-  const matches: StepTest = (record) => isServerStep(record) && runsLine(record);
+  const matches: StepPredicate = (record) => isServerStep(record) && runsLine(record);
   let isEarlier = false;
   function* find(run: Run): StepSearch {
     const later = yield* findNextStep(run, matches, untilMicros);
@@ -80,9 +81,9 @@ export const goToLineRun = (line: number, runsLine: StepTest): void => {
     return later ?? (yield* findPreviousStep(run, matches, run.eventCount));
   }
   // The session cancels the search when the run moves. An edit or a new selection does not move it.
-  const { editedCode } = useCodeStatus.getState();
+  const { editedCode } = useUserCodeStatus.getState();
   const isInterrupted = (): boolean =>
-    useCodeStatus.getState().editedCode !== editedCode ||
+    useUserCodeStatus.getState().editedCode !== editedCode ||
     pageSession.store.getState().selection !== null;
   function* findUntilInterrupted(run: Run): StepSearch {
     const search = find(run);

@@ -1,7 +1,7 @@
 import { playWithoutRule } from '../safeguards/play.ts';
 import type { Session } from '../store.ts';
 import type { MainButtonSuggestion } from './rank-suggestions.ts';
-import { takeStep } from './take-step.ts';
+import { performFreePlayStep } from './take-step.ts';
 
 /** Carries out the main button's suggestion, unless the button is disabled or now shows a different suggestion. */
 export const acceptMainSuggestion = (session: Session, offer: MainButtonSuggestion): void => {
@@ -9,5 +9,5 @@ export const acceptMainSuggestion = (session: Session, offer: MainButtonSuggesti
   if (offer !== mainSuggestion || held?.isGliding) return;
   if (offer.kind === 'finding') playWithoutRule(session, offer.finding);
   else if (offer.kind === 'crash') movable?.pickUp(offer.crash.action, { glides: true });
-  else if (offer.kind === 'step') takeStep(session, offer.step);
+  else if (offer.kind === 'step') performFreePlayStep(session, offer.step);
 };

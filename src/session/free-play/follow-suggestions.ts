@@ -7,21 +7,21 @@ import { indistinguishableRunBranchOf } from '../branches/indistinguishable-run-
 import { useCourseContext } from '../course/context.ts';
 import { isAssignedStory } from '../course/story-position.ts';
 import { shownSlide } from '../lecture/slides.ts';
-import { hasAudience, usePageLayout } from '../page/layout.ts';
+import { isPresentedOrEmbedded, usePageLayout } from '../page/layout.ts';
 import type { Session, SessionState } from '../store.ts';
-import { nextStepOf, shownStepOf } from './next-step.ts';
+import { mainButtonStepOf, nextFreePlayStepOf } from './next-step.ts';
 import {
-  leavesRun,
   type MainButtonSuggestion,
   rankSuggestions,
   type SuggestionInputs,
+  stepReplacesRun,
 } from './rank-suggestions.ts';
-import { neededRemedyOf } from './remedy.ts';
+import { neededRemedyKindOf } from './remedy.ts';
 import { createRemedySearch } from './remedy-search.ts';
-import { repeatsCrash } from './repeats-crash.ts';
+import { experimentRepeatsUserCrash } from './repeats-crash.ts';
 import type { FreePlayNextStep } from './step.ts';
 import { repairStep } from './suggest-action.ts';
-import { NOTHING_TRIED, recordTried, type Tried } from './tried.ts';
+import { NOTHING_TRIED, recordTriedSuggestions, type TriedSuggestions } from './tried.ts';
 
 /**
  * The longest time that the main button waits for a background search. A slow phone needs several seconds, so this
@@ -63,7 +63,7 @@ const isAtHand = ({ companion, pendingSeek }: SessionState, run: Run): boolean =
  * the same.
  */
 const isRanked = (state: SessionState, run: Run): boolean => {
-  const hasRemote = hasAudience() && indistinguishableRunBranchOf(state.tree) === null;
+  const hasRemote = isPresentedOrEmbedded() && indistinguishableRunBranchOf(state.tree) === null;
   return !(hasRemote || shownSlide() || isAssignedStory(run.scenario));
 };
 
@@ -73,21 +73,25 @@ const isRanked = (state: SessionState, run: Run): boolean => {
  */
 const seeksRemedy = (state: SessionState, run: Run): boolean => {
   const needed =
-    state.held === null && indistinguishableRunBranchOf(state.tree) === null && neededRemedyOf(run);
+    state.held === null &&
+    indistinguishableRunBranchOf(state.tree) === null &&
+    neededRemedyKindOf(run);
   return needed === 'timeouts' || (needed === 'mode' && isRanked(state, run));
 };
 
 /** Returns the run's next step at the moment shown, skipping experiments whose lesson the user has already seen. */
-const freshStepOf = (run: Run, tried: Tried): FreePlayNextStep =>
-  nextStepOf(
+const freshStepOf = (run: Run, tried: TriedSuggestions): FreePlayNextStep =>
+  nextFreePlayStepOf(
     run,
-    (each) => tried.experiments.includes(experimentId(each)) || repeatsCrash(run, each, tried),
+    (each) =>
+      tried.experiments.includes(experimentId(each)) ||
+      experimentRepeatsUserCrash(run, each, tried),
   );
 
 const factsOf = (
   state: SessionState,
   run: Run,
-  tried: Tried,
+  tried: TriedSuggestions,
   mayWait: boolean,
 ): SuggestionInputs => {
   const { held, isSeekingRule, movable, safeguards, tree } = state;
@@ -131,10 +135,10 @@ export const keepMainSuggestionUpdated = ({ store }: Session): (() => void) => {
   const update = (mayWait = true): void => {
     const state = store.getState();
     const { held, isCaptionBehind, mainSuggestion, movable, run, safeguards } = state;
-    tried = recordTried(tried, state);
+    tried = recordTriedSuggestions(tried, state);
     // While a moved action's handle is animating, the button that started the move keeps its label.
     if (held?.isGliding) return;
-    const step = run && isAtHand(state, run) ? shownStepOf(run, isCaptionBehind) : null;
+    const step = run && isAtHand(state, run) ? mainButtonStepOf(run, isCaptionBehind) : null;
     const isAtEnding = run !== null && step !== null && !UNRANKED.includes(step.kind);
     const isSought = isAtEnding && seeksRemedy(state, run);
     if (!isSought) remedies.cancel();
@@ -152,7 +156,7 @@ export const keepMainSuggestionUpdated = ({ store }: Session): (() => void) => {
     // the result replaces it.
     const isLate =
       mainSuggestion?.kind === 'step' &&
-      leavesRun(mainSuggestion.step) &&
+      stepReplacesRun(mainSuggestion.step) &&
       !shallow(foundNow, found);
     if (isSame && !isLate && mainSuggestion?.kind !== 'wait') return;
     [ending, found] = [now, foundNow];

@@ -11,12 +11,17 @@ import { seconds } from '../../sim/data/time.ts';
 import { parseStory } from '../../story/parse-story.ts';
 import { printStory } from '../../story/print-story.ts';
 import { vocabularyOf } from '../../story/vocabulary.ts';
-import { writeNow } from '../actions/instant-requests.ts';
-import { partitionNodes, withTheirClients } from '../network/create-partition.ts';
+import { sendDefaultWrite } from '../actions/instant-requests.ts';
+import { partitionNodes, withAdjacentClients } from '../network/create-partition.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { setTraffic, startExperiment, startNewDecision, takeTurn } from './actions.ts';
+import {
+  performExperimentTurn,
+  restartWithNextSeed,
+  setBackgroundTraffic,
+  startExperiment,
+} from './actions.ts';
 import { pressNext } from './next-step.ts';
-import { hasTraffic } from './traffic.ts';
+import { hasBackgroundTraffic } from './traffic.ts';
 
 const at = (server) => ({ client: null, server });
 
@@ -30,7 +35,7 @@ describe('Next in free play', () => {
 
   it('moves the messages to the next phase, and skips there on a second press', async () => {
     const { session, run, settle, stop } = await openFreePlay(raft);
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     session.nextMoment();
     const times = new Set();
     for (; session.playback.isDriven(); session.frame(16)) times.add(run().nowMicros);
@@ -50,9 +55,9 @@ describe('Next in free play', () => {
 
   it('lets a request that follows it leave its client', async () => {
     const { session, run, follow, settle } = await openFreePlay(raft);
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     follow();
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     settle();
     const request = run()
       .world.messages()
@@ -62,7 +67,7 @@ describe('Next in free play', () => {
 
   it('has the captions that a pause during Play shows', async () => {
     const [stepped, played] = [await openFreePlay(paxos), await openFreePlay(paxos)];
-    for (const { session } of [stepped, played]) writeNow(undefined, session);
+    for (const { session } of [stepped, played]) sendDefaultWrite(undefined, session);
     const texts = new Set([played.stop().text]);
     for (played.session.play(); !played.stop().ending; texts.add(played.stop().text))
       played.session.frame(100);
@@ -72,7 +77,7 @@ describe('Next in free play', () => {
   it('calls a value chosen although its client has given up and servers are down', async () => {
     const { session, follow } = await openFreePlay(paxos);
     for (const node of ['n1', 'n2', 'n3']) session.intervene({ kind: 'kill', node });
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     follow();
     session.intervene({ kind: 'restart', node: 'n3' });
     expect(follow().at(-1)).toMatch(
@@ -82,7 +87,7 @@ describe('Next in free play', () => {
 
   it('ends a write by saying that it is committed', async () => {
     const { session, follow } = await openFreePlay(raft);
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     expect(follow().at(-1)).toBe('Your write x=1 is committed, and all 5 servers have applied it.');
   });
 
@@ -96,7 +101,7 @@ describe('Next in free play', () => {
       ],
     });
     follow();
-    writeNow(at('n3'), session);
+    sendDefaultWrite(at('n3'), session);
     expect(follow().at(-1)).toBe(
       'The logs have diverged at index 2. Your write x=1 is stored on n3 and n4, but not committed. c2 gave up without learning the outcome. n3 cannot reach n1, n2 and n5.',
     );
@@ -106,10 +111,10 @@ describe('Next in free play', () => {
 
   it('does not call a write discarded while a log still has a copy', async () => {
     const { session, follow } = await openFreePlay(multiPaxos);
-    partitionNodes(withTheirClients(new Set(['n5']), session), session);
+    partitionNodes(withAdjacentClients(new Set(['n5']), session), session);
     for (const server of ['n5', 'n2']) {
       follow();
-      writeNow(at(server), session);
+      sendDefaultWrite(at(server), session);
     }
     follow();
     session.intervene({ kind: 'heal' });
@@ -131,7 +136,7 @@ describe('Next in free play', () => {
     expect(follow().at(-1)).toMatch(
       /^The primary n1 is down, .* only while a request waits. Write/,
     );
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     expect(follow().join(' ')).toMatch(/starts view 1 as primary.* x=1 is committed/);
   });
 
@@ -145,7 +150,7 @@ describe('Next in free play', () => {
       ],
     });
     session.intervene({ kind: 'kill', node: 'n5' });
-    writeNow(at('n3'), session);
+    sendDefaultWrite(at('n3'), session);
     follow();
     session.intervene({ kind: 'heal' });
     expect(follow().at(-1)).toMatch(/x=1 was discarded/);
@@ -154,14 +159,14 @@ describe('Next in free play', () => {
   it('says why a transaction was refused', async () => {
     const { session, follow } = await openFreePlay(twoPhaseCommit);
     session.intervene({ kind: 'kill', node: 'n2' });
-    writeNow(at('n1'), session);
+    sendDefaultWrite(at('n1'), session);
     expect(follow().at(-1)).toMatch(/^Your transaction .* is aborted \(no vote from n2/);
   });
 
   it('closes an action before it goes on to other traffic', async () => {
     const { session, follow, next } = await openFreePlay(raft);
-    setTraffic(session, true);
-    writeNow(undefined, session);
+    setBackgroundTraffic(session, true);
+    sendDefaultWrite(undefined, session);
     expect(follow().at(-1)).toMatch(/^Your write x=100 /);
     expect(next()).toMatch(/^Meanwhile, c2 sends a request to write/);
   });
@@ -173,9 +178,9 @@ describe('the switch for other traffic', () => {
     const switchAt = (second, isOn) => {
       session.seekTo(seconds(second));
       settle();
-      setTraffic(session, isOn);
+      setBackgroundTraffic(session, isOn);
       settle();
-      expect(hasTraffic(run().scenario, run().nowMicros)).toBe(isOn);
+      expect(hasBackgroundTraffic(run().scenario, run().nowMicros)).toBe(isOn);
     };
     const starts = () => {
       run().advanceTo(seconds(12));
@@ -229,13 +234,13 @@ describe('an experiment', () => {
     const [write, restart] = experiment.turns;
     startExperiment(session, experiment);
     expect(stop().turn).toBe(write);
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     follow();
     expect(stop().turn).toBe(restart);
     session.intervene({ kind: 'pause', node: 'n4' });
     follow();
     expect(stop().turn).toBe(restart);
-    takeTurn(session, restart);
+    performExperimentTurn(session, restart);
     follow();
     expect(stop().turn).toBeUndefined();
   });
@@ -263,14 +268,14 @@ it('a new decision can choose another value', async () => {
   };
   expect(propose('a')).toMatch(/^Your value a is chosen/);
   expect(propose('b')).toMatch(/^Your value b lost to a/);
-  startNewDecision(session);
+  restartWithNextSeed(session);
   expect(run().operations).toEqual([]);
   expect(propose('b')).toMatch(/^Your value b is chosen/);
 });
 
 it('keeps the captions as the stops of a story, including a phase that an action interrupted', async () => {
   const { session, run, follow, look, next } = await openFreePlay(twoPhaseCommit);
-  writeNow(undefined, session);
+  sendDefaultWrite(undefined, session);
   const texts = [look(), next(), next()];
   session.intervene({ kind: 'kill', node: 'n1' });
   texts.push(look(), ...follow());

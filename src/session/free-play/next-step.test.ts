@@ -8,18 +8,18 @@ import { protocols } from '../../protocols/index.ts';
 import { paxos } from '../../protocols/paxos/index.ts';
 import { primaryBackup } from '../../protocols/primary-backup/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
-import { writeNow } from '../actions/instant-requests.ts';
-import { offeredAction } from '../testing/offered-step.ts';
+import { sendDefaultWrite } from '../actions/instant-requests.ts';
+import { suggestedMainAction } from '../testing/offered-step.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { clearActions, startExperiment } from './actions.ts';
+import { restartWithoutActions, startExperiment } from './actions.ts';
 import { followUpActivityOf } from './follow-up.ts';
-import { nextStepOf, pressNext } from './next-step.ts';
-import { takeStep } from './take-step.ts';
+import { nextFreePlayStepOf, pressNext } from './next-step.ts';
+import { performFreePlayStep } from './take-step.ts';
 
 it('leads from the home page through a write, an election, diverged logs and their repair to a pair', async () => {
   const { run, session, settle, stop } = await openFreePlay(raft);
   const texts = [];
-  while (nextStepOf(run()).kind !== 'pair' && texts.length < 100) {
+  while (nextFreePlayStepOf(run()).kind !== 'pair' && texts.length < 100) {
     await pressNext(session);
     settle();
     texts.push(stop().text);
@@ -30,7 +30,7 @@ it('leads from the home page through a write, an election, diverged logs and the
   expect(new Set(texts).size).toBe(texts.length);
   expect(texts.filter((text) => /retries|attempt/.test(text))).toHaveLength(1);
   expect(run().operations).toHaveLength(4);
-  expect(nextStepOf(run())).toMatchObject({ address: '#/pair/who-answers' });
+  expect(nextFreePlayStepOf(run())).toMatchObject({ address: '#/pair/who-answers' });
 });
 
 it('drops an experiment’s question and answer at the first action after the answer', async () => {
@@ -46,7 +46,7 @@ it('drops an experiment’s question and answer at the first action after the an
 
 it('replaces the user’s own run only at a press of the button that says so', async () => {
   const { follow, run, session } = await openFreePlay(primaryBackup);
-  writeNow(undefined, session);
+  sendDefaultWrite(undefined, session);
   follow();
   const own = run();
   await pressNext(session);
@@ -57,12 +57,12 @@ it('replaces the user’s own run only at a press of the button that says so', a
 
 it('names each experiment in turn, also where a cluster decides only once', async () => {
   const { run, session, settle } = await openFreePlay(paxos);
-  writeNow(undefined, session);
+  sendDefaultWrite(undefined, session);
   const names = [];
   for (let presses = 0; presses < 30; presses++) {
     session.skipToEnding();
     settle();
-    const step = nextStepOf(run());
+    const step = nextFreePlayStepOf(run());
     if ('address' in step) break;
     if ('experiment' in step) names.push(step.name);
     await pressNext(session, true);
@@ -73,7 +73,7 @@ it('names each experiment in turn, also where a cluster decides only once', asyn
 
 it('returns from an experiment to the user’s run, its branches and its undo history', async () => {
   const { follow, run, session, settle } = await openFreePlay(abd);
-  writeNow(undefined, session);
+  sendDefaultWrite(undefined, session);
   follow();
   session.forkHere();
   const { nowMicros, scenario } = run();
@@ -109,7 +109,7 @@ it('offers only chapters that exist', () => {
 const suggestionsAfter = async ({ follow, run, session, settle }) => {
   const labels = [];
   for (follow(); labels.length < 10; follow()) {
-    const { kind, name = kind } = nextStepOf(run());
+    const { kind, name = kind } = nextFreePlayStepOf(run());
     if (!['advice', 'repair', 'request'].includes(kind)) break;
     labels.push(name);
     await pressNext(session, true);
@@ -127,7 +127,7 @@ it('skips the side on which the user has written, even through a new client', as
       ['n4', 'n5'],
     ],
   });
-  writeNow({ client: null, server: 'n2' }, play.session);
+  sendDefaultWrite({ client: null, server: 'n2' }, play.session);
   expect(await suggestionsAfter(play)).toEqual(['Send to n4', 'Heal the network']);
 });
 
@@ -141,11 +141,11 @@ it('names a timeout that is too short for the network, and scales it', async () 
   const play = await openFreePlay(abd, undefined, {
     network: { latencyMicros: [90_000, 100_000] },
   });
-  writeNow(undefined, play.session);
+  sendDefaultWrite(undefined, play.session);
   expect(play.follow().at(-1)).toContain('“Client timeout” is 500 ms');
-  const step = offeredAction(play.run());
+  const step = suggestedMainAction(play.run());
   expect(step.name).toBe('Scale timeouts');
-  takeStep(play.session, step);
+  performFreePlayStep(play.session, step);
   play.settle();
   expect(play.run().operations).toMatchObject([{ outcome: 'ok' }]);
 });
@@ -153,9 +153,9 @@ it('names a timeout that is too short for the network, and scales it', async () 
 it('starts again in the same setup, and Undo brings the actions back', async () => {
   const { run, session } = await openFreePlay(abd, undefined, { nodes: 3 });
   session.intervene({ kind: 'partition', groups: [['n1', 'n2', 'c1', 'c2'], ['n3']] });
-  writeNow({ client: null, server: 'n3' }, session);
+  sendDefaultWrite({ client: null, server: 'n3' }, session);
   const { scenario } = run();
-  clearActions(session);
+  restartWithoutActions(session);
   expect(run().scenario).toMatchObject({ nodes: 3, script: [], clients: { length: 2 } });
   session.undo();
   expect(run().scenario).toEqual(scenario);
@@ -163,10 +163,10 @@ it('starts again in the same setup, and Undo brings the actions back', async () 
 
 it.each(['playing', 'paused'])('is still %s after it starts again', async (mode) => {
   const { session, settle } = await openFreePlay(abd);
-  writeNow(undefined, session);
+  sendDefaultWrite(undefined, session);
   settle();
   if (mode === 'playing') session.play();
-  clearActions(session);
+  restartWithoutActions(session);
   session.frame(100);
   expect(session.store.getState().mode).toBe(mode);
 });
@@ -174,7 +174,7 @@ it.each(['playing', 'paused'])('is still %s after it starts again', async (mode)
 it('holds Play at no phase of a first or a second write', async () => {
   const { session, stop } = await openFreePlay(abd);
   const heldFrames = () => {
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     session.play();
     let count = 0;
     for (let isHeld = true; isHeld || !stop().ending; count += Number(isHeld)) {

@@ -5,13 +5,13 @@ export const experimentAddress = (protocol: string, id: string): string =>
   `#/${protocol}/free-play?try=${id}`;
 
 /** Returns the link to free play with the settings that model a real system. */
-export const systemAddress = ({ id, protocol }: RealSystem): string =>
+export const realSystemAddress = ({ id, protocol }: RealSystem): string =>
   `#/${protocol}/free-play?system=${id}`;
 
 /** Returns the link to a protocol's What if table. */
-export const casesAddress = (protocol: string, question = 'crash.nothing'): string =>
+export const whatIfTableAddress = (protocol: string, question = 'crash.nothing'): string =>
   `#/${protocol}/free-play?tab=what-if&ask=${question}`;
 
 /** Returns the link to a line of a protocol's pseudocode, or to the line that implements a rule. */
-export const lineAddress = (protocol: string, lineId: string): string =>
+export const pseudocodeLineAddress = (protocol: string, lineId: string): string =>
   `#/${protocol}/free-play?line=${encodeURIComponent(lineId)}`;

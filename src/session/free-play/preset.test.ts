@@ -6,7 +6,7 @@ import { REAL_SYSTEMS } from '../../scenario/real-systems.ts';
 import { startRouter } from '../routing/address.ts';
 import { pageSession } from '../store.ts';
 import { fakeBrowser } from '../testing/fake-browser.ts';
-import { experimentAddress, systemAddress } from './preset-address.ts';
+import { experimentAddress, realSystemAddress } from './preset-address.ts';
 
 const open = async (link: string) => {
   pageSession.store.setState({ run: null, route: { kind: 'loading' } });
@@ -21,7 +21,7 @@ afterAll(() => vi.unstubAllGlobals());
 it.each(REAL_SYSTEMS)(
   'opens free play with the settings of $name, where a write succeeds',
   async (system) => {
-    const { run } = await open(systemAddress(system));
+    const { run } = await open(realSystemAddress(system));
     expect(isFreePlay(run.scenario)).toBe(true);
     expect(run.scenario).toMatchObject({ protocol: system.protocol, ...system.settings });
     expect(run.scenario.title).toContain(system.name);

@@ -5,7 +5,7 @@ import {
 } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import { withLineShown } from '../algorithm/line-mode.ts';
+import { withParametersThatShowLine } from '../algorithm/line-mode.ts';
 
 interface Preset extends ExperimentOrRealSystemSetup {
   readonly protocol: Protocol;
@@ -17,7 +17,12 @@ const linePreset = async (protocol: Protocol, lineId: string): Promise<Preset> =
   const { scenario, opensAtMicros = 0 } = freePlayOf(protocol);
   return {
     protocol,
-    scenario: withLineShown(protocol, (await loadListing(protocol)) ?? [], scenario, lineId),
+    scenario: withParametersThatShowLine(
+      protocol,
+      (await loadListing(protocol)) ?? [],
+      scenario,
+      lineId,
+    ),
     atMicros: opensAtMicros,
     isExperiment: false,
     lineId,
@@ -25,7 +30,7 @@ const linePreset = async (protocol: Protocol, lineId: string): Promise<Preset> =
 };
 
 /** Loads a link that `preset-address.ts` made, or returns an error message. */
-export const loadPreset = async (
+export const loadPresetLink = async (
   hash: string,
   loadProtocol: (id: string) => Promise<Protocol | null>,
 ): Promise<Preset | string> => {

@@ -1,5 +1,5 @@
 import type { Safeguard } from '../../hunt/safeguards/safeguard.ts';
-import type { OfferedCrash } from '../moments/state.ts';
+import type { SuggestedCrashToMove } from '../moments/state.ts';
 import type { FreePlayNextStep } from './step.ts';
 
 /**
@@ -12,7 +12,7 @@ import type { FreePlayNextStep } from './step.ts';
 export type MainButtonSuggestion =
   | { readonly kind: 'step'; readonly step: FreePlayNextStep }
   | { readonly kind: 'finding'; readonly finding: Safeguard }
-  | { readonly kind: 'crash'; readonly crash: OfferedCrash }
+  | { readonly kind: 'crash'; readonly crash: SuggestedCrashToMove }
   | { readonly kind: 'wait'; readonly isForRemedy?: true };
 
 /**
@@ -25,7 +25,7 @@ export interface SuggestionInputs {
   readonly finding: Safeguard | null;
   /** True if `finding` is the rule that the experiment which has just ended needed. */
   readonly answersExperiment: boolean;
-  readonly crash: OfferedCrash | null;
+  readonly crash: SuggestedCrashToMove | null;
   /** Whether a server is down or a link is cut. */
   readonly hasFault: boolean;
   /**
@@ -37,7 +37,7 @@ export interface SuggestionInputs {
 const CONTINUING: readonly FreePlayNextStep['kind'][] = ['fault', 'advice', 'repair', 'reset'];
 
 /** Returns true if a step replaces the open run, after which that run's other suggestions are lost. */
-export const leavesRun = (step: FreePlayNextStep): boolean =>
+export const stepReplacesRun = (step: FreePlayNextStep): boolean =>
   'experiment' in step || 'address' in step;
 
 /** Lists the main button's suggestions at an ending (the last stop after an action), the best first. */
@@ -55,7 +55,7 @@ export const rankSuggestions = (facts: SuggestionInputs): readonly MainButtonSug
     // and then the same run without the rule.
     isUnfinished && !isUrgent && { kind: 'step', step },
     !answersExperiment && finding && { kind: 'finding', finding },
-    leavesRun(step) && awaitsSearch && { kind: 'wait' },
+    stepReplacesRun(step) && awaitsSearch && { kind: 'wait' },
     !isUnfinished && { kind: 'step', step },
   ];
   return suggestions.flatMap((suggestion) => suggestion || []);

@@ -12,7 +12,7 @@ import { threePhaseCommit } from '../../protocols/three-phase-commit/index.ts';
 import { twoPhaseCommit } from '../../protocols/two-phase-commit/index.ts';
 import { Run } from '../../sim/run/run.ts';
 import { sendOperation } from '../actions/commands.ts';
-import { writeNow } from '../actions/instant-requests.ts';
+import { sendDefaultWrite } from '../actions/instant-requests.ts';
 import { checkStop } from '../testing/check-stop.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 
@@ -33,7 +33,8 @@ const play = async (protocol, steps, { parameters, ...settings } = {}) => {
   for (const [kind, ...nodes] of steps.split(', ').map((step) => step.split(' '))) {
     if (kind === 'end') captions = follow();
     else if (kind === 'next') next();
-    else if (kind === 'write') writeNow({ client: null, server: nodes[0] ?? null }, session);
+    else if (kind === 'write')
+      sendDefaultWrite({ client: null, server: nodes[0] ?? null }, session);
     else if (kind === 'isolate') session.intervene({ kind: 'partition', groups: [nodes] });
     else if (kind === 'heal') session.intervene({ kind });
     else if (kind === 'members')

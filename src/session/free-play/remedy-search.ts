@@ -1,6 +1,6 @@
 import { episodeOfLastActionAt, type InterruptibleTask } from '../../narration/index.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { runInSlices, type SlicedTask } from '../moments/slices.ts';
+import { runInTimeSlices, type TimeSlicedTask } from '../moments/slices.ts';
 import type { MainButtonSuggestion } from './rank-suggestions.ts';
 import { findRemedy } from './remedy.ts';
 
@@ -23,7 +23,7 @@ interface RemedySearch {
 export const createRemedySearch = (onDone: () => void): RemedySearch => {
   let searched: ReturnType<typeof episodeOfLastActionAt> = null;
   let suggestion: MainButtonSuggestion | null = null;
-  let task: SlicedTask | undefined;
+  let task: TimeSlicedTask | undefined;
 
   function* search(steps: ReturnType<typeof findRemedy>): InterruptibleTask<void> {
     const step = yield* steps;
@@ -36,7 +36,7 @@ export const createRemedySearch = (onDone: () => void): RemedySearch => {
       if (episodeOfLastActionAt(run) === searched) return suggestion;
       task?.cancel();
       [searched, suggestion] = [episodeOfLastActionAt(run), SEARCHING];
-      task = runInSlices(search(findRemedy(run)));
+      task = runInTimeSlices(search(findRemedy(run)));
       return suggestion;
     },
     cancel() {

@@ -8,9 +8,9 @@ import type { SharedTests } from '../../protocols/testing/every-folder/shared-ru
 import { STORES } from '../../scenario/pairable.ts';
 import { milliseconds } from '../../sim/data/time.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { createPick, drawSetup } from '../testing/walks.ts';
-import { findRemedy, neededRemedyOf } from './remedy.ts';
-import { takeStep } from './take-step.ts';
+import { createRandomPicker, generateRandomSetup } from '../testing/walks.ts';
+import { findRemedy, neededRemedyKindOf } from './remedy.ts';
+import { performFreePlayStep } from './take-step.ts';
 
 const REGRESSION_SEEDS = {
   'chain-reaction': [565_992_404],
@@ -28,8 +28,8 @@ const finish = ({ session, settle }): void => {
 
 /** Slows the links to one server, writes elsewhere, and reads at that server as soon as the write is acknowledged. */
 const readAtSlowServer = async (protocol, seed: number) => {
-  const pick = createPick(seed);
-  const setup = { ...drawSetup(protocol, pick), seed };
+  const pick = createRandomPicker(seed);
+  const setup = { ...generateRandomSetup(protocol, pick), seed };
   const play = await openFreePlay(protocol, undefined, setup, 2_000_000);
   const { run, session } = play;
   const { servers } = clusterMembersOf(run().world);
@@ -72,10 +72,10 @@ export const tests: SharedTests = (protocol) => {
         const caption = captionOfStop(stop(), run());
         expect(caption).toMatch(new RegExp(`missed the acknowledged write x=1\\..*${server}`));
         expect(caption).not.toContain('timeout');
-        const remedy = neededRemedyOf(run()) && runToCompletion(findRemedy(run()));
+        const remedy = neededRemedyKindOf(run()) && runToCompletion(findRemedy(run()));
         await note(`${caption} > ${remedy?.name ?? 'no remedy'}`);
         if (!remedy) continue;
-        takeStep(session, remedy);
+        performFreePlayStep(session, remedy);
         finish(play);
         expect(run().operations.map(({ outcome }) => outcome)).toEqual(['ok', 'ok']);
         expect(isStaleRead(run(), run().operations[1])).toBe(false);

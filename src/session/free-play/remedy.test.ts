@@ -3,10 +3,10 @@ import { captionOfStop, runToCompletion } from '../../narration/index.ts';
 import { listViolatingReads, violationToMarkAt } from '../../narration/violations.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readRunnableFile } from '../../scenario/files/read-file.ts';
-import { describeChange } from '../setup/describe-change.ts';
+import { describeSetupChange } from '../setup/describe-change.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { findRemedy } from './remedy.ts';
-import { takeStep } from './take-step.ts';
+import { performFreePlayStep } from './take-step.ts';
 
 const finish = ({ session, settle }): void => {
   session.skipToEnding();
@@ -41,10 +41,10 @@ it('blames a stale read on the backup that answered, and cures it by switching i
   expect(violationToMarkAt(run()).label).toBe('Stale read: violates read-your-writes');
   const remedy = runToCompletion(findRemedy(run()));
   expect(remedy.name).toBe('Replay with backup reads off');
-  takeStep(session, remedy);
+  performFreePlayStep(session, remedy);
   finish(play);
   expect(listViolatingReads(run(), [])).toEqual([]);
-  expect(describeChange(run().protocol, session.store.getState().setupChange).atEnding).toBe(
+  expect(describeSetupChange(run().protocol, session.store.getState().setupChange).atEnding).toBe(
     'With backup reads off, c1’s read of x is no longer stale and returns 1, whereas previously it returned no value.',
   );
 });

@@ -54,7 +54,7 @@ const advisesScaling = ({ claims, messageFault }: Ending): boolean =>
  * the ending's advice, sent a request that meets the fault, and made any urgent restart. They come first only if damage
  * has been done, which only a replay can undo.
  */
-export const neededRemedyOf = (run: Run): 'timeouts' | 'mode' | null => {
+export const neededRemedyKindOf = (run: Run): 'timeouts' | 'mode' | null => {
   const ending = endingAt(run);
   if (ending === undefined || run.records.length > MAX_REPLAYED_EVENTS) return null;
   // Suggest no remedy for a stale read in an experiment, where it is the lesson.
@@ -176,7 +176,7 @@ function* searchCopy(
 }
 
 /**
- * Starts the search for the remedy that `neededRemedyOf` asks for. It works on a copy, so the run may move meanwhile.
+ * Starts the search for the remedy that `neededRemedyKindOf` asks for. It works on a copy, so the run may move meanwhile.
  */
 export const findRemedy = (run: Run): InterruptibleTask<Remedy | null> => {
   const { nowMicros, protocol, scenario } = run;

@@ -5,7 +5,7 @@ import type { FreePlayExperiment } from '../../sim/protocol/free-play.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
-import { hasMoved, type Tried } from './tried.ts';
+import { hasTriedMovingAction, type TriedSuggestions } from './tried.ts';
 
 /**
  * Returns an experiment's actions in the default cluster, or none if they do not parse. That error is reported when the
@@ -33,7 +33,11 @@ const actionsOf = (
  * that interrupts a request, such as "Crash the coordinator after the votes", is about the moment. It is a repeat
  * only if the user has also moved their crash, and so has seen every moment.
  */
-export const repeatsCrash = (run: Run, experiment: FreePlayExperiment, tried: Tried): boolean => {
+export const experimentRepeatsUserCrash = (
+  run: Run,
+  experiment: FreePlayExperiment,
+  tried: TriedSuggestions,
+): boolean => {
   if (experiment.parameters || experiment.placement) return false;
   const actions = actionsOf(run, experiment).filter(({ kind }) => kind !== 'restart');
   const [crash, ...otherFaults] = actions.filter(({ kind }) => kind !== 'operation');
@@ -41,6 +45,6 @@ export const repeatsCrash = (run: Run, experiment: FreePlayExperiment, tried: Tr
   return listScriptActions(run.protocol, run.scenario).some(
     ({ entries, name }) =>
       entries.some(({ intervention: own }) => own.kind === 'kill' && own.node === crash.node) &&
-      (actions[0] === crash || hasMoved(tried, run.scenario, name)),
+      (actions[0] === crash || hasTriedMovingAction(tried, run.scenario, name)),
   );
 };

@@ -1,35 +1,38 @@
 import type { NamedOperation } from '../../sim/clients/operation.ts';
-import { loadForRun } from '../playback/for-run.ts';
+import { loadAndApplyForCurrentRun } from '../playback/for-run.ts';
 import type { Session } from '../store.ts';
 
 /** Loads a module and calls `use` with it, unless the open run has been replaced in the meantime. */
-export const withModule = <Module>(
+export const withLoadedModule = <Module>(
   session: Session,
   load: () => Promise<Module>,
   use: (module: Module) => void,
 ): void =>
-  void loadForRun(session.store, load, use, () =>
+  void loadAndApplyForCurrentRun(session.store, load, use, () =>
     session.showError('A part of the page could not be loaded. Reload it.'),
   );
 
 /** Loads the module of free play's actions, and calls `use` with it. */
-export const withActions = (
+export const withFreePlayActions = (
   session: Session,
   use: (actions: typeof import('./actions.ts')) => void,
-): void => withModule(session, () => import('./actions.ts'), use);
+): void => withLoadedModule(session, () => import('./actions.ts'), use);
 
 /** Returns to the start of the run. Free play also drops the user's actions, as an undoable edit. */
 export const startAgain = (session: Session): void =>
-  withActions(session, ({ clearActions }) => clearActions(session));
+  withFreePlayActions(session, ({ restartWithoutActions }) => restartWithoutActions(session));
 
 /** Starts or stops background traffic (the "Keep writing" switch), after loading its code. */
-export const keepWriting = (session: Session, isOn: boolean): void =>
-  withActions(session, ({ setTraffic }) => setTraffic(session, isOn));
+export const toggleBackgroundTraffic = (session: Session, isOn: boolean): void =>
+  withFreePlayActions(session, ({ setBackgroundTraffic }) => setBackgroundTraffic(session, isOn));
 
 /** Sends a request from both clients at the same instant, once its code has loaded. */
-export const sendTwoAtOnce = (session: Session, requests: readonly NamedOperation[]): void =>
-  withModule(
+export const sendConcurrentRequests = (
+  session: Session,
+  requests: readonly NamedOperation[],
+): void =>
+  withLoadedModule(
     session,
     () => import('../actions/race.ts'),
-    ({ sendRace }) => sendRace(session, requests),
+    ({ sendRacingRequests }) => sendRacingRequests(session, requests),
   );

@@ -1,7 +1,7 @@
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import { Run } from '../../sim/run/run.ts';
-import { writeNow } from '../actions/instant-requests.ts';
+import { sendDefaultWrite } from '../actions/instant-requests.ts';
 import type { Session } from '../store.ts';
 
 /**
@@ -14,5 +14,5 @@ export const startTour = (session: Session): void => {
   const run = Run.start(protocol, scenario, runOptions);
   run.advanceTo(opensAtMicros);
   session.open(protocol, scenario, opensAtMicros, { run, greeting: 'none' });
-  writeNow({ client: null, server: null }, session);
+  sendDefaultWrite({ client: null, server: null }, session);
 };

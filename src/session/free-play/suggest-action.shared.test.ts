@@ -7,11 +7,11 @@ import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { sendOperation } from '../actions/commands.ts';
 import { killTarget } from '../actions/kill-target.ts';
-import { serverActions } from '../actions/stage-menus.ts';
-import { partitionNodes, withTheirClients } from '../network/create-partition.ts';
+import { serverMenuActions } from '../actions/stage-menus.ts';
+import { partitionNodes, withAdjacentClients } from '../network/create-partition.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { suggestAction } from './suggest-action.ts';
-import { takeStep } from './take-step.ts';
+import { performFreePlayStep } from './take-step.ts';
 
 export const appliesTo = (protocol) => isRegistered(protocol) && protocol.operations.length > 0;
 
@@ -58,7 +58,7 @@ export const tests: SharedTests = (protocol) => {
     const { run, session, settle } = await openFreePlay(protocol);
     const { node } = killTarget(run(), null);
     if (fault === 'a crash') session.intervene({ kind: 'kill', node });
-    else partitionNodes(withTheirClients(new Set([node]), session), session);
+    else partitionNodes(withAdjacentClients(new Set([node]), session), session);
     const kinds = [];
     while (kinds.length < 10) {
       session.skipToEnding();
@@ -66,7 +66,7 @@ export const tests: SharedTests = (protocol) => {
       const step = suggestAction(run());
       if (step === null) break;
       kinds.push(step.kind);
-      takeStep(session, step);
+      performFreePlayStep(session, step);
       settle();
       expect(session.store.getState().actionError).toBeNull();
     }
@@ -92,7 +92,7 @@ export const tests: SharedTests = (protocol) => {
   it('adds a server to the default cluster, as one undo step', async () => {
     const { run, session } = await openFreePlay(protocol);
     const { nodes } = run().scenario;
-    serverActions(run(), 'n2')
+    serverMenuActions(run(), 'n2')
       .find(({ label }) => label === 'Add a server')
       .perform(session);
     expect(awaitReply(run())).toBe('ok');

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { captionOfStop } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { sendFromNewClient } from '../actions/send-from-new-client.ts';
-import { switchEntry } from '../branches/script.ts';
-import { labelMessages, listMessagesAt } from '../branches/script-messages.ts';
+import { resendQueuedRequestFromNewClient } from '../actions/send-from-new-client.ts';
+import { setEntryEnabled } from '../branches/script.ts';
+import { labelScriptMessages, listMessagesAt } from '../branches/script-messages.ts';
 import { listMessageChoices } from '../messages/message-choices.ts';
 import { playAfterRequest, sendMainRequest } from '../testing/main-request.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
@@ -22,7 +22,7 @@ it('offers a new client for a third proposal, on its server’s side of a partit
     play.settle();
   }
   expect(suggestionsOf(session.store.getState())).toContain('add-client');
-  sendFromNewClient(session);
+  resendQueuedRequestFromNewClient(session);
   play.settle();
   expect(run().operations.map(({ client }) => client)).toEqual(['c1', 'c2', 'c3']);
   expect(run().world.isCut('c3', 'n5')).toBe(true);
@@ -38,8 +38,8 @@ it('names the two messages of one link in the script as their captions do', asyn
   for (let presses = 0; presses < 3; presses++) play.next();
   for (const message of ['n1>n2#2', 'n1>n2#3']) session.intervene({ kind: 'drop', message });
   const [, accept, accepted] = run().scenario.script;
-  session.edit(switchEntry(session.scriptNow(), accepted, false));
-  const labels = labelMessages(paxos, session.scriptNow());
+  session.edit(setEntryEnabled(session.scriptNow(), accepted, false));
+  const labels = labelScriptMessages(paxos, session.scriptNow());
   expect([...labels.values()]).toEqual(['ACCEPT (1, A)', 'ACCEPTED (1, A)']);
   expect(play.look()).toContain(`“${labels.get(accept)}”`);
   expect(

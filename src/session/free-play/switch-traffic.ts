@@ -29,7 +29,7 @@ const resumedAfter = (ended: Workload, atMicros: Micros): Workload => {
  * Returns the scenario with background traffic switched on after a time, or switched off if `traffic` is null. Every
  * request up to that time is unchanged. The traffic comes from the last of the scenario's original clients.
  */
-export const withTraffic = (
+export const withBackgroundTraffic = (
   scenario: Scenario,
   traffic: Workload | null,
   atMicros: Micros,

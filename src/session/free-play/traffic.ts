@@ -14,7 +14,7 @@ const USUAL_WORKLOAD = { everyMicros: [350_000, 650_000], keys: ['x'] } as const
  * Returns the workload for a protocol's background traffic: that of its first story, without the reads if it has
  * writes. Null if the protocol has no suitable operations.
  */
-export const trafficOf = (protocol: Protocol): Workload | null => {
+export const backgroundWorkloadOf = (protocol: Protocol): Workload | null => {
   const { everyMicros, keys, operations } = protocol.scenarios[0]?.scenario.clients.find(
     ({ workload }) => workload,
   )?.workload ?? { ...USUAL_WORKLOAD, operations: defaultWorkloadKinds(protocol) };
@@ -25,21 +25,21 @@ export const trafficOf = (protocol: Protocol): Workload | null => {
 };
 
 /** Returns "reading" or "writing", for the label of the background traffic's switch, as in “Keep writing”. */
-export const trafficVerbOf = (protocol: Protocol): string =>
-  trafficOf(protocol)?.operations.every(isRead) ? 'reading' : 'writing';
+export const backgroundTrafficVerbOf = (protocol: Protocol): string =>
+  backgroundWorkloadOf(protocol)?.operations.every(isRead) ? 'reading' : 'writing';
 
 /** Returns whether any client issues requests by itself just after a time. */
-export const hasTraffic = ({ clients }: Scenario, atMicros: Micros): boolean =>
+export const hasBackgroundTraffic = ({ clients }: Scenario, atMicros: Micros): boolean =>
   clients.some(({ workload }) => workload && isWorkloadActive(workload, atMicros + 1));
 
 /** Returns true if the user can turn background traffic on in this run. */
 export const supportsBackgroundTraffic = ({ protocol, scenario }: Run): boolean =>
-  isFreePlay(scenario) && scenario.clients.length > 0 && trafficOf(protocol) !== null;
+  isFreePlay(scenario) && scenario.clients.length > 0 && backgroundWorkloadOf(protocol) !== null;
 
 /** Returns when a client is next due to issue a request by itself, or infinity. */
-export const nextTrafficMicros = ({ nowMicros, scenario, world }: Run): Micros =>
+export const nextBackgroundRequestMicros = ({ nowMicros, scenario, world }: Run): Micros =>
   Math.min(
-    ...(hasTraffic(scenario, nowMicros) ? world.nodeIds : [])
+    ...(hasBackgroundTraffic(scenario, nowMicros) ? world.nodeIds : [])
       .filter((id) => !isServerId(id))
       .flatMap((id) => world.node(id).timers)
       .flatMap(({ firesAtMicros, name }) => (name === 'workloadDue' ? firesAtMicros : [])),

@@ -6,7 +6,7 @@ import type { SessionState } from '../state.ts';
  * What the user has already tried in one protocol, by any route: rules switched off, actions moved and experiments
  * opened. The main button suggests none of these again.
  */
-export interface Tried {
+export interface TriedSuggestions {
   readonly protocol: string | null;
   readonly rules: readonly string[];
   readonly moves: readonly string[];
@@ -14,27 +14,38 @@ export interface Tried {
 }
 
 /** The record before the user has tried anything. */
-export const NOTHING_TRIED: Tried = { protocol: null, rules: [], moves: [], experiments: [] };
+export const NOTHING_TRIED: TriedSuggestions = {
+  protocol: null,
+  rules: [],
+  moves: [],
+  experiments: [],
+};
 
 /** Returns the key of a moved action. It distinguishes an experiment's `crash n1` from the user's own `crash n1`. */
 const moveKeyOf = (scenario: Scenario, actionName: string): string =>
   `${isPrepared(scenario) ? 'prepared' : 'own'} ${actionName}`;
 
 /** Returns true if the user has already started to move an action with this name. */
-export const hasMoved = ({ moves }: Tried, scenario: Scenario, actionName: string): boolean =>
-  moves.includes(moveKeyOf(scenario, actionName));
+export const hasTriedMovingAction = (
+  { moves }: TriedSuggestions,
+  scenario: Scenario,
+  actionName: string,
+): boolean => moves.includes(moveKeyOf(scenario, actionName));
 
 const add = (
-  tried: Tried,
-  list: Exclude<keyof Tried, 'protocol'>,
+  tried: TriedSuggestions,
+  list: Exclude<keyof TriedSuggestions, 'protocol'>,
   id: string | undefined,
-): Tried =>
+): TriedSuggestions =>
   id === undefined || tried[list].includes(id) ? tried : { ...tried, [list]: [...tried[list], id] };
 
 /**
  * Adds the comparison, moved action or experiment that is open now. Returns the same object if there is nothing new.
  */
-export const recordTried = (before: Tried, { compared, held, run }: SessionState): Tried => {
+export const recordTriedSuggestions = (
+  before: TriedSuggestions,
+  { compared, held, run }: SessionState,
+): TriedSuggestions => {
   if (run === null) return before;
   const { protocol, scenario } = run;
   // Reset the record in a cluster without actions, so that a demonstration can be repeated.

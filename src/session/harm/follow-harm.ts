@@ -3,11 +3,11 @@ import type { CheckResults } from '../../check/run/property-verdict.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { SessionState } from '../state.ts';
-import { nameErrorOf, useCodeStatus } from '../user-protocol/code-status.ts';
-import { currentResults } from '../verdicts/current-results.ts';
+import { unknownNameErrorOf, useUserCodeStatus } from '../user-protocol/code-status.ts';
+import { currentCheckResults } from '../verdicts/current-results.ts';
 import { useVerdicts } from '../verdicts/verdict-store.ts';
-import { createOwnChecks } from './own-checks.ts';
-import { shownHarm } from './shown-harm.ts';
+import { createSessionRunChecker } from './own-checks.ts';
+import { markedViolationOf } from './shown-harm.ts';
 
 const MOMENT = ['run', 'revision', 'mode', 'pendingSeek'] as const;
 
@@ -15,8 +15,11 @@ const MOMENT = ['run', 'revision', 'mode', 'pendingSeek'] as const;
  * Keeps a session's `harm` (the violation that the stage marks) up to date while it shows this run. Returns a function
  * that stops this and clears it.
  */
-export const followHarm = (store: StoreApi<SessionState>, run: Run): (() => void) => {
-  let ownChecks: ReturnType<typeof createOwnChecks> | undefined;
+export const keepMarkedViolationUpdated = (
+  store: StoreApi<SessionState>,
+  run: Run,
+): (() => void) => {
+  let ownChecks: ReturnType<typeof createSessionRunChecker> | undefined;
   let ownResults: CheckResults = {};
 
   const publish = (): void => {
@@ -25,18 +28,18 @@ export const followHarm = (store: StoreApi<SessionState>, run: Run): (() => void
     // After a step back, reuse the worker's last verdicts until it answers again. The violations that had happened by
     // the earlier moment are still valid.
     const judged = page.judged && { ...page.judged, eventCount: run.eventCount };
-    const results = page.run === run ? currentResults(run, { ...page, judged }) : ownResults;
+    const results = page.run === run ? currentCheckResults(run, { ...page, judged }) : ownResults;
     // Mark no violation while the user's code has a misspelt name. The label is a verdict too, and the page shows that
     // error in place of verdicts.
-    const isJudged = state.run === run && nameErrorOf(run.protocol.id) === undefined;
-    const harm = isJudged ? shownHarm(state, results) : null;
+    const isJudged = state.run === run && unknownNameErrorOf(run.protocol.id) === undefined;
+    const harm = isJudged ? markedViolationOf(state, results) : null;
     if (!isSameValue(harm, state.harm)) store.setState({ harm });
   };
 
   const update = (): void => {
     const { mode, pendingSeek, run: shown } = store.getState();
     if (shown === run && pendingSeek === null && useVerdicts.getState().run !== run) {
-      ownChecks ??= createOwnChecks(run, (results) => {
+      ownChecks ??= createSessionRunChecker(run, (results) => {
         ownResults = results;
         publish();
       });
@@ -46,7 +49,7 @@ export const followHarm = (store: StoreApi<SessionState>, run: Run): (() => void
   };
 
   const stopVerdicts = useVerdicts.subscribe((page) => page.run === run && publish());
-  const stopCode = useCodeStatus.subscribe(
+  const stopCode = useUserCodeStatus.subscribe(
     (now, before) => now.nameErrors !== before.nameErrors && publish(),
   );
   const stopSession = store.subscribe((state, before) => {

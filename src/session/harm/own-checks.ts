@@ -1,12 +1,12 @@
 import { checkProperties } from '../../check/run/judge-run.ts';
 import type { CheckResults } from '../../check/run/property-verdict.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { readerOf } from '../history/run-reader.ts';
-import { currentResults } from '../verdicts/current-results.ts';
+import { eventDispatcherOf } from '../history/run-reader.ts';
+import { currentCheckResults } from '../verdicts/current-results.ts';
 import { subscribeToVerdicts } from '../verdicts/follow.ts';
-import type { Judged } from '../verdicts/messages.ts';
-import { replicasOf } from '../verdicts/replicas-of.ts';
-import { durabilityReader } from '../verdicts/with-durability.ts';
+import type { HistoryCheckReply } from '../verdicts/messages.ts';
+import { replicaHistoryOf } from '../verdicts/replicas-of.ts';
+import { createDurabilityReader } from '../verdicts/with-durability.ts';
 
 /**
  * The most operations for which a history is checked on the page's thread, so that a printed figure need not wait for a
@@ -18,10 +18,10 @@ const EVENTS_AT_ONCE = 500;
 const PLAYING_INTERVAL_MILLIS = 250;
 
 /** Checks a run that the page's verdicts do not cover, such as a figure's, and calls back with each result. */
-export const createOwnChecks = (run: Run, onResults: (results: CheckResults) => void) => {
-  const readDurability = durabilityReader(run);
+export const createSessionRunChecker = (run: Run, onResults: (results: CheckResults) => void) => {
+  const readDurability = createDurabilityReader(run);
   let worker: ReturnType<typeof subscribeToVerdicts> | undefined;
-  let judged: Judged | null = null;
+  let judged: HistoryCheckReply | null = null;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const isLong = (): boolean =>
@@ -30,16 +30,16 @@ export const createOwnChecks = (run: Run, onResults: (results: CheckResults) => 
   const check = (): void => {
     clearTimeout(timer);
     timer = undefined;
-    const replicas = replicasOf(run);
+    const replicas = replicaHistoryOf(run);
     const durability = readDurability();
-    if (replicas.eventCount < run.eventCount) readerOf(run).read(EVENTS_AT_ONCE);
+    if (replicas.eventCount < run.eventCount) eventDispatcherOf(run).read(EVENTS_AT_ONCE);
     if (durability === null || replicas.eventCount < run.eventCount) {
       timer = setTimeout(check);
       return;
     }
     const properties = isLong() ? ['convergence'] : undefined;
     onResults({
-      ...currentResults(run, { judged, convergence: null }),
+      ...currentCheckResults(run, { judged, convergence: null }),
       ...checkProperties(run, { budgetSteps: BUDGET_STEPS, durability, properties, replicas }),
     });
   };

@@ -3,19 +3,19 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { leaderElection } from '../../protocols/leader-election/index.ts';
 import { OPEN_SUBJECT } from '../../scenario/stories/subject.ts';
 import { Run } from '../../sim/run/run.ts';
-import { serversThatAre } from '../testing/hasty-run.ts';
-import { shownHarm } from './shown-harm.ts';
+import { serversWithStatus } from '../testing/hasty-run.ts';
+import { markedViolationOf } from './shown-harm.ts';
 
 const PRESENT = 'Two leaders at once (expected)';
 const PAST = /^At .*: Two leaders at once \(expected\)$/;
 
 const labelOf = (run) => {
   const subject = { ...OPEN_SUBJECT, property: 'leader-election/one-leader' };
-  return shownHarm({ run, subject, mode: 'paused', pendingSeek: null }, {})?.label;
+  return markedViolationOf({ run, subject, mode: 'paused', pendingSeek: null }, {})?.label;
 };
 
 const leadersOf = (run) =>
-  serversThatAre(run, 'up').filter(
+  serversWithStatus(run, 'up').filter(
     (id) => run.protocol.describeNode(run.world.node(id).state).leads,
   );
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Causes, causalFuture, causalPast } from './causality.ts';
+import { causalFuture, causalPast, type EventCauses } from './causality.ts';
 
-const causesOf = (causes: readonly number[]): Causes => ({
+const causesOf = (causes: readonly number[]): EventCauses => ({
   length: causes.length,
   causeOf: (index) => causes[index] ?? -1,
 });

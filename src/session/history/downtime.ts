@@ -2,7 +2,7 @@ import { ServiceLog, type Unavailability } from '../../check/metrics/availabilit
 import type { ServiceEvent } from '../../check/metrics/service-events.ts';
 import type { Operation } from '../../sim/clients/operation.ts';
 import type { Micros } from '../../sim/data/time.ts';
-import type { ServiceRecords } from './service-history.ts';
+import type { AvailabilityEventIndex } from './service-history.ts';
 
 /** Read and write unavailability up to some time. */
 export interface Downtime {
@@ -41,7 +41,7 @@ const cache = new WeakMap<readonly ServiceEvent[], { logs: Logs; eventCount: num
 
 /** Returns read and write downtime up to a time, based on the events indexed so far. */
 export const downtimeOf = (
-  { events, overdueMicros }: ServiceRecords,
+  { events, overdueMicros }: AvailabilityEventIndex,
   eventCount: number,
   nowMicros: Micros,
 ): Downtime => {

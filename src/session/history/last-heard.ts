@@ -1,7 +1,7 @@
 import { describeLastHeard, LastHeardLog, type PeerSilence } from '../../narration/local.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { isSeekingFar, readerOf } from './run-reader.ts';
+import { eventDispatcherOf, isSeekingFar } from './run-reader.ts';
 
 const EVENTS_PER_CALL = 20_000;
 
@@ -13,6 +13,6 @@ const createLog = (): LastHeardLog => new LastHeardLog();
  */
 export const lastHeardOf = (run: Run, id: NodeId, peers: readonly NodeId[]): PeerSilence | null => {
   if (peers.length === 0 || isSeekingFar(run)) return null;
-  const log = readerOf(run).observe(createLog, 0, EVENTS_PER_CALL);
+  const log = eventDispatcherOf(run).observe(createLog, 0, EVENTS_PER_CALL);
   return log && describeLastHeard(run, log, id, peers);
 };

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { message } from '../testing/records.ts';
-import { IS_COPY, IS_TOUCHED, MessageTable } from './message-table.ts';
+import { createTestMessage } from '../testing/records.ts';
+import { DUPLICATE_ROW_FLAG, MessageTable, RESCHEDULED_ROW_FLAG } from './message-table.ts';
 
 const rowsWithin = (table: MessageTable, from: number, to: number): readonly number[] => {
   const rows: number[] = [];
@@ -12,9 +12,9 @@ const rowsWithin = (table: MessageTable, from: number, to: number): readonly num
 describe('the table of messages', () => {
   it('finds a message by its ID, and distinguishes duplicates', () => {
     const table = new MessageTable();
-    table.add(message('n1', 'n2', 1, 0), 0, 1);
-    const copy = table.add(message('n1', 'n2', 1, 0, { copy: 1 }), 0, 1);
-    const second = table.add(message('n1', 'n2', 2, 5), 1, null);
+    table.add(createTestMessage('n1', 'n2', 1, 0), 0, 1);
+    const copy = table.add(createTestMessage('n1', 'n2', 1, 0, { copy: 1 }), 0, 1);
+    const second = table.add(createTestMessage('n1', 'n2', 2, 5), 1, null);
     expect(table.rowOfId('n1>n2#2')).toBe(second);
     expect(table.rowOfId('n1>n2#1+1')).toBe(copy);
     expect(table.rowOfId('n2>n1#1')).toBe(-1);
@@ -25,24 +25,25 @@ describe('the table of messages', () => {
   it('marks duplicates and rescheduled messages', () => {
     const table = new MessageTable();
     const marked: number[] = [];
-    table.add(message('n1', 'n2', 1, 0), 0, 1);
-    table.add(message('n1', 'n2', 1, 0, { copy: 1 }), 0, 1);
-    table.postpone(table.add(message('n1', 'n2', 2, 5), 1, 1), 3_000);
+    table.add(createTestMessage('n1', 'n2', 1, 0), 0, 1);
+    table.add(createTestMessage('n1', 'n2', 1, 0, { copy: 1 }), 0, 1);
+    table.postpone(table.add(createTestMessage('n1', 'n2', 2, 5), 1, 1), 3_000);
     const look = (): readonly number[] => {
       marked.length = 0;
       table.visit(0, 50_000, (...row) => marked.push(row[8]));
       return marked;
     };
-    expect(look()).toEqual([0, IS_COPY, IS_TOUCHED]);
+    expect(look()).toEqual([0, DUPLICATE_ROW_FLAG, RESCHEDULED_ROW_FLAG]);
     table.deliver(2, 9, 18_005);
-    expect(look()).toEqual([0, IS_COPY, IS_TOUCHED]);
+    expect(look()).toEqual([0, DUPLICATE_ROW_FLAG, RESCHEDULED_ROW_FLAG]);
     table.truncate(5);
-    expect(look()).toEqual([0, IS_COPY, 0]);
+    expect(look()).toEqual([0, DUPLICATE_ROW_FLAG, 0]);
   });
 
   it('finds the first message sent at or after a time', () => {
     const table = new MessageTable();
-    for (const sent of [0, 10, 10, 30]) table.add(message('n1', 'n2', sent + 1, sent), 0, 1);
+    for (const sent of [0, 10, 10, 30])
+      table.add(createTestMessage('n1', 'n2', sent + 1, sent), 0, 1);
     expect([0, 5, 10, 11, 31].map((micros) => table.firstSentAfter(micros))).toEqual([
       0, 1, 1, 3, 4,
     ]);
@@ -50,7 +51,7 @@ describe('the table of messages', () => {
 
   it('draws a message to its expected arrival until its outcome is known', () => {
     const table = new MessageTable();
-    const row = table.add(message('n1', 'n2', 1, 0), 0, 1);
+    const row = table.add(createTestMessage('n1', 'n2', 1, 0), 0, 1);
     expect(table.row(row)).toMatchObject({ fate: 'on-its-way', endMicros: 10_000, endEvent: null });
     table.deliver(row, 7, 12_000);
     expect(table.row(row)).toMatchObject({ fate: 'delivered', endMicros: 12_000, endEvent: 7 });
@@ -58,15 +59,15 @@ describe('the table of messages', () => {
 
   it('keeps a lost message’s slope and ends its line at the loss', () => {
     const table = new MessageTable();
-    const row = table.add(message('n1', 'n2', 1, 0), 0, 1);
+    const row = table.add(createTestMessage('n1', 'n2', 1, 0), 0, 1);
     table.lose(row, 3, 4_000);
     expect(table.row(row)).toMatchObject({ fate: 'lost', endMicros: 4_000, arrivesMicros: 10_000 });
   });
 
   it('moves the arrival of a message that is delayed, but not of one that has arrived', () => {
     const table = new MessageTable();
-    const late = table.add(message('n1', 'n2', 1, 0), 0, 1);
-    const arrived = table.add(message('n1', 'n2', 2, 0), 0, 1);
+    const late = table.add(createTestMessage('n1', 'n2', 1, 0), 0, 1);
+    const arrived = table.add(createTestMessage('n1', 'n2', 2, 0), 0, 1);
     table.deliver(arrived, 1, 10_000);
     table.postpone(late, 50_000);
     table.postpone(arrived, 50_000);
@@ -86,7 +87,11 @@ describe('the table of messages', () => {
         let sent = 0;
         for (const [row, { gap, flight }] of flights.entries()) {
           sent += gap;
-          table.add(message('n1', 'n2', row + 1, sent, { arrivesAtMicros: sent + flight }), row, 1);
+          table.add(
+            createTestMessage('n1', 'n2', row + 1, sent, { arrivesAtMicros: sent + flight }),
+            row,
+            1,
+          );
           if (sent <= from + span && sent + flight >= from) expected.push(row);
         }
         expect(rowsWithin(table, from, from + span)).toEqual(expected);
@@ -98,7 +103,7 @@ describe('the table of messages', () => {
   it('discards truncated events and reopens messages that ended later', () => {
     const table = new MessageTable();
     for (let index = 0; index < 600; index++) {
-      const row = table.add(message('n1', 'n2', index + 1, index * 100), index, 1);
+      const row = table.add(createTestMessage('n1', 'n2', index + 1, index * 100), index, 1);
       if (index >= 100) table.deliver(row - 100, index, index * 100);
     }
     table.truncate(300);
@@ -107,7 +112,7 @@ describe('the table of messages', () => {
     expect(table.row(200)).toMatchObject({ fate: 'on-its-way', endEvent: null, endMicros: 30_000 });
     expect(table.rowOfId('n1>n2#300')).toBe(299);
     expect(table.rowOfId('n1>n2#301')).toBe(-1);
-    expect(table.add(message('n1', 'n2', 301, 30_000), 300, 1)).toBe(300);
+    expect(table.add(createTestMessage('n1', 'n2', 301, 30_000), 300, 1)).toBe(300);
     expect(table.rowOfId('n1>n2#301')).toBe(300);
   });
 });

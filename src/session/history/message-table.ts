@@ -34,9 +34,9 @@ const BLOCK_SIZE = 256;
 const ON_ITS_WAY = 0;
 const DELIVERED = 1;
 const LOST = 2;
-/** The flag of a row whose message is a duplicate. `IS_TOUCHED` flags a message whose arrival was rescheduled. */
-export const IS_COPY = 1;
-export const IS_TOUCHED = 2;
+/** The flag of a row whose message is a duplicate. `RESCHEDULED_ROW_FLAG` flags a message whose arrival was rescheduled. */
+export const DUPLICATE_ROW_FLAG = 1;
+export const RESCHEDULED_ROW_FLAG = 2;
 const fates: readonly DeliveryStatus[] = ['on-its-way', 'delivered', 'lost'];
 
 const NO_EPOCH = -(2 ** 31);
@@ -97,7 +97,7 @@ export class MessageTable {
     if (message.copy > 0) this.#copies.set(row, message.copy);
     this.#from[row] = this.#numberOfNode(message.from);
     this.#to[row] = this.#numberOfNode(message.to);
-    this.#marks[row] = message.copy > 0 ? IS_COPY : 0;
+    this.#marks[row] = message.copy > 0 ? DUPLICATE_ROW_FLAG : 0;
     this.#remember(message, row);
     this.#reopen(row);
     return row;
@@ -135,7 +135,7 @@ export class MessageTable {
 
   /** Records that an intervention rescheduled a message's arrival. */
   touch(row: number): void {
-    this.#marks[row] = (this.#marks[row] ?? 0) | IS_TOUCHED;
+    this.#marks[row] = (this.#marks[row] ?? 0) | RESCHEDULED_ROW_FLAG;
   }
 
   /** Records that a message in flight will arrive later than planned. */
@@ -176,8 +176,8 @@ export class MessageTable {
   /**
    * Calls `see` for every message in flight during the window, in send order, starting at
    * `firstRow`. `stride` samples every nth row. Times are in microseconds; `epoch` is NaN for none;
-   * `end` is where the line stops and `arrives` where it points; `marks` holds `IS_COPY` and
-   * `IS_TOUCHED`.
+   * `end` is where the line stops and `arrives` where it points; `marks` holds `DUPLICATE_ROW_FLAG` and
+   * `RESCHEDULED_ROW_FLAG`.
    */
   visit(
     fromMicros: number,
@@ -245,7 +245,7 @@ export class MessageTable {
   #reopen(row: number): void {
     this.#endEvent[row] = -1;
     this.#fate[row] = ON_ITS_WAY;
-    this.#marks[row] = (this.#marks[row] ?? 0) & IS_COPY;
+    this.#marks[row] = (this.#marks[row] ?? 0) & DUPLICATE_ROW_FLAG;
     this.#arrivesOtherwise.delete(row);
     this.#setEnd(row, this.#dies.get(row) ?? this.#arrivalOf(row));
   }

@@ -6,7 +6,10 @@ import { type EventRecord, isKeyEvent } from '../../sim/run/record.ts';
 import type { Records } from '../../sim/run/records.ts';
 
 /** Whether to emphasise an event: it is a key event, or a client operation failed. */
-export const isEmphasised = ({ isLossFinal }: EventDescriber, record: EventRecord): boolean => {
+export const isEventEmphasised = (
+  { isLossFinal }: EventDescriber,
+  record: EventRecord,
+): boolean => {
   if (record.kind !== 'intervention') {
     return isKeyEvent(record, isLossFinal) || record.effects.some(isUnserved);
   }
@@ -18,7 +21,7 @@ const isUnserved = (effect: EventRecord['effects'][number]): boolean =>
   effect.kind === 'complete' && effect.outcome !== 'ok';
 
 /** Narrates an event, or a group of simultaneous link changes, up to an event count. */
-export const momentNarration = (
+export const narrateEventOrLinkChanges = (
   protocol: Pick<Protocol, 'narrate' | 'describeMessage'>,
   records: Pick<Records, 'at' | 'between'>,
   moment: { readonly event: number; readonly lastEvent: number },

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { ListedRecords } from '../../sim/testing/listed-records.ts';
-import { record } from '../testing/records.ts';
-import { MomentRecords } from './moment-records.ts';
+import { createEventRecord } from '../testing/records.ts';
+import { NarratedEventCache } from './moment-records.ts';
 
-const timer = (index: number) => record('timer', index, { timer: 'tick', byHand: false });
+const timer = (index: number) =>
+  createEventRecord('timer', index, { timer: 'tick', byHand: false });
 
 /** Records that count their look-ups. */
 class Counted extends ListedRecords {
@@ -16,7 +17,7 @@ class Counted extends ListedRecords {
 
 it('serves cached records and recomputes the others', () => {
   const all = new Counted([timer(0), timer(1), timer(2), timer(3)]);
-  const kept = new MomentRecords();
+  const kept = new NarratedEventCache();
   kept.keep(timer(1), 'key');
   kept.keep(timer(2), null);
   const records = kept.of(all);
@@ -28,7 +29,7 @@ it('serves cached records and recomputes the others', () => {
 });
 
 it('evicts the oldest records first and keeps key events longest', () => {
-  const kept = new MomentRecords();
+  const kept = new NarratedEventCache();
   kept.keep(timer(0), 'key');
   for (let index = 1; index <= 20_000; index++) kept.keep(timer(index), null);
   const cached = kept.of(new ListedRecords([]));
@@ -38,7 +39,7 @@ it('evicts the oldest records first and keeps key events longest', () => {
 });
 
 it('a change in the past discards later records', () => {
-  const kept = new MomentRecords();
+  const kept = new NarratedEventCache();
   for (let index = 0; index < 10; index++) kept.keep(timer(index), 'key');
   kept.truncate(4);
   expect([3, 4, 5, 9].map((index) => kept.has(index))).toEqual([true, false, false, false]);

@@ -18,7 +18,7 @@ const evictOldest = (cache: Map<number, unknown>, maxSize: number): void => {
  * Caches narrated events, which can be far apart and so slow to replay. A record keeps two states of its node in
  * memory, so for an older key event only the sentence is kept.
  */
-export class MomentRecords {
+export class NarratedEventCache {
   readonly #interventions = new Map<number, EventRecord>();
   readonly #others = new Map<number, EventRecord>();
   readonly #sentences = new Map<number, string>();

@@ -2,9 +2,9 @@ import { hiddenSetupCutsOf } from '../../narration/cluster.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { sceneryOf } from '../../sim/scenario/link-condition.ts';
 import { readWithinBudget } from '../playback/advance.ts';
-import { historyOf, RunHistory } from './run-history.ts';
-import { readerOf } from './run-reader.ts';
-import { type IntervalSummary, summariesOf } from './summaries.ts';
+import { RunHistory, runHistoryOf } from './run-history.ts';
+import { eventDispatcherOf } from './run-reader.ts';
+import { type IntervalSummary, intervalSummariesOf } from './summaries.ts';
 
 /** A recent history starts at least this many events before the one shown. */
 const RECENT_EVENTS = 2_000;
@@ -29,12 +29,12 @@ const isUsable = ({ start, revision, history }: Recent, { eventCount, records }:
  * to use.
  */
 const recentOf = (run: Run): Recent | null => {
-  const lag = run.eventCount - historyOf(run).eventCount;
+  const lag = run.eventCount - runHistoryOf(run).eventCount;
   const cached = cache.get(run);
   if (lag > 0 && cached !== undefined && isUsable(cached, run)) return cached;
   cache.delete(run);
-  if (lag <= MAX_LAG_EVENTS || readerOf(run).isSuspended) return null;
-  const summaries = summariesOf(run);
+  if (lag <= MAX_LAG_EVENTS || eventDispatcherOf(run).isSuspended) return null;
+  const summaries = intervalSummariesOf(run);
   summaries.update(0);
   const start = summaries.before(run.eventCount - RECENT_EVENTS);
   const history = new RunHistory(
@@ -56,14 +56,16 @@ const recentOf = (run: Run): Recent | null => {
  */
 export const visibleHistoryOf = (run: Run, fromMicros = run.nowMicros): RunHistory => {
   const recent = recentOf(run);
-  return recent !== null && fromMicros >= recent.start.atMicros ? recent.history : historyOf(run);
+  return recent !== null && fromMicros >= recent.start.atMicros
+    ? recent.history
+    : runHistoryOf(run);
 };
 
 /** Reads up to `maxEvents` events, those on screen first. Returns whether the whole run has been read. */
-export const readVisibleFirst = (run: Run, maxEvents: number): boolean => {
+export const indexVisibleEventsFirst = (run: Run, maxEvents: number): boolean => {
   const history = recentOf(run)?.history;
   if (history === undefined || history.eventCount >= run.eventCount)
-    return readerOf(run).read(maxEvents);
+    return eventDispatcherOf(run).read(maxEvents);
   const { eventCount } = history;
   for (const record of run.records.between(eventCount, eventCount + maxEvents))
     history.take(record);
@@ -71,7 +73,7 @@ export const readVisibleFirst = (run: Run, maxEvents: number): boolean => {
 };
 
 /** Reads for one frame's budget, unless a seek is in progress. Returns whether the whole run has been read. */
-export const readForFrame = (run: Run): boolean =>
-  readerOf(run).isSuspended
-    ? readerOf(run).read(0)
-    : readWithinBudget((maxEvents) => readVisibleFirst(run, maxEvents));
+export const indexEventsWithinFrame = (run: Run): boolean =>
+  eventDispatcherOf(run).isSuspended
+    ? eventDispatcherOf(run).read(0)
+    : readWithinBudget((maxEvents) => indexVisibleEventsFirst(run, maxEvents));

@@ -4,23 +4,29 @@ import { raft } from '../../protocols/raft/index.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import { ListedRecords } from '../../sim/testing/listed-records.ts';
-import { feedEvents, intervened, message, plainProtocol, record } from '../testing/records.ts';
-import { historyOf, RunHistory, wholeHistoryOf } from './run-history.ts';
+import {
+  createEventRecord,
+  createInterventionRecord,
+  createTestMessage,
+  feedEvents,
+  minimalTestProtocol,
+} from '../testing/records.ts';
+import { RunHistory, runHistoryOf, wholeHistoryOf } from './run-history.ts';
 
 const state = (value: string, epoch: number, leads = false) => ({
   value,
   context: { epoch, leads },
 });
 
-const history = () => new RunHistory(plainProtocol);
+const history = () => new RunHistory(minimalTestProtocol);
 
 const follower = state('follower', 1);
 const candidate = state('candidate', 2);
 const leader = state('leader', 2, true);
 
 const life = new ListedRecords([
-  record('start', 0, { node: 'n1', after: follower, incarnation: 0 }),
-  record('timer', 1, {
+  createEventRecord('start', 0, { node: 'n1', after: follower, incarnation: 0 }),
+  createEventRecord('timer', 1, {
     node: 'n1',
     atMicros: 200,
     before: follower,
@@ -28,18 +34,18 @@ const life = new ListedRecords([
     timer: 'electionTimeout',
     byHand: false,
   }),
-  record('deliver', 2, {
+  createEventRecord('deliver', 2, {
     node: 'n1',
     atMicros: 300,
     before: candidate,
     after: leader,
-    message: message('n2', 'n1', 1, 290),
+    message: createTestMessage('n2', 'n1', 1, 290),
   }),
-  intervened(3, 400, { kind: 'pause', node: 'n1' }),
-  intervened(4, 500, { kind: 'resume', node: 'n1' }),
-  intervened(5, 600, { kind: 'kill', node: 'n1' }),
-  intervened(6, 700, { kind: 'restart', node: 'n1' }),
-  record('start', 7, { node: 'n1', atMicros: 700, after: follower, incarnation: 1 }),
+  createInterventionRecord(3, 400, { kind: 'pause', node: 'n1' }),
+  createInterventionRecord(4, 500, { kind: 'resume', node: 'n1' }),
+  createInterventionRecord(5, 600, { kind: 'kill', node: 'n1' }),
+  createInterventionRecord(6, 700, { kind: 'restart', node: 'n1' }),
+  createEventRecord('start', 7, { node: 'n1', atMicros: 700, after: follower, incarnation: 1 }),
 ]);
 
 describe('a lifeline', () => {
@@ -73,17 +79,17 @@ describe('the history of a run', () => {
     const plain = { protocol: 'raft', seed: 1, nodes: 5, clients: [], script: [] };
     const run = Run.start(raft, { ...plain, untilMicros: 60_000_000 });
     run.advanceTo(60_000_000);
-    expect(historyOf(run).eventCount).toBe(0);
+    expect(runHistoryOf(run).eventCount).toBe(0);
     const whole = await wholeHistoryOf(run);
     expect(whole.eventCount).toBe(run.records.length);
-    expect(whole).toBe(historyOf(run));
+    expect(whole).toBe(runHistoryOf(run));
   });
 
   it('finds a message’s arrival, or its sending while it is in flight', () => {
-    const sent = message('n1', 'n2', 1, 0);
+    const sent = createTestMessage('n1', 'n2', 1, 0);
     const records = [
-      record('timer', 0, { node: 'n1', timer: 'tick', byHand: false, sent: [sent] }),
-      record('deliver', 1, { node: 'n2', atMicros: 10_000, message: sent }),
+      createEventRecord('timer', 0, { node: 'n1', timer: 'tick', byHand: false, sent: [sent] }),
+      createEventRecord('deliver', 1, { node: 'n2', atMicros: 10_000, message: sent }),
     ];
     const early = history();
     feedEvents(early, records.slice(0, 1));
@@ -96,9 +102,12 @@ describe('the history of a run', () => {
   it('groups simultaneous cuts into one moment', () => {
     const told = history();
     const cuts = ['n2', 'n3', 'n4'].map((to, place) =>
-      intervened(place, 50, { kind: 'cut', from: 'n1', to }),
+      createInterventionRecord(place, 50, { kind: 'cut', from: 'n1', to }),
     );
-    feedEvents(told, new ListedRecords([...cuts, intervened(3, 50, { kind: 'heal' })]));
+    feedEvents(
+      told,
+      new ListedRecords([...cuts, createInterventionRecord(3, 50, { kind: 'heal' })]),
+    );
     expect(told.moments.map((event) => [event, told.lastEventOf(event)])).toEqual([
       [0, 2],
       [3, 3],
@@ -107,17 +116,17 @@ describe('the history of a run', () => {
 
   it('marks messages destroyed by a cut as lost at their position', () => {
     const told = history();
-    const destroyed = { ...message('n1', 'n2', 1, 0), diesAtMicros: 4_000 };
+    const destroyed = { ...createTestMessage('n1', 'n2', 1, 0), diesAtMicros: 4_000 };
     feedEvents(
       told,
       new ListedRecords([
-        record('start', 0, {
+        createEventRecord('start', 0, {
           node: 'n1',
           after: leader,
           incarnation: 0,
-          sent: [message('n1', 'n2', 1, 0)],
+          sent: [createTestMessage('n1', 'n2', 1, 0)],
         }),
-        intervened(1, 4_000, { kind: 'cut', from: 'n1', to: 'n2' }, [destroyed]),
+        createInterventionRecord(1, 4_000, { kind: 'cut', from: 'n1', to: 'n2' }, [destroyed]),
       ]),
     );
     expect(told.messages.row(0)).toMatchObject({
@@ -171,15 +180,15 @@ function randomRuns() {
 /** Builds a run from a sequence of events. */
 function played(happenings: readonly string[]): readonly EventRecord[] {
   let sequence = 0;
-  const open: ReturnType<typeof message>[] = [];
+  const open: ReturnType<typeof createTestMessage>[] = [];
   return happenings.map((happening, index): EventRecord => {
     const atMicros = Math.floor(index / 2) * 3_000;
     const node = index % 3 === 0 ? 'n1' : 'n2';
     switch (happening) {
       case 'send': {
-        const sent = message('n1', 'n2', ++sequence, atMicros, { cause: index });
+        const sent = createTestMessage('n1', 'n2', ++sequence, atMicros, { cause: index });
         open.push(sent);
-        return record('timer', index, {
+        return createEventRecord('timer', index, {
           node,
           atMicros,
           sent: [sent],
@@ -190,11 +199,11 @@ function played(happenings: readonly string[]): readonly EventRecord[] {
       case 'deliver': {
         const delivered = open.shift();
         return delivered
-          ? record('deliver', index, { node: 'n2', atMicros, message: delivered })
-          : record('diskDone', index, { node, atMicros, stored: true });
+          ? createEventRecord('deliver', index, { node: 'n2', atMicros, message: delivered })
+          : createEventRecord('diskDone', index, { node, atMicros, stored: true });
       }
       case 'role':
-        return record('timer', index, {
+        return createEventRecord('timer', index, {
           node,
           atMicros,
           before: follower,
@@ -203,11 +212,16 @@ function played(happenings: readonly string[]): readonly EventRecord[] {
           byHand: false,
         });
       case 'kill':
-        return intervened(index, atMicros, { kind: 'kill', node });
+        return createInterventionRecord(index, atMicros, { kind: 'kill', node });
       case 'start':
-        return record('start', index, { node, atMicros, after: follower, incarnation: index });
+        return createEventRecord('start', index, {
+          node,
+          atMicros,
+          after: follower,
+          incarnation: index,
+        });
       default:
-        return intervened(index, atMicros, { kind: 'cut', from: 'n1', to: 'n2' });
+        return createInterventionRecord(index, atMicros, { kind: 'cut', from: 'n1', to: 'n2' });
     }
   });
 }

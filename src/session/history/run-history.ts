@@ -17,19 +17,19 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { readWithinBudget } from '../playback/advance.ts';
 import { bisectLast, type LifelineAppearance, Lifelines } from './lifelines.ts';
 import { MessageTable } from './message-table.ts';
-import { isEmphasised } from './moment-narration.ts';
-import { MomentRecords } from './moment-records.ts';
-import { type EventIndex, type IndexContext, readerOf } from './run-reader.ts';
+import { isEventEmphasised } from './moment-narration.ts';
+import { NarratedEventCache } from './moment-records.ts';
+import { type DerivedEventIndex, type EventIndexContext, eventDispatcherOf } from './run-reader.ts';
 import type { IntervalSummary } from './summaries.ts';
 
 /** The protocol members that a history uses. */
-export type HistoryProtocol = Pick<
+export type ProtocolPartsForHistory = Pick<
   Protocol,
   'narrate' | 'isLossFinal' | 'describeMessage' | 'describeNode'
 >;
 
 /** An intervention or an important narrated event. */
-export interface NotableEvent {
+export interface NotableHistoryEvent {
   readonly event: number;
   /** The last event of a group of simultaneous link changes or destructions; otherwise the event itself. */
   readonly lastEvent: number;
@@ -48,12 +48,12 @@ export interface NotableEvent {
  * An index of a run's messages, lifelines and narrated events. It can extend past the current time, so
  * views compare against the run's `eventCount`.
  */
-export class RunHistory implements EventIndex {
+export class RunHistory implements DerivedEventIndex {
   readonly messages = new MessageTable();
   readonly lifelines = new Lifelines();
   /** The cached records of narrated events. */
-  readonly momentRecords = new MomentRecords();
-  readonly #protocol: HistoryProtocol;
+  readonly momentRecords = new NarratedEventCache();
+  readonly #protocol: ProtocolPartsForHistory;
   /**
    * The row indexes in `messages` of the messages that were lost on arrival. Such a loss is not known when the message
    * is sent.
@@ -62,7 +62,7 @@ export class RunHistory implements EventIndex {
   readonly #quietCuts: CutLinks;
   readonly #scenery: LinkChanges;
   readonly #moments: number[] = [];
-  readonly #keyMoments: NotableEvent[] = [];
+  readonly #keyMoments: NotableHistoryEvent[] = [];
   /**
    * The clients that were added because no client was idle, each with the event of its first request, or infinity
    * before that request.
@@ -74,7 +74,7 @@ export class RunHistory implements EventIndex {
   #version = 0;
 
   constructor(
-    protocol: HistoryProtocol,
+    protocol: ProtocolPartsForHistory,
     clients: Scenario['clients'] = [],
     quietCuts: CutLinks = new Set(),
     scenery: LinkChanges = [],
@@ -121,7 +121,7 @@ export class RunHistory implements EventIndex {
   }
 
   /** The interventions and the important events among `moments`. */
-  get keyMoments(): readonly NotableEvent[] {
+  get keyMoments(): readonly NotableHistoryEvent[] {
     return this.#keyMoments;
   }
 
@@ -187,7 +187,7 @@ export class RunHistory implements EventIndex {
   #takeMoment(record: EventRecord): void {
     const told = eventNarrationOf(this.#protocol, record);
     if (told === null) return;
-    const important = isEmphasised(this.#protocol, record);
+    const important = isEventEmphasised(this.#protocol, record);
     this.momentRecords.keep(record, important ? told.text : null);
     const { index, atMicros, node } = record;
     const intervention = record.kind === 'intervention' ? record.entry.intervention : null;
@@ -234,7 +234,7 @@ export class RunHistory implements EventIndex {
     });
   }
 
-  #pushMoment(moment: NotableEvent): void {
+  #pushMoment(moment: NotableHistoryEvent): void {
     this.#moments.push(moment.event);
     if (moment.kind === 'intervention' || moment.important) this.#keyMoments.push(moment);
   }
@@ -341,16 +341,16 @@ const partedBy = (intervention: Intervention): readonly NodeId[] => {
   return intervention.kind === 'cut' ? [intervention.from, intervention.to] : [];
 };
 
-const begin = ({ protocol, scenario }: IndexContext): RunHistory =>
+const begin = ({ protocol, scenario }: EventIndexContext): RunHistory =>
   new RunHistory(protocol, scenario.clients, hiddenSetupCutsOf(scenario), sceneryOf(scenario));
 
 /** Returns a run's history, as far as it has been indexed. */
-export const historyOf = (run: Run): RunHistory => readerOf(run).eventIndex(begin);
+export const runHistoryOf = (run: Run): RunHistory => eventDispatcherOf(run).eventIndex(begin);
 
 /** Resolves to the history once all known events are read, without blocking the page. Rejects on abort. */
 export const wholeHistoryOf = async (run: Run, signal?: AbortSignal): Promise<RunHistory> => {
-  const history = historyOf(run);
-  while (!readWithinBudget((most) => readerOf(run).read(most))) {
+  const history = runHistoryOf(run);
+  while (!readWithinBudget((most) => eventDispatcherOf(run).read(most))) {
     await new Promise((resolve) => setTimeout(resolve));
     signal?.throwIfAborted();
   }
@@ -361,8 +361,8 @@ export const wholeHistoryOf = async (run: Run, signal?: AbortSignal): Promise<Ru
  * Indexes more of the run's events for a short time, then returns the index of a message's last known event, or null.
  */
 export const eventOfMessage = (run: Run, id: MessageId): number | null => {
-  readWithinBudget((most) => readerOf(run).read(most));
-  return historyOf(run).eventOfMessage(id);
+  readWithinBudget((most) => eventDispatcherOf(run).read(most));
+  return runHistoryOf(run).eventOfMessage(id);
 };
 
 const NO_HUE: Pick<LifelineAppearance, 'epoch' | 'tone'> = { epoch: null, tone: undefined };

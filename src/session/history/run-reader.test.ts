@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
-import type { EventIndex } from './run-reader.ts';
-import { readerOf } from './run-reader.ts';
+import type { DerivedEventIndex } from './run-reader.ts';
+import { eventDispatcherOf } from './run-reader.ts';
 
 /** Records the indices of the events that it receives. */
-class Indices implements EventIndex {
+class Indices implements DerivedEventIndex {
   readonly known: number[] = [];
 
   get eventCount(): number {
@@ -47,7 +47,7 @@ const upTo = (count: number): readonly number[] => [...Array(count).keys()];
 describe('the reader of a run', () => {
   it('feeds each event once to every index, including one added later', () => {
     const run = start();
-    const reader = readerOf(run);
+    const reader = eventDispatcherOf(run);
     const first = reader.eventIndex(begin);
     expect(reader.read(3)).toBe(false);
     expect(first.known).toEqual([0, 1, 2]);
@@ -55,12 +55,12 @@ describe('the reader of a run', () => {
     while (!reader.read(3));
     expect(first.known).toEqual(upTo(run.records.length));
     expect(later.known).toEqual(first.known);
-    expect(readerOf(run).eventIndex(begin)).toBe(first);
+    expect(eventDispatcherOf(run).eventIndex(begin)).toBe(first);
   });
 
   it('discards events invalidated by a change in the past', () => {
     const run = start();
-    const reader = readerOf(run);
+    const reader = eventDispatcherOf(run);
     const eventIndex = reader.eventIndex(begin);
     while (!reader.read(100));
     run.seekTo(500_000);
@@ -75,7 +75,7 @@ describe('the reader of a run', () => {
     const run = start();
     const told = () => {
       for (;;) {
-        const observer = readerOf(run).observe(begin, 2, 5);
+        const observer = eventDispatcherOf(run).observe(begin, 2, 5);
         if (observer !== null) return observer.known;
       }
     };

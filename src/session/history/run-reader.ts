@@ -5,7 +5,7 @@ import type { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** Data derived from a run's events, which it receives once each and in order. */
-export interface EventIndex {
+export interface DerivedEventIndex {
   /** The number of events indexed. */
   readonly eventCount: number;
   /** Adds the next event. */
@@ -15,21 +15,21 @@ export interface EventIndex {
 }
 
 /** Receives events up to the current time and no later ones. */
-export interface Observer {
+export interface EventObserver {
   observe(record: EventRecord): void;
 }
 
 interface Observing {
-  readonly observer: Observer;
+  readonly observer: EventObserver;
   readonly fromEvent: number;
   told: number;
 }
 
 /** The input for creating an index. */
-export type IndexContext = Pick<Run, 'protocol' | 'scenario'>;
+export type EventIndexContext = Pick<Run, 'protocol' | 'scenario'>;
 
 /** The run members that a reader uses. */
-export type ReadableRun = IndexContext & Pick<Run, 'records' | 'eventCount'>;
+export type RunDataForIndexes = EventIndexContext & Pick<Run, 'records' | 'eventCount'>;
 
 /** Wraps a protocol so that `describeNode` caches its last result. */
 const describingOnce = (protocol: Protocol): Protocol => {
@@ -47,22 +47,22 @@ const describingOnce = (protocol: Protocol): Protocol => {
  * Feeds a run's events to indexes and observers. When the past changes, it truncates the indexes and
  * restarts affected observers.
  */
-export class RunReader {
+export class RunEventDispatcher {
   /** Set during a long seek, when background reading would only slow the simulation down. */
   isSuspended = false;
-  readonly #run: ReadableRun;
+  readonly #run: RunDataForIndexes;
   readonly #protocol: Protocol;
-  readonly #indexes = new Map<(told: IndexContext) => EventIndex, EventIndex>();
-  readonly #observings = new Map<(scenario: Scenario) => Observer, Observing>();
+  readonly #indexes = new Map<(told: EventIndexContext) => DerivedEventIndex, DerivedEventIndex>();
+  readonly #observings = new Map<(scenario: Scenario) => EventObserver, Observing>();
   #revision = 0;
 
-  constructor(run: ReadableRun) {
+  constructor(run: RunDataForIndexes) {
     this.#run = run;
     this.#protocol = describingOnce(run.protocol);
   }
 
   /** Returns the index created by `begin`, creating it on first use. */
-  eventIndex<Kind extends EventIndex>(begin: (told: IndexContext) => Kind): Kind {
+  eventIndex<Kind extends DerivedEventIndex>(begin: (told: EventIndexContext) => Kind): Kind {
     // The index stored under `begin` was created by it, so the cast is safe.
     const known = this.#indexes.get(begin) as Kind | undefined;
     if (known !== undefined) return known;
@@ -91,7 +91,7 @@ export class RunReader {
    * Feeds up to `most` events to the observer created by `begin`. Returns it once it covers `fromEvent` to
    * the current event, and null until then.
    */
-  observe<Kind extends Observer>(
+  observe<Kind extends EventObserver>(
     begin: (scenario: Scenario) => Kind,
     fromEvent: number,
     most: number,
@@ -122,7 +122,7 @@ export class RunReader {
   }
 }
 
-const readers = new WeakMap<Run, RunReader>();
+const readers = new WeakMap<Run, RunEventDispatcher>();
 
 /**
  * The number of events from which a run counts as long. Reading such a run again at each moment that a seek passes
@@ -132,13 +132,13 @@ const LONG_RUN_EVENTS = 50_000;
 
 /** Returns whether a seek is passing through a long run, so that views should wait for its arrival. */
 export const isSeekingFar = (run: Run): boolean =>
-  run.eventCount > LONG_RUN_EVENTS && readerOf(run).isSuspended;
+  run.eventCount > LONG_RUN_EVENTS && eventDispatcherOf(run).isSuspended;
 
 /** Returns a run's shared reader. */
-export const readerOf = (run: Run): RunReader => {
+export const eventDispatcherOf = (run: Run): RunEventDispatcher => {
   const known = readers.get(run);
   if (known !== undefined) return known;
-  const made = new RunReader(run);
+  const made = new RunEventDispatcher(run);
   readers.set(run, made);
   return made;
 };

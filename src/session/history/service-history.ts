@@ -1,10 +1,10 @@
 import { type ServiceEvent, serviceEventsIn } from '../../check/metrics/service-events.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
-import type { EventIndex } from './run-reader.ts';
+import type { DerivedEventIndex } from './run-reader.ts';
 
 /** Indexes the events that affect availability. */
-export class ServiceRecords implements EventIndex {
+export class AvailabilityEventIndex implements DerivedEventIndex {
   #events: ServiceEvent[] = [];
   #taken = 0;
   readonly overdueMicros: Micros | undefined;

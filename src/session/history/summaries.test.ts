@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { createSession } from '../store.ts';
-import { readVisibleFirst, visibleHistoryOf } from './recent-history.ts';
-import { historyOf, type RunHistory } from './run-history.ts';
-import { summariesOf } from './summaries.ts';
+import { indexVisibleEventsFirst, visibleHistoryOf } from './recent-history.ts';
+import { type RunHistory, runHistoryOf } from './run-history.ts';
+import { intervalSummariesOf } from './summaries.ts';
 
 const END_MICROS = 120_000_000;
 
@@ -29,7 +29,7 @@ const expectExactCounts = (run: Run, eventCount: number): void => {
   for (const { sent } of run.records.between(0, eventCount)) {
     for (const { message } of sent) expected[message.type] = (expected[message.type] ?? 0) + 1;
   }
-  const counts = summariesOf(run).messageCounts(eventCount);
+  const counts = intervalSummariesOf(run).messageCounts(eventCount);
   expect(Object.fromEntries(counts.map(({ kind, count }) => [kind, count]))).toEqual(expected);
 };
 
@@ -39,7 +39,7 @@ test('message counts are exact as soon as a seek arrives, and after a change in 
   run.seekToEvent(2_500);
   run.intervene({ kind: 'kill', node: 'leader' });
   run.advanceTo(END_MICROS);
-  summariesOf(run).update(Number.POSITIVE_INFINITY);
+  intervalSummariesOf(run).update(Number.POSITIVE_INFINITY);
   expectExactCounts(run, run.eventCount);
 });
 
@@ -56,11 +56,11 @@ test('the end of a long run is drawn from a summary exactly as from the full his
       fromMicros: 0,
     })),
   });
-  readVisibleFirst(run, 3_000);
+  indexVisibleEventsFirst(run, 3_000);
   const recent = lastSecond(visibleHistoryOf(run));
-  expect(historyOf(run).eventCount).toBe(0);
+  expect(runHistoryOf(run).eventCount).toBe(0);
   expect(recent.moments.length).toBeGreaterThan(2);
-  while (!readVisibleFirst(run, 3_000));
-  expect(visibleHistoryOf(run)).toBe(historyOf(run));
-  expect(recent).toEqual(lastSecond(historyOf(run)));
+  while (!indexVisibleEventsFirst(run, 3_000));
+  expect(visibleHistoryOf(run)).toBe(runHistoryOf(run));
+  expect(recent).toEqual(lastSecond(runHistoryOf(run)));
 });

@@ -4,7 +4,7 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { EventRecord, NodeState } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { ServiceRecords } from './service-history.ts';
+import { AvailabilityEventIndex } from './service-history.ts';
 
 /**
  * The number of events between summaries. It equals the engine's default checkpoint spacing, so that reading the events
@@ -40,9 +40,9 @@ const countSent = (counts: Map<string, number>, { sent }: EventRecord): void => 
  * One summary per checkpoint interval, shared by all panels. Summarising calls no protocol code, so it is cheap
  * enough to keep up with the engine during a long seek.
  */
-export class RunSummaries {
+export class IntervalSummaries {
   /** Client availability over time. */
-  readonly service: ServiceRecords;
+  readonly service: AvailabilityEventIndex;
   readonly #run: Run;
   readonly #intervals: IntervalSummary[] = [];
   #nodes = new Map<NodeId, NodeSummary>();
@@ -51,7 +51,7 @@ export class RunSummaries {
 
   constructor(run: Run) {
     this.#run = run;
-    this.service = new ServiceRecords(
+    this.service = new AvailabilityEventIndex(
       overdueMicrosOf(run.protocol, run.scenario),
       run.protocol.applicationErrors,
     );
@@ -129,13 +129,13 @@ export class RunSummaries {
   }
 }
 
-const cache = new WeakMap<Run['records'], RunSummaries>();
+const cache = new WeakMap<Run['records'], IntervalSummaries>();
 
 /** Returns the summaries of a run, which live as long as its history. */
-export const summariesOf = (run: Run): RunSummaries => {
+export const intervalSummariesOf = (run: Run): IntervalSummaries => {
   const cached = cache.get(run.records);
   if (cached !== undefined) return cached;
-  const summaries = new RunSummaries(run);
+  const summaries = new IntervalSummaries(run);
   cache.set(run.records, summaries);
   return summaries;
 };

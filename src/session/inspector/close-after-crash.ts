@@ -10,7 +10,7 @@ const LINGER_MILLIS = 2_000;
  * crashed leader, and its panel would cover the side view during the election. The server stays selected, so that
  * it is easy to restart. Returns a function that stops watching.
  */
-export const closeAfterCrash = (
+export const closeInspectorAfterCrash = (
   { closeInspector, store }: Session,
   id: NodeId,
   isInUse: () => boolean,

@@ -1,6 +1,6 @@
 import type { EventRecord } from '../../sim/run/record.ts';
 import { eventsPerSlice, type Run } from '../../sim/run/run.ts';
-import { EVENTS_PER_BLOCK, findPreviousStep, type StepTest } from './find-step.ts';
+import { EVENTS_PER_BLOCK, findPreviousStep, type StepPredicate } from './find-step.ts';
 
 interface StepQuery {
   /** Only events before this index are searched. */
@@ -10,9 +10,9 @@ interface StepQuery {
 }
 
 /** Finds the last matching step, reading one block of events in each task. */
-export const findDistantStep = async (
+export const findEarlierNotableStep = async (
   run: Run,
-  matches: StepTest,
+  matches: StepPredicate,
   { end, revision }: StepQuery,
   signal: AbortSignal,
 ): Promise<EventRecord | null> => {

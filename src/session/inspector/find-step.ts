@@ -10,13 +10,13 @@ export const EVENTS_PER_BLOCK = 256;
  * The number of events that a search during rendering looks back. The arrow buttons search the whole run instead, over
  * several frames.
  */
-export const EVENTS_LOOKED_BACK = 5_000;
+export const MAX_EVENTS_SEARCHED_BACK = 5_000;
 
 /** A search that yields between blocks of events. */
 export type StepSearch = Generator<void, EventRecord | null>;
 
 /** Selects the steps that a search is for. */
-export type StepTest = (record: EventRecord) => boolean;
+export type StepPredicate = (record: EventRecord) => boolean;
 
 /** Returns whether an event is a server's step: its start, a message, a timer or a change of members. */
 export const isServerStep = (record: EventRecord): boolean => triggerOf(record) !== null;
@@ -24,7 +24,7 @@ export const isServerStep = (record: EventRecord): boolean => triggerOf(record) 
 /** Finds the last matching event with an index below `end`, and not below `start`. */
 export function* findPreviousStep(
   { protocol, records }: Run,
-  matches: StepTest,
+  matches: StepPredicate,
   end: number,
   start = 0,
 ): StepSearch {
@@ -41,7 +41,7 @@ export function* findPreviousStep(
 }
 
 /** Finds the next matching event in a copy of the run, so that nothing later shows on the page meanwhile. */
-export function* findNextStep(run: Run, matches: StepTest, untilMicros: Micros): StepSearch {
+export function* findNextStep(run: Run, matches: StepPredicate, untilMicros: Micros): StepSearch {
   const world = run.fork(run.eventCount, { keepsScript: true });
   const found: EventRecord[] = [];
   world.recordTo((record) => matches(record) && found.push(record));
@@ -53,23 +53,31 @@ export function* findNextStep(run: Run, matches: StepTest, untilMicros: Micros):
 /** Finds the last matching event at once, among the 5,000 before `end`. */
 export const findRecentStep = (
   run: Run,
-  matches: StepTest,
+  matches: StepPredicate,
   end: number,
   start = 0,
 ): EventRecord | null => {
-  const search = findPreviousStep(run, matches, end, Math.max(start, end - EVENTS_LOOKED_BACK));
+  const search = findPreviousStep(
+    run,
+    matches,
+    end,
+    Math.max(start, end - MAX_EVENTS_SEARCHED_BACK),
+  );
   let step = search.next();
   while (!step.done) step = search.next();
   return step.value;
 };
 
 /** Returns a function that gives the last matching step at the moment shown. During Play it reads each event once. */
-export const followSteps = (run: Run, matches: StepTest): (() => EventRecord | null) => {
+export const createLastStepTracker = (
+  run: Run,
+  matches: StepPredicate,
+): (() => EventRecord | null) => {
   let read = { eventCount: 0, revision: run.records.revision };
   let step: EventRecord | null = null;
   return () => {
     const { eventCount, interventions, records, world } = run;
-    const earliest = Math.max(0, eventCount - EVENTS_LOOKED_BACK);
+    const earliest = Math.max(0, eventCount - MAX_EVENTS_SEARCHED_BACK);
     const isContinued =
       read.eventCount >= earliest &&
       read.eventCount <= Math.min(eventCount, records.keptSince(read.revision));

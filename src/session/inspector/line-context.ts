@@ -4,7 +4,7 @@ import {
   type PseudocodeBlock,
   type PseudocodeLine,
 } from '../../kit/algorithm/listing.ts';
-import { nestedIn } from '../algorithm/line-states.ts';
+import { linesNestedIn } from '../algorithm/line-states.ts';
 
 const CONDITION = /\b(if|unless|until|while|once|only)\b/;
 const EXIT = /\b(return|deny|ignore|wait until)\b/;
@@ -32,11 +32,12 @@ const parentOf = ({ lines }: PseudocodeBlock, line: PseudocodeLine): PseudocodeL
 };
 
 /** Returns whether a line tests a condition. */
-export const isGuard = ({ text }: PseudocodeLine): boolean => CONDITION.test(text);
+export const isConditionLine = ({ text }: PseudocodeLine): boolean => CONDITION.test(text);
 
 /** Returns whether a line can end its handler early, so that the later lines depend on it. */
-export const isExit = (block: PseudocodeBlock, line: PseudocodeLine): boolean =>
-  isGuard(line) && [line, ...nestedIn(block, line)].some(({ text }) => EXIT.test(text));
+export const isEarlyExitLine = (block: PseudocodeBlock, line: PseudocodeLine): boolean =>
+  isConditionLine(line) &&
+  [line, ...linesNestedIn(block, line)].some(({ text }) => EXIT.test(text));
 
 const hasRule = ({ rules }: PseudocodeLine): boolean => rules.length > 0;
 
@@ -50,14 +51,16 @@ const ruleGuardOf = (
   block: PseudocodeBlock,
   line: PseudocodeLine,
 ): readonly PseudocodeLine[] => {
-  if (!isGuard(line)) return [];
+  if (!isConditionLine(line)) return [];
   const test = { ...line, text: line.text.split(' then')[0] ?? '' };
-  const assignments = isExit(block, line) ? assignmentsFor(block, line).filter(hasRule) : [];
+  const assignments = isEarlyExitLine(block, line)
+    ? assignmentLinesUsedBy(block, line).filter(hasRule)
+    : [];
   const sources = [
     line,
     ...assignments,
-    ...definitionsFor(listing, test),
-    ...linesOf(proceduresFor(listing, test)),
+    ...definitionLinesUsedBy(listing, test),
+    ...linesOf(proceduresCalledBy(listing, test)),
   ];
   return sources.some(hasRule) ? [line, ...assignments] : [];
 };
@@ -73,7 +76,7 @@ export const linesBefore = (
  * statement, and every earlier guard that implements a rule. For example, Raft's commit never appears without the test
  * of the entry's term.
  */
-export const withConditions = (
+export const withEnclosingConditions = (
   listing: Listing,
   block: PseudocodeBlock,
   line: PseudocodeLine,
@@ -85,7 +88,7 @@ export const withConditions = (
     const index = block.lines.indexOf(each);
     if (index < 0) continue;
     const [previous, next] = [block.lines[index - 1], block.lines[index + 1]];
-    const body = nestedIn(block, each).filter(isRelevant);
+    const body = linesNestedIn(block, each).filter(isRelevant);
     const earlier = block.kind === 'define' ? [] : linesBefore(block, each).filter(isRelevant);
     const others = [
       parentOf(block, each),
@@ -113,7 +116,7 @@ const mentions = ({ text }: PseudocodeLine, name: string): boolean =>
   spaceWords(text).includes(spaceWords(name));
 
 /** Returns the earlier lines of a block that assign a name which a line uses. */
-export const assignmentsFor = (
+export const assignmentLinesUsedBy = (
   block: PseudocodeBlock,
   line: PseudocodeLine,
 ): readonly PseudocodeLine[] =>
@@ -124,7 +127,10 @@ export const assignmentsFor = (
   );
 
 /** Returns the lines under `define` that a line names, each with the lines nested in it. */
-export const definitionsFor = (listing: Listing, line: PseudocodeLine): readonly PseudocodeLine[] =>
+export const definitionLinesUsedBy = (
+  listing: Listing,
+  line: PseudocodeLine,
+): readonly PseudocodeLine[] =>
   listing
     .filter(({ kind }) => kind === 'define')
     .flatMap((block) =>
@@ -138,7 +144,7 @@ export const definitionsFor = (listing: Listing, line: PseudocodeLine): readonly
           name &&
           mentions(line, name) &&
           (!isCall || line.text.includes(`${name}(`))
-          ? [each, ...nestedIn(block, each)]
+          ? [each, ...linesNestedIn(block, each)]
           : [];
       }),
     );
@@ -147,7 +153,7 @@ export const definitionsFor = (listing: Listing, line: PseudocodeLine): readonly
  * Returns the procedures that a line calls. A name after a word such as `force` is not a call: in `force commit(T)`,
  * `commit(T)` is a log record.
  */
-export const proceduresFor = (listing: Listing, line: PseudocodeLine): Listing => {
+export const proceduresCalledBy = (listing: Listing, line: PseudocodeLine): Listing => {
   const called = [...line.text.matchAll(/(\w+)\(/g)]
     .filter(({ index }) => !/\b(force|append|has|each|no) $/.test(line.text.slice(0, index)))
     .map(([, name]) => name);
@@ -158,18 +164,18 @@ export const proceduresFor = (listing: Listing, line: PseudocodeLine): Listing =
 };
 
 /** Returns whether a line is a condition or a loop that needs a quorum. */
-export const testsQuorum = (line: PseudocodeLine): boolean =>
-  QUORUM.test(line.text) && (isGuard(line) || BODY_START.test(line.text));
+export const isQuorumConditionLine = (line: PseudocodeLine): boolean =>
+  QUORUM.test(line.text) && (isConditionLine(line) || BODY_START.test(line.text));
 
 /**
  * Returns true if a line is a guard that decides whether a procedure with a rule runs, like the test for a snapshot's
  * first marker.
  */
-export const triggersRule = (listing: Listing, line: PseudocodeLine): boolean =>
-  isGuard(line) && linesOf(proceduresFor(listing, line)).some(hasRule);
+export const lineTriggersRule = (listing: Listing, line: PseudocodeLine): boolean =>
+  isConditionLine(line) && linesOf(proceduresCalledBy(listing, line)).some(hasRule);
 
 /** Returns the name of the message that a line sends to a handler, if it sends one. */
-export const messageSentTo = (
+export const messageNameSentToHandler = (
   { heading, kind }: PseudocodeBlock,
   { text }: PseudocodeLine,
 ): string | undefined =>
@@ -181,28 +187,28 @@ export const messageSentTo = (
  * Returns the line beside which a note's values are shown. Usually that is `line`, but values such as `3 ≥ 3` cannot be
  * about `if chosen = none`, so they go beside the preceding exit that has a comparison.
  */
-export const lineForValues = (
+export const lineToShowValuesBeside = (
   block: PseudocodeBlock,
   line: PseudocodeLine,
   values: string,
 ): PseudocodeLine => {
   const isMisplaced =
     /^\d+ [<≥] \d+$/.test(values) && /^(if|else) /.test(line.text) && !COMPARISON.test(line.text);
-  const exit = isMisplaced && linesBefore(block, line).find((each) => isExit(block, each));
+  const exit = isMisplaced && linesBefore(block, line).find((each) => isEarlyExitLine(block, each));
   return exit && exit.notes.length > 0 && COMPARISON.test(exit.text) ? exit : line;
 };
 
 /** Returns the shortest chain of calls from one block to another, the innermost first. Empty if there is none. */
-export const callsBetween = (
+export const callChainBetweenBlocks = (
   listing: Listing,
   from: PseudocodeBlock,
   to: PseudocodeBlock,
 ): readonly PseudocodeLine[] => {
   const chains = new Map<PseudocodeBlock, readonly PseudocodeLine[]>([[from, []]]);
   for (const [{ lines }, chain] of chains)
-    for (const procedure of lines.flatMap((line) => proceduresFor(listing, line))) {
+    for (const procedure of lines.flatMap((line) => proceduresCalledBy(listing, line))) {
       // The record does not say which of several calls was made, so all of them count.
-      const calls = lines.filter((line) => proceduresFor(listing, line).includes(procedure));
+      const calls = lines.filter((line) => proceduresCalledBy(listing, line).includes(procedure));
       if (!chains.has(procedure)) chains.set(procedure, [...calls, ...chain]);
     }
   return chains.get(to) ?? [];

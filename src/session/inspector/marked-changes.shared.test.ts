@@ -9,8 +9,8 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { loadVariableReader } from '../variables/load-reader.ts';
 import { narrateStep } from './describe-step.ts';
-import { findNextStep, followSteps } from './find-step.ts';
-import { isNotableFor, statesAround } from './notable-steps.ts';
+import { createLastStepTracker, findNextStep } from './find-step.ts';
+import { notableStepPredicateFor, statesBeforeAndAfterStep } from './notable-steps.ts';
 
 const EVENTS_BETWEEN_SEEKS = 40;
 
@@ -44,7 +44,8 @@ export const tests: SharedTests = (protocol) => {
             const node = run.world.node(id);
             if (node.status === 'down' || node.status === 'removed' || node.state.context === null)
               continue;
-            if (!followers.has(id)) followers.set(id, followSteps(run, isNotableFor(reader, id)));
+            if (!followers.has(id))
+              followers.set(id, createLastStepTracker(run, notableStepPredicateFor(reader, id)));
             const step = followers.get(id)();
             if (step === null || (step.index < index && lastSeen.get(id) === node.state)) continue;
             const now = textsOf(node.state);
@@ -69,7 +70,7 @@ export const tests: SharedTests = (protocol) => {
             const marked = serverVariablesViewModel(
               reader,
               node,
-              statesAround(run, step),
+              statesBeforeAndAfterStep(run, step),
             ).boxes.flatMap(({ rows }) => rows.filter(({ isChanged }) => isChanged));
             expect(marked.map(({ name }) => name).sort(), where).toEqual(
               differing.map(({ name }) => name).sort(),
@@ -87,7 +88,8 @@ export const tests: SharedTests = (protocol) => {
           const next = shown.find((each) => each.node === node && each.index > index);
           if (next === undefined || next.kind === 'start') continue;
           expect(
-            complete(findNextStep(finished, isNotableFor(reader, node), next.atMicros))?.index,
+            complete(findNextStep(finished, notableStepPredicateFor(reader, node), next.atMicros))
+              ?.index,
           ).toBe(next.index);
         }
       }

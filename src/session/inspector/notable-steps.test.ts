@@ -3,7 +3,7 @@ import { defineProtocol, ms } from '../../kit/index.ts';
 import { createVariableReader } from '../../narration/variables.ts';
 import { Run } from '../../sim/run/run.ts';
 import { findPreviousStep } from './find-step.ts';
-import { changesVariable } from './notable-steps.ts';
+import { variableChangePredicate } from './notable-steps.ts';
 
 const protocol = defineProtocol({
   id: 'ticks',
@@ -35,7 +35,7 @@ const lastChangeAt = (nowMillis, field, shown = protocol) => {
   run.seekTo(ms(nowMillis));
   const search = findPreviousStep(
     run,
-    changesVariable(run, createVariableReader(shown), 'n1', field),
+    variableChangePredicate(run, createVariableReader(shown), 'n1', field),
     run.eventCount,
   );
   let step = search.next();

@@ -8,8 +8,8 @@ import type { SharedTests } from '../../protocols/testing/every-folder/shared-ru
 import { Run } from '../../sim/run/run.ts';
 import { listingFor } from '../algorithm/find-line.ts';
 import { loadVariableReader } from '../variables/load-reader.ts';
-import { describeStep, narrateStep } from './describe-step.ts';
-import { stepCodeOf } from './step-code.ts';
+import { describeNodeStep, narrateStep } from './describe-step.ts';
+import { stepPseudocodeOf } from './step-code.ts';
 
 const MAX_EVENTS = 1_500;
 
@@ -43,7 +43,7 @@ export const tests: SharedTests = (protocol) => {
     run.advanceTo(0);
     const lines = [...run.records.between(0, run.eventCount)]
       .filter(({ kind }) => kind === 'start')
-      .flatMap((record) => stepCodeOf(listing, record)?.lines ?? []);
+      .flatMap((record) => stepPseudocodeOf(listing, record)?.lines ?? []);
     expect(lines.map(({ line }) => line.text)).not.toContain('on restart');
   });
 
@@ -66,7 +66,7 @@ export const tests: SharedTests = (protocol) => {
         ) {
           const notes = step.effects.flatMap(({ id, kind }) => (kind === 'note' ? id : []));
           const shape = `${step.kind} ${step.timer ?? step.message?.message.type} ${notes}`;
-          const code = !seen.has(shape) && stepCodeOf(listing, step, reader);
+          const code = !seen.has(shape) && stepPseudocodeOf(listing, step, reader);
           seen.add(shape);
           if (!code) continue;
           expect(findUnguarded(listing, code), shape).toEqual([]);
@@ -82,7 +82,7 @@ export const tests: SharedTests = (protocol) => {
             (each) => Math.abs(each - atMicros) < 200_000,
           );
           expect(rawTimes, `${shape}: list the parameter in "times"`).toEqual([]);
-          expect(describeStep(reader, step).input.name, shape).not.toMatch(
+          expect(describeNodeStep(reader, step).input.name, shape).not.toMatch(
             /^(timeout|periodic check)$/,
           );
           if (reader.isDeclared)

@@ -20,24 +20,24 @@ import { formatTime } from '../../kit/presentation/words.ts';
 import type { RuleId } from '../../sim/data/identifiers.ts';
 import type { WireMessage } from '../../sim/machine/effect.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
-import { nestedIn } from '../algorithm/line-states.ts';
+import { linesNestedIn } from '../algorithm/line-states.ts';
 import {
-  assignmentsFor,
-  callsBetween,
-  definitionsFor,
-  isExit,
-  isGuard,
-  lineForValues,
+  assignmentLinesUsedBy,
+  callChainBetweenBlocks,
+  definitionLinesUsedBy,
+  isConditionLine,
+  isEarlyExitLine,
+  isQuorumConditionLine,
   linesBefore,
-  messageSentTo,
-  proceduresFor,
-  testsQuorum,
-  triggersRule,
-  withConditions,
+  lineToShowValuesBeside,
+  lineTriggersRule,
+  messageNameSentToHandler,
+  proceduresCalledBy,
+  withEnclosingConditions,
 } from './line-context.ts';
 
 /** A line of pseudocode that is shown for a step. */
-export interface StepLine {
+export interface StepPseudocodeLine {
   readonly line: PseudocodeLine;
   /**
    * True if a note that the step emitted proves that it reached this line. The line's condition may still have been
@@ -54,8 +54,8 @@ export interface StepLine {
 }
 
 /** The pseudocode of one step, in reading order. */
-export interface StepCode {
-  readonly lines: readonly StepLine[];
+export interface StepPseudocode {
+  readonly lines: readonly StepPseudocodeLine[];
   readonly deciding: PseudocodeLine;
   /**
    * The highest rank among the lines of the blocks that ran. Higher ranks add optional parts, and the definitions and
@@ -128,14 +128,14 @@ const findSends = (
 ): readonly PseudocodeLine[] => {
   const ran = linesOf(blocks);
   const own = [...lines.map(({ line }) => line), ...ran.slice(ran.indexOf(deciding)), ...ran];
-  const candidates = [...own, ...linesOf(own.flatMap((line) => proceduresFor(listing, line)))];
+  const candidates = [...own, ...linesOf(own.flatMap((line) => proceduresCalledBy(listing, line)))];
   const receivers = new Set(
     effects.flatMap(
       (each) => (each.kind === 'send' && handlerOf(listing, each.message, null)) || [],
     ),
   );
   return [...receivers].flatMap((handler) => {
-    const sends = (line: PseudocodeLine) => messageSentTo(handler, line);
+    const sends = (line: PseudocodeLine) => messageNameSentToHandler(handler, line);
     // Fall back to the only procedure that sends this message. A channel's procedure also describes its receiver's
     // answer, although no handler calls it for that.
     const others = linesOf(listing.filter(({ kind }) => kind === 'procedure')).filter(sends);
@@ -164,50 +164,53 @@ const rankLines = (
       const block = blockOf(line);
       // The first handler's heading gets a later rank, because the card's own heading already names the event.
       const headings = block === entry ? [] : [block.heading];
-      for (const each of [...headings, ...withConditions(listing, block, line, isRelevant)])
+      for (const each of [
+        ...headings,
+        ...withEnclosingConditions(listing, block, line, isRelevant),
+      ])
         if (!ranks.has(each)) ranks.set(each, lastRank);
     }
   };
   const defined = (lines: readonly PseudocodeLine[]) =>
-    lines.flatMap((line) => definitionsFor(listing, line));
+    lines.flatMap((line) => definitionLinesUsedBy(listing, line));
   const called = (lines: readonly PseudocodeLine[]) =>
-    lines.flatMap((line) => proceduresFor(listing, line)).flatMap((block) => block.lines);
+    lines.flatMap((line) => proceduresCalledBy(listing, line)).flatMap((block) => block.lines);
   const main = blockOf(deciding);
   const isHeading = deciding === main.heading;
   add([(isHeading && main.lines.find(isRelevant)) || deciding]);
   if (isHeading) ranks.set(deciding, 0);
   const exitsBefore = (line: PseudocodeLine) =>
-    linesBefore(blockOf(line), line).filter((each) => isExit(blockOf(line), each));
+    linesBefore(blockOf(line), line).filter((each) => isEarlyExitLine(blockOf(line), each));
   const addCore = (...groups: readonly (readonly PseudocodeLine[])[]): void =>
     add(groups.flat().filter(isRelevant));
   // Include earlier exits that have a note, such as the wait for a quorum, because the protocol means to teach those.
   const taught = exitsBefore(deciding).filter(({ notes }) => notes.length > 0);
-  addCore(taught, callsBetween(listing, entry, main));
+  addCore(taught, callChainBetweenBlocks(listing, entry, main));
   const path = [...ranks.keys()].filter(({ depth }) => depth > 0);
   const earlier = [...path, ...noted].flatMap((line) => linesBefore(blockOf(line), line));
   const withCalls = (line: PseudocodeLine) => [
-    ...callsBetween(listing, entry, blockOf(line)),
+    ...callChainBetweenBlocks(listing, entry, blockOf(line)),
     line,
   ];
   addCore(
-    earlier.filter(testsQuorum),
-    taught.flatMap((line) => assignmentsFor(main, line)),
-    defined(path.filter(isGuard)).filter(({ rules }) => rules.length > 0),
+    earlier.filter(isQuorumConditionLine),
+    taught.flatMap((line) => assignmentLinesUsedBy(main, line)),
+    defined(path.filter(isConditionLine)).filter(({ rules }) => rules.length > 0),
   );
   add(sends.flatMap(withCalls));
-  addCore([entry.heading], assignmentsFor(main, deciding), isHeading ? main.lines : []);
+  addCore([entry.heading], assignmentLinesUsedBy(main, deciding), isHeading ? main.lines : []);
   // A step without a note may only have counted a vote, so show the quorum test in the procedure that it calls.
   addCore(
-    isHeading ? called(path).filter(testsQuorum) : [],
-    earlier.filter((line) => triggersRule(listing, line)),
+    isHeading ? called(path).filter(isQuorumConditionLine) : [],
+    earlier.filter((line) => lineTriggersRule(listing, line)),
   );
   addCore(
-    defined(path.filter(isGuard)),
+    defined(path.filter(isConditionLine)),
     noted,
     path.flatMap(exitsBefore),
-    nestedIn(main, deciding),
+    linesNestedIn(main, deciding),
   );
-  addCore(defined([...ranks.keys()].filter(isGuard)));
+  addCore(defined([...ranks.keys()].filter(isConditionLine)));
   const ran = linesOf([main, entry, ...others]);
   // Include lines that depend on a setting. They may have run, although their part is collapsed in the Algorithm tab.
   add(ran.filter((line) => isRelevant(line) || line.conditions.length > 0));
@@ -217,7 +220,7 @@ const rankLines = (
   add(ran);
   addCore(called(core));
   const callers = (block: PseudocodeBlock) =>
-    callsBetween(listing, entry, block)
+    callChainBetweenBlocks(listing, entry, block)
       .filter((line) => ranks.has(line))
       .map(blockOf)
       .reverse();
@@ -238,11 +241,11 @@ const rankLines = (
  * Returns the pseudocode of a step, or null if no handler ran. The pseudocode is not evaluated: the highlighted lines
  * and the values come from the step's record.
  */
-export const stepCodeOf = (
+export const stepPseudocodeOf = (
   listing: Listing,
   record: EventRecord,
   { rulesOff = [], times = [] }: Options = {},
-): StepCode | null => {
+): StepPseudocode | null => {
   const [execution, trigger] = [executionOf(listing, record), triggerOf(record)];
   const [entry, ...others] = execution?.blocks ?? [];
   if (!execution || !trigger || !entry) return null;
@@ -264,9 +267,9 @@ export const stepCodeOf = (
   for (const { line, note } of reached) {
     const block = blocks.find((each) => each.lines.includes(line)) ?? entry;
     if (note.values && !isSwitchedOff(line, rulesOff))
-      valuesByLine.set(lineForValues(block, line, note.values), note.values);
+      valuesByLine.set(lineToShowValuesBeside(block, line, note.values), note.values);
   }
-  const lines = linesOf(blocks).flatMap((line): StepLine[] => {
+  const lines = linesOf(blocks).flatMap((line): StepPseudocodeLine[] => {
     const rank = ranks.get(line);
     if (rank === undefined) return [];
     const isOff = isSwitchedOff(line, rulesOff);
@@ -274,7 +277,7 @@ export const stepCodeOf = (
     return [{ line, isOff, isReached, rank, values: valuesByLine.get(line) ?? '' }];
   });
   const [localMessage] = others.flatMap((block) =>
-    reached.flatMap(({ line }) => messageSentTo(block, line) ?? []),
+    reached.flatMap(({ line }) => messageNameSentToHandler(block, line) ?? []),
   );
   return { deciding, lines, localMessage, reasonRank };
 };

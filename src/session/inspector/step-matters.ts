@@ -4,9 +4,9 @@ import { seconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { describeProgress } from './describe-step.ts';
-import { findRecentStep, type StepTest } from './find-step.ts';
-import { changesState, isNotableEffect, receivesNews } from './notable-steps.ts';
+import { describeQuorumProgress } from './describe-step.ts';
+import { findRecentStep, type StepPredicate } from './find-step.ts';
+import { changesState, isNotableEffect, receivesNonRoutineMessage } from './notable-steps.ts';
 
 /** The time within which a server's second step with the same input counts as a repetition. */
 const REPETITION_MICROS = seconds(3);
@@ -21,12 +21,12 @@ const inputOf = (protocol: Protocol, record: EventRecord): string =>
   record.kind === 'deliver' ? protocol.describeMessage(record.message.message).label : record.kind;
 
 /** Returns true if the server recently acted on the same input as `step`, in an earlier step that passes `matches`. */
-const hasActedOn = (run: Run, step: EventRecord, matches: StepTest = () => true): boolean => {
+const hasActedOn = (run: Run, step: EventRecord, matches: StepPredicate = () => true): boolean => {
   const { protocol } = run;
   const input = inputOf(protocol, step);
-  const isTooEarly: StepTest = ({ atMicros, kind, node }) =>
+  const isTooEarly: StepPredicate = ({ atMicros, kind, node }) =>
     atMicros < step.atMicros - REPETITION_MICROS || (node === step.node && kind === 'start');
-  const isSame: StepTest = (each) =>
+  const isSame: StepPredicate = (each) =>
     each.node === step.node &&
     each.operation === step.operation &&
     acts(protocol, each) &&
@@ -40,22 +40,22 @@ const hasActedOn = (run: Run, step: EventRecord, matches: StepTest = () => true)
  * Returns a test for the steps that are worth showing. It rejects retransmissions, repeated answers, acknowledgements
  * with no effect, and replies that arrive after the decision.
  */
-export const mattersIn =
-  (run: Run, reader: VariableReader): StepTest =>
+export const significantStepPredicateIn =
+  (run: Run, reader: VariableReader): StepPredicate =>
   (step) => {
     const { protocol } = run;
     const { after, before, effects, kind, node } = step;
     if (!isServerId(node ?? '') || (kind !== 'deliver' && kind !== 'timer')) return true;
     if (
       effects.some((effect) => effect.kind === 'reply') ||
-      describeProgress(protocol, step).length > 0
+      describeQuorumProgress(protocol, step).length > 0
     )
       return true;
     const isMove = changesState(reader, step);
     if (isMove || changedVariables(reader, before, after).length > 0) {
       if (acts(protocol, step)) return true;
       // Without notes, as in a user's protocol, a changed variable is all that a step has to show.
-      const isTold = isMove || !reader.isDeclared || receivesNews(protocol, step);
+      const isTold = isMove || !reader.isDeclared || receivesNonRoutineMessage(protocol, step);
       return isTold && (kind === 'timer' || !hasActedOn(run, step));
     }
     const sentences = sentencesOf(step);

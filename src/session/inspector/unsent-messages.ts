@@ -1,7 +1,7 @@
 import type { AnyEffect } from '../../sim/machine/effect.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { EVENTS_LOOKED_BACK } from './find-step.ts';
+import { MAX_EVENTS_SEARCHED_BACK } from './find-step.ts';
 
 const isSentAs = (effect: AnyEffect, { message, to }: MessageInFlight): boolean =>
   effect.kind === 'send'
@@ -16,7 +16,7 @@ export const unsentEffectsOf = (
   if (
     node === null ||
     world.node(node).pendingWrites === 0 ||
-    eventCount - index > EVENTS_LOOKED_BACK
+    eventCount - index > MAX_EVENTS_SEARCHED_BACK
   )
     return [];
   const sent = [...records.between(index, eventCount)].flatMap((record) =>

@@ -1,5 +1,5 @@
 import type { CommandContext, PageCommand } from '../commands/command.ts';
-import { always } from '../commands/conditions.ts';
+import { isAlwaysEnabled } from '../commands/conditions.ts';
 
 const BUTTONS = 'button, a, summary, [role="button"], [role="switch"], [role="tab"]';
 
@@ -16,11 +16,11 @@ const isKeptByDialog = (
   !view?.isDialog ||
   key === 'Escape' ||
   // Block the commands that work on every page, since most of them open another dialog.
-  command?.isEnabled === always ||
+  command?.isEnabled === isAlwaysEnabled ||
   (!command?.isOnRemote && target.closest('input, [role="tab"]') !== null);
 
 /** Whether the focused element needs a key itself, so that the key's command must not run. */
-export const isKeptByFocus = (
+export const isKeyNeededByFocusedElement = (
   target: EventTarget | null,
   key: string,
   command: PageCommand | undefined,

@@ -1,18 +1,18 @@
 import type { CommandContext } from '../commands/command.ts';
 import { isRunShown } from '../commands/conditions.ts';
 import { findCommand, readCommandContext, runCommand } from '../commands/find-command.ts';
-import { pageLayout, usePageLayout } from '../page/layout.ts';
-import { story } from '../story/story.ts';
-import { isSwitchedOff } from './character-keys.ts';
-import { isKeptByFocus } from './focus.ts';
+import { pageLayoutActions, usePageLayout } from '../page/layout.ts';
+import { storyNavigation } from '../story/story.ts';
+import { isCharacterKeyDisabled } from './character-keys.ts';
+import { isKeyNeededByFocusedElement } from './focus.ts';
 import { keyNameOf } from './key-name.ts';
-import { typePartition } from './type-partition.ts';
+import { sendKeyToPartitionTool } from './type-partition.ts';
 
 /** Answers a story's open question if the key is an option's letter. Returns whether it did. */
 const answerByLetter = (key: string, context: CommandContext): boolean =>
   /^[A-I]$/.test(key) &&
   isRunShown(context) &&
-  story.answerLettered(key.charCodeAt(0) - 'A'.charCodeAt(0));
+  storyNavigation.answerLettered(key.charCodeAt(0) - 'A'.charCodeAt(0));
 
 /**
  * Handles a key for the whole page. The focused control, the partition tool and an open question each get the key
@@ -24,9 +24,9 @@ export const handleKey = (event: KeyboardEvent): void => {
   if (key === null || event.defaultPrevented) return;
   const command = findCommand(key, context);
   if (event.repeat && !command?.repeats) return;
-  if (isKeptByFocus(event.target, key, command, context)) return;
-  if (typePartition(key)) event.preventDefault();
-  else if (isSwitchedOff(key)) return;
+  if (isKeyNeededByFocusedElement(event.target, key, command, context)) return;
+  if (sendKeyToPartitionTool(key)) event.preventDefault();
+  else if (isCharacterKeyDisabled(key)) return;
   else if (!command?.isOnRemote && answerByLetter(key, context)) event.preventDefault();
   else if (command !== undefined) {
     event.preventDefault();
@@ -38,12 +38,12 @@ export const handleKey = (event: KeyboardEvent): void => {
  * Handles keys in the capture phase, before the focused control can. Otherwise a slider would consume a remote
  * control's keys, and a dialog the arrow keys.
  */
-export const captureKey = (event: KeyboardEvent): void => {
+export const handleKeyInCapturePhase = (event: KeyboardEvent): void => {
   const context = readCommandContext();
   const command = findCommand(keyNameOf(event, context) ?? '', context);
   if (event.key === 'Escape' && usePageLayout.getState().isBlack) {
     event.preventDefault();
-    pageLayout.setBlack(false);
+    pageLayoutActions.setBlack(false);
   } else if (command?.isOnRemote || context.view?.isDialog) handleKey(event);
   if (event.defaultPrevented) event.stopPropagation();
 };

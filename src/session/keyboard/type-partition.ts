@@ -3,7 +3,7 @@ import type { Run } from '../../sim/run/run.ts';
 import {
   parseServerNumbers,
   partitionNodes,
-  withTheirClients,
+  withAdjacentClients,
 } from '../network/create-partition.ts';
 import { pageSession } from '../store.ts';
 
@@ -16,14 +16,14 @@ const partitionTyped = (run: Run, typed: string): void => {
     return;
   }
   pageSession.setSlicing(false);
-  partitionNodes(withTheirClients(new Set(side), pageSession), pageSession);
+  partitionNodes(withAdjacentClients(new Set(side), pageSession), pageSession);
 };
 
 /**
  * Gives a key to the partition tool, if that is open: digits choose one side's servers, and Enter applies the
  * partition. Returns whether the tool took the key.
  */
-export const typePartition = (key: string): boolean => {
+export const sendKeyToPartitionTool = (key: string): boolean => {
   const { run, slicing, sideTyped: typed } = pageSession.store.getState();
   if (!slicing || run === null) return false;
   if (/^[\d,]$/.test(key)) pageSession.typeSide(typed + key);

@@ -5,7 +5,7 @@
 import { BLANK_LAB } from '../../labs/catalogue.ts';
 import { loadLab } from '../../labs/load.ts';
 import { listLabVersions, loadLabDraft, saveLabDraft } from './drafts.ts';
-import { textsIn } from './languages.ts';
+import { labTextsInLanguage } from './languages.ts';
 
 const ADDRESS = `#/labs/${BLANK_LAB}`;
 
@@ -16,12 +16,12 @@ const hasWork = (): boolean =>
  * Returns true if a hash is the blank lab's bare address, with no code, and this browser has no code for that lab
  * either.
  */
-export const isNewAuthor = (hash: string): boolean => hash === ADDRESS && !hasWork();
+export const isFirstVisitToBlankLab = (hash: string): boolean => hash === ADDRESS && !hasWork();
 
 /** Begins the blank lab's draft in Python, if the hash asks for that and there is no draft. */
-export const beginInPython = async (hash: string): Promise<void> => {
+export const startBlankLabInPython = async (hash: string): Promise<void> => {
   if (hash !== `${ADDRESS}?language=python`) return;
-  const { starter } = textsIn(await loadLab(BLANK_LAB), 'python');
+  const { starter } = labTextsInLanguage(await loadLab(BLANK_LAB), 'python');
   if (loadLabDraft(BLANK_LAB) === null)
     saveLabDraft(BLANK_LAB, { source: starter, passedSource: null });
 };

@@ -5,14 +5,14 @@ import { loadSubmission } from '../../labs/submission.ts';
 import { gradeHere } from '../../labs/testing/grade-here.ts';
 import { Run } from '../../sim/run/run.ts';
 import { stepDetails } from '../history/step-details.ts';
-import { causeOf } from './cause.ts';
+import { stepThatCausedViolation } from './cause.ts';
 
 const causeIn = async (lab, source, check) => {
   const [{ failure }] = (await gradeHere(lab, source, 0, check)).checks;
   const { protocol } = await loadSubmission({ lab, source }, { traces: true });
   const run = Run.start(protocol, failure.scenario);
   run.advanceTo(failure.atMicros);
-  return causeOf(run, { ...failure, sentence: '' });
+  return stepThatCausedViolation(run, { ...failure, sentence: '' });
 };
 
 it('blames the participant’s abort when the coordinator commits later', async () => {

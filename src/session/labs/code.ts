@@ -8,17 +8,17 @@ import type { Lab } from '../../labs/lab.ts';
 import { type Language, languageOf } from '../../labs/python/source.ts';
 import {
   isLabDraftUnsaved,
-  keepVersion,
-  type LabVersion,
-  LINKED,
+  type LabDraftVersion,
+  LINKED_CODE_KEY_SUFFIX,
   listLabVersions,
   loadLabDraft,
+  saveAsEarlierVersion,
   saveLabDraft,
 } from './drafts.ts';
-import { textsIn } from './languages.ts';
+import { labTextsInLanguage } from './languages.ts';
 
 /** The code in the editor. */
-export interface CodeState {
+export interface LabCodeState {
   readonly source: string;
   readonly language: Language;
   /** The code in the other language, once the student has changed languages. */
@@ -43,15 +43,16 @@ export interface DraftLocation {
  */
 const MAX_TYPED_CHARACTERS = 2;
 
-const keyOf = (key: string, isLinked: boolean): string => (isLinked ? key + LINKED : key);
+const keyOf = (key: string, isLinked: boolean): string =>
+  isLinked ? key + LINKED_CODE_KEY_SUFFIX : key;
 
 /** Reads the student's draft, or a link's code if that is asked for and stored. */
-export const readCode = (location: DraftLocation, isLinked: boolean): CodeState => {
+export const readLabCode = (location: DraftLocation, isLinked: boolean): LabCodeState => {
   const { folder, lab } = location;
   const key = keyOf(location.key, isLinked);
   // Release 1.8 stored a link's code in the course's folder, also during an assignment.
   const draft = loadLabDraft(key, folder) ?? (isLinked ? loadLabDraft(key) : null);
-  if (draft === null && isLinked) return readCode(location, false);
+  if (draft === null && isLinked) return readLabCode(location, false);
   const { source = lab.starter, otherSource, passedSource = null } = draft ?? {};
   const stored = isLabDraftUnsaved(key, folder) ? 'failed' : 'saved';
   return {
@@ -65,16 +66,16 @@ export const readCode = (location: DraftLocation, isLinked: boolean): CodeState 
  * Creates the actions that change and store a lab's code. Any code that they replace is kept as an earlier version.
  * @param onReplace is called just before the editor's code is replaced
  */
-export const createCodeActions = (
+export const createLabCodeActions = (
   location: DraftLocation,
-  { getState: get, setState: set }: Pick<StoreApi<CodeState>, 'getState' | 'setState'>,
+  { getState: get, setState: set }: Pick<StoreApi<LabCodeState>, 'getState' | 'setState'>,
   onReplace: () => void,
 ) => {
   const { folder, key, lab } = location;
 
   const keep = (source: string | undefined, origin: 'own' | 'linked' = 'own'): void => {
-    if (source && source !== textsIn(lab, languageOf(source)).starter)
-      keepVersion(key, folder, source, origin);
+    if (source && source !== labTextsInLanguage(lab, languageOf(source)).starter)
+      saveAsEarlierVersion(key, folder, source, origin);
   };
 
   const save = (passed?: string | null): void => {
@@ -104,14 +105,18 @@ export const createCodeActions = (
     const { otherSource, source } = get();
     if (language === get().language) return;
     onReplace();
-    set({ language, source: otherSource ?? textsIn(lab, language).starter, otherSource: source });
+    set({
+      language,
+      source: otherSource ?? labTextsInLanguage(lab, language).starter,
+      otherSource: source,
+    });
     save();
   };
 
   const openDraft = (): void => {
     if (!get().isLinked) return;
     onReplace();
-    set(readCode(location, false));
+    set(readLabCode(location, false));
   };
 
   const replace = (source: string): void => {
@@ -139,7 +144,7 @@ export const createCodeActions = (
     switchLanguage,
     /** Switches from a link's code back to the student's own draft. */
     openDraft,
-    reset: (): void => replace(textsIn(lab, get().language).starter),
+    reset: (): void => replace(labTextsInLanguage(lab, get().language).starter),
 
     /** Makes some code the student's draft. */
     adopt(source: string): void {
@@ -149,7 +154,7 @@ export const createCodeActions = (
 
     /** Shows a link's code, unless it is the student's draft. It is stored by the next `save`. */
     showLinked(source: string): void {
-      if (source === readCode(location, false).source) {
+      if (source === readLabCode(location, false).source) {
         openDraft();
         return;
       }
@@ -161,7 +166,7 @@ export const createCodeActions = (
 
     /** Makes the link's code on screen the student's draft. */
     keepLinked(): void {
-      const [linked, own] = [get(), readCode(location, false)];
+      const [linked, own] = [get(), readLabCode(location, false)];
       if (!linked.isLinked) return;
       const [otherSource, replaced] =
         own.language === linked.language
@@ -177,11 +182,11 @@ export const createCodeActions = (
     followStorage(): void {
       const { isLinked, storage } = get();
       if (isLinked && storage === 'untouched') return;
-      if (loadLabDraft(keyOf(key, isLinked), folder) !== null) set(readCode(location, isLinked));
+      if (loadLabDraft(keyOf(key, isLinked), folder) !== null) set(readLabCode(location, isLinked));
     },
 
     /** Lists the code that the student can return to. */
-    listVersions: (): readonly LabVersion[] =>
+    listVersions: (): readonly LabDraftVersion[] =>
       listLabVersions(key, folder).filter(({ source }) => source !== get().source),
   };
 };

@@ -5,7 +5,7 @@ import { labKey } from '../../course/work.ts';
 import { startingGrade } from '../../labs/grading/grade.ts';
 import { withScheme } from '../../labs/grading/skills.ts';
 import { loadLab } from '../../labs/load.ts';
-import { loadResult, recordScore } from '../course/results.ts';
+import { loadStoredResult, recordScore } from '../course/results.ts';
 import { recordLabWork } from './course-work.ts';
 
 afterEach(() => localStorage.clear());
@@ -25,7 +25,7 @@ it('corrects the saved score of code that is checked again, so that better code 
       status: each === failed ? 'failed' : 'passed',
     }));
     store.setState({ graded: { source, grade: { ...grade, checks, outcome } } });
-    return loadResult(key);
+    return loadStoredResult(key);
   };
   expect(check('unsafe', 'safety', 'not graded')).toMatchObject({ score: 1 });
   expect(check('unsafe', 'safety').score).toBeLessThan(0.6);

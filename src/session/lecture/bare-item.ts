@@ -1,13 +1,13 @@
 import { useCourseContext } from '../course/context.ts';
 import { useSession } from '../store.ts';
 import { shownSlide, useSlideIndex } from './slides.ts';
-import { isAsSaved } from './span.ts';
+import { isRunAsSavedInItem } from './span.ts';
 
 /**
  * Returns true if a lecture item is on screen and the lecturer has not changed its run. Free play's hints and
  * suggestions are then hidden.
  */
-export const useIsBareItem = (): boolean => {
+export const useIsLectureItemWithoutTools = (): boolean => {
   const isInLecture = useSlideIndex() !== null;
   const span = useCourseContext((context) => (isInLecture ? context.span : undefined));
   return useSession(
@@ -15,6 +15,6 @@ export const useIsBareItem = (): boolean => {
       span !== undefined &&
       run !== null &&
       shownSlide() !== undefined &&
-      isAsSaved(run.scenario, span),
+      isRunAsSavedInItem(run.scenario, span),
   );
 };

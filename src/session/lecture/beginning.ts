@@ -17,7 +17,7 @@ export interface RunShownInLecture {
  * Returns the time at which a run's content begins, usually its first stop or action, or null if nothing has been done
  * in it. A generated run begins where it was opened, unless a link has opened it past its first action.
  */
-export const beginningOf = (
+export const firstActionMicrosOf = (
   { protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>,
   openedAtMicros: Micros,
 ): Micros | null => {
@@ -31,7 +31,7 @@ export const beginningOf = (
 };
 
 /** Returns the time of a run's first new action, if it continues one that has been shown. */
-export const continuationOf = (
+export const firstNewActionMicrosOf = (
   scenario: Scenario,
   { endMicros, scenario: earlier }: RunShownInLecture,
 ): Micros | undefined => {

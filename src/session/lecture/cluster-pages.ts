@@ -12,12 +12,12 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { ComparisonPlayer } from '../comparison/player.ts';
 import type { RunMoment } from '../state.ts';
-import { playStops } from '../two-clusters/open-pair-link.ts';
-import type { Still } from './last-run.ts';
-import { openStills } from './open-still.ts';
+import { advancePairThroughStops } from '../two-clusters/open-pair-link.ts';
+import type { PausedSessionWithCaption } from './last-run.ts';
+import { openPausedSessions } from './open-still.ts';
 
 /** One cluster on a page of slides or of a handout. */
-export interface StillSide extends Still {
+export interface PrintedCluster extends PausedSessionWithCaption {
   readonly title: string;
   readonly seating?: readonly NodeId[];
 }
@@ -25,7 +25,7 @@ export interface StillSide extends Still {
 /** Both clusters of a pair at one moment, and the rows of its table so far. */
 interface PairPage {
   readonly atMicros: RunMoment['atMicros'];
-  readonly sides: readonly StillSide[];
+  readonly sides: readonly PrintedCluster[];
   readonly runs: readonly Run[];
   readonly rows: readonly PairActionRow[];
 }
@@ -33,7 +33,9 @@ interface PairPage {
 const NO_CAPTION = { caption: '', subject: undefined };
 
 /** Transposes a list of still pictures for each cluster into a list of clusters for each page. */
-const toPages = (clusters: readonly (readonly StillSide[])[]): readonly (readonly StillSide[])[] =>
+const toPages = (
+  clusters: readonly (readonly PrintedCluster[])[],
+): readonly (readonly PrintedCluster[])[] =>
   (clusters[0] ?? []).map((_, page) => clusters.flatMap((stills) => stills[page] ?? []));
 
 /** Returns the moment `from` of a pair, followed by every later moment at which Next stops. */
@@ -45,7 +47,7 @@ export const listPairMoments = async (
   await Promise.all([protocol, secondCluster.protocol].map(loadNarrator));
   const first = Run.start(protocol, secondCluster.basis);
   const second = Run.start(secondCluster.protocol, secondCluster.scenario);
-  return [from, ...playStops(secondCluster, [first, second], from)];
+  return [from, ...advancePairThroughStops(secondCluster, [first, second], from)];
 };
 
 /** Opens a pair at each moment. The view and the event counts belong to the first cluster. */
@@ -67,13 +69,13 @@ export const loadPairPages = async (
     eventCount: null,
   };
   const clusters = await Promise.all([
-    openStills(
+    openPausedSessions(
       protocol,
       moments.map((each) => ({ ...each, ...first })),
       view,
       signal,
     ),
-    openStills(
+    openPausedSessions(
       secondCluster.protocol,
       moments.map((each) => ({ ...each, ...second })),
       {},
@@ -92,14 +94,14 @@ export const loadStepPages = async (
   { sides }: ComparisonPlayer,
   steps: ComparisonPlayer['steps'],
   signal: AbortSignal,
-): Promise<readonly (readonly StillSide[])[]> => {
+): Promise<readonly (readonly PrintedCluster[])[]> => {
   const clusters = sides.map(({ label, session }, side) => {
     const { protocol, scenario } = session.playback.theRun();
     const stills = steps.map((step) => {
       const { atMicros = 0, subject, text = '' } = step[side] ?? {};
       return { atMicros, eventCount: null, scenario, title: label, caption: text, subject };
     });
-    return openStills(protocol, stills, {}, signal);
+    return openPausedSessions(protocol, stills, {}, signal);
   });
   return toPages(await Promise.all(clusters));
 };

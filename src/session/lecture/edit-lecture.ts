@@ -18,10 +18,10 @@ import type { RunShownInLecture } from './beginning.ts';
 import { listLectures, type StoredLecture } from './stored-lectures.ts';
 
 /** A lecture item to save. If its title is empty, the item is named after what it shows. */
-export type NewItem = Pick<ItemBlock, 'link' | 'title'>;
+export type NewLectureItem = Pick<ItemBlock, 'link' | 'title'>;
 
 /** An item of a stored lecture. */
-export interface SavedItem extends NewItem {
+export interface SavedLectureItem extends NewLectureItem {
   readonly index: number;
   /** The item's slide number in a presentation. */
   readonly number: number;
@@ -50,11 +50,11 @@ const change = async (
  * appended first, to lead up to the item. Throws a `CourseError` if the item does not fit.
  */
 export const addToLecture = async (
-  item: NewItem,
+  item: NewLectureItem,
   id?: string,
-  before?: NewItem,
+  before?: NewLectureItem,
 ): Promise<string> => {
-  const append = (course: Course, { link, title }: NewItem) =>
+  const append = (course: Course, { link, title }: NewLectureItem) =>
     addItem(course, Math.max(0, course.units.length - 1), link, title);
   const lecture = await change(id, async (course) =>
     append(before ? await append(course, before) : course, item),
@@ -67,10 +67,10 @@ export const addToLecture = async (
  * Replaces a saved item's link, and returns a confirmation message. The item keeps its position and any title that was
  * typed for it.
  */
-export const updateItem = async (
-  { link }: NewItem,
+export const updateLectureItem = async (
+  { link }: NewLectureItem,
   id: string,
-  saved: SavedItem,
+  saved: SavedLectureItem,
 ): Promise<string> => {
   const { address } = await loadItem({ link, title: '' });
   const lecture = await change(id, (course) => {
@@ -92,7 +92,7 @@ export const updateItem = async (
  * Loads the run of the item before `index` in a stored lecture, by default of its last item. Role plays, in which the
  * class votes, are skipped.
  */
-export const loadRunBefore = async (
+export const loadRunOfPreviousItem = async (
   id: string | undefined,
   index?: number,
 ): Promise<RunShownInLecture | undefined> => {
@@ -117,7 +117,7 @@ const subjectOf = (link: string): string => `${link.split(/[/?]/)[1]} ${isCompar
 export const listSimilarItems = (
   { course }: StoredLecture,
   link: string,
-): Promise<readonly SavedItem[]> =>
+): Promise<readonly SavedLectureItem[]> =>
   Promise.all(
     [...itemBlocksOf(course).entries()]
       .filter(([, block]) => subjectOf(block.link) === subjectOf(link))

@@ -2,14 +2,18 @@ import { type NarrationStop, stopsSoFar } from '../../narration/index.ts';
 import { scriptedWrites } from '../../scenario/scripted-writes.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { sentencesOf } from '../../text/prose.ts';
-import { shownSpan } from './span.ts';
+import { shownLectureItemSpan } from './span.ts';
 
 /**
  * Removes from a phase's caption any explanation that an earlier caption on the same slide has given. The first
  * sentence says what happens, and is always kept.
  */
-export const explainOnce = (caption: string, stop: NarrationStop, run: Run): string => {
-  const start = stop.phase && shownSpan(run.scenario)?.start;
+export const withoutRepeatedExplanation = (
+  caption: string,
+  stop: NarrationStop,
+  run: Run,
+): string => {
+  const start = stop.phase && shownLectureItemSpan(run.scenario)?.start;
   if (!start) return caption;
   const [first, ...explanation] = sentencesOf(caption, scriptedWrites(run.scenario));
   if (explanation.length === 0) return caption;

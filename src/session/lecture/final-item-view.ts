@@ -7,13 +7,17 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { hasSecondCluster, isComparisonLink } from '../../scenario/links/view.ts';
 import { findPreparedPair } from '../../scenario/prepared-pairs.ts';
 import type { PrintedDecision } from '../role-play/print.ts';
-import { type LastClusters, loadLastBranches, loadLastPair } from './last-clusters.ts';
-import { type LastRun, loadLastRun } from './last-run.ts';
+import {
+  type FinalClusterPair,
+  loadFinalClusterPair,
+  loadFinalComparedRuns,
+} from './last-clusters.ts';
+import { type FinalItemRun, loadFinalItemRun } from './last-run.ts';
 
 /** The content of a lecture item at its end, from which its still picture is drawn. */
 export type FinalItemView =
-  | LastRun
-  | LastClusters
+  | FinalItemRun
+  | FinalClusterPair
   | { readonly kind: 'comparison'; readonly spec: ComparisonSpec }
   | { readonly kind: 'design'; readonly linked: LinkedProblem }
   | { readonly kind: 'role-play'; readonly decisions: readonly PrintedDecision[] }
@@ -35,8 +39,11 @@ export const loadFinalItemView = async (
   switch (kind) {
     case 'story':
       if (hasSecondCluster(address) || findPreparedPair(address))
-        return loadLastPair(address, signal);
-      return (isComparisonLink(address) ? loadLastBranches : loadLastRun)(address, signal);
+        return loadFinalClusterPair(address, signal);
+      return (isComparisonLink(address) ? loadFinalComparedRuns : loadFinalItemRun)(
+        address,
+        signal,
+      );
     case 'comparison': {
       const { normaliseComparison } = await import('../../compare/runs/run-start.ts');
       const { order } = orThrow(readLastSlide(address));

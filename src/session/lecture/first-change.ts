@@ -27,7 +27,7 @@ const listLessons = (run: Run): readonly NarrationStop[] => {
  * Compares a run with one that the lecture has shown with other settings. Returns the time of the first action whose
  * steps differ, or else of the last action. Returns undefined if the runs are unrelated, or too long to compare.
  */
-export const findFirstChange = async (
+export const findFirstChangedActionMicros = async (
   run: Run,
   shown: RunShownInLecture,
 ): Promise<Micros | undefined> => {

@@ -1,8 +1,8 @@
 import type { Run } from '../../sim/run/run.ts';
-import { type ItemQuestion, useCourseContext } from '../course/context.ts';
+import { type LectureItemQuestion, useCourseContext } from '../course/context.ts';
 import { useSession } from '../store.ts';
 import { shownSlide, useSlideIndex } from './slides.ts';
-import { isAsSaved } from './span.ts';
+import { isRunAsSavedInItem } from './span.ts';
 
 /**
  * The status of a lecture item's question. It is `open` until the run moves on, `pending` until the run reaches its
@@ -16,7 +16,8 @@ export type QuestionStatus = 'open' | 'pending' | 'marked';
  */
 export const itemQuestionStatus = (run: Run | null): QuestionStatus | undefined => {
   const { span } = useCourseContext.getState();
-  if (!run || !span?.question || !shownSlide() || !isAsSaved(run.scenario, span)) return undefined;
+  if (!run || !span?.question || !shownSlide() || !isRunAsSavedInItem(run.scenario, span))
+    return undefined;
   const { eventCount, interventions, nowMicros } = run;
   const { atMicros, resultMicros } = span.question;
   if (nowMicros < atMicros) return undefined;
@@ -32,18 +33,18 @@ export const itemQuestionStatus = (run: Run | null): QuestionStatus | undefined 
 };
 
 /** Returns the question of a lecture's item while it is open. */
-export const itemQuestionAt = (run: Run | null): ItemQuestion | undefined =>
+export const itemQuestionAt = (run: Run | null): LectureItemQuestion | undefined =>
   itemQuestionStatus(run) === 'open' ? useCourseContext.getState().span?.question : undefined;
 
 /** Returns the question of the lecture item on screen, at any position of its run. */
-export const useItemQuestion = (): ItemQuestion | undefined => {
+export const useItemQuestion = (): LectureItemQuestion | undefined => {
   const isOnSlide = useSlideIndex() !== null;
   const question = useCourseContext(({ span }) => span?.question);
   return isOnSlide && shownSlide() ? question : undefined;
 };
 
 /** Returns `itemQuestionAt` for the open run as a React hook. */
-export const useShownItemQuestion = (): ItemQuestion | undefined => {
+export const useShownItemQuestion = (): LectureItemQuestion | undefined => {
   const question = useItemQuestion();
   return useSession(({ run }) => question && itemQuestionAt(run));
 };

@@ -2,13 +2,13 @@ import { hasFreeActions, isFreePlay } from '../../protocols/free-play.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { SessionState } from '../state.ts';
 import { shownSlide } from './slides.ts';
-import { shownSpan } from './span.ts';
+import { shownLectureItemSpan } from './span.ts';
 
 /**
  * Returns a lecture item's title if it is a question about a cluster in which nothing has been done. That title then
  * serves as the caption.
  */
-export const promptOf = ({
+export const itemTitleAsPromptOf = ({
   greeting,
   run,
   touched,
@@ -22,8 +22,8 @@ export const promptOf = ({
  * Returns true if a lecture item's title could give away an answer: it is the story's own title, which often names the
  * outcome, and a question is still to come.
  */
-export const mayTitleSpoil = ({ nowMicros, scenario }: Run): boolean => {
-  const endMicros = shownSpan(scenario)?.end?.atMicros ?? scenario.untilMicros;
+export const mayTitleRevealAnswer = ({ nowMicros, scenario }: Run): boolean => {
+  const endMicros = shownLectureItemSpan(scenario)?.end?.atMicros ?? scenario.untilMicros;
   return (
     shownSlide()?.title === scenario.title &&
     (scenario.captions ?? []).some(

@@ -11,17 +11,22 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { readPairedView } from '../../scenario/links/paired-view.ts';
 import { readView } from '../../scenario/links/view.ts';
 import { openComparison } from '../comparison/open-comparison.ts';
-import { captionOfPair, writtenCaption } from '../two-clusters/pair-view.ts';
-import { findWaitRow } from '../two-clusters/share-wait.ts';
-import { listPairMoments, loadPairPages, loadStepPages, type StillSide } from './cluster-pages.ts';
-import { resolveRun } from './last-run.ts';
-import { divideSteps } from './printed-steps.ts';
+import { captionOfPair, preparedPairCaption } from '../two-clusters/pair-view.ts';
+import { findRowOfShownWait } from '../two-clusters/share-wait.ts';
+import {
+  listPairMoments,
+  loadPairPages,
+  loadStepPages,
+  type PrintedCluster,
+} from './cluster-pages.ts';
+import { resolveLinkedRun } from './last-run.ts';
+import { splitStepsAtQuestions } from './printed-steps.ts';
 
 /** Two clusters, paused at the end of their lecture item. */
-export interface LastClusters {
+export interface FinalClusterPair {
   readonly kind: 'clusters';
   readonly caption: string;
-  readonly sides: readonly StillSide[];
+  readonly sides: readonly PrintedCluster[];
   /**
    * The captions of a prepared pair that ask a question, each with the captions that lead up to it and both clusters at
    * that time.
@@ -29,7 +34,7 @@ export interface LastClusters {
   readonly questions: readonly {
     readonly text: string;
     readonly steps: readonly string[];
-    readonly sides: readonly StillSide[];
+    readonly sides: readonly PrintedCluster[];
   }[];
   /** The captions between the item's last question and its last caption. */
   readonly steps: readonly string[];
@@ -40,7 +45,10 @@ export interface LastClusters {
 }
 
 /** Plays a pair to the saved end of its lecture item or, without one, through its repair to its conclusion. */
-export const loadLastPair = async (address: string, signal: AbortSignal): Promise<LastClusters> => {
+export const loadFinalClusterPair = async (
+  address: string,
+  signal: AbortSignal,
+): Promise<FinalClusterPair> => {
   const loaded = await loadPair(address, loadProtocol);
   if (loaded.kind === 'problem') throw new CourseError(loaded.problem.sentence);
   const { position, protocol } = loaded;
@@ -51,8 +59,8 @@ export const loadLastPair = async (address: string, signal: AbortSignal): Promis
   const tour = preparedPairTourOf(secondCluster);
   const written = isTourFinished(tour, last.atMicros)
     ? tour?.conclusion
-    : writtenCaption(tour, last.atMicros, false);
-  const { questions, rest } = divideSteps(
+    : preparedPairCaption(tour, last.atMicros, false);
+  const { questions, rest } = splitStepsAtQuestions(
     tour?.stops.filter(({ text }) => text !== written) ?? [],
     position.atMicros,
     last.atMicros,
@@ -63,7 +71,7 @@ export const loadLastPair = async (address: string, signal: AbortSignal): Promis
   const { rows = [], runs = [], sides = [] } = pages.at(-1) ?? {};
   const first = sides[0]?.view;
   const waitRow =
-    first && findWaitRow(rows, first.playback.theRun(), 0, first.store.getState().sideView);
+    first && findRowOfShownWait(rows, first.playback.theRun(), 0, first.store.getState().sideView);
   const names = nameClusters({ protocol, scenario: secondCluster.basis }, secondCluster);
   return {
     kind: 'clusters',
@@ -81,11 +89,11 @@ export const loadLastPair = async (address: string, signal: AbortSignal): Promis
 };
 
 /** Plays two runs of one protocol to the last step of their comparison. */
-export const loadLastBranches = async (
+export const loadFinalComparedRuns = async (
   address: string,
   signal: AbortSignal,
-): Promise<LastClusters> => {
-  const { position, protocol, tree } = await resolveRun(address);
+): Promise<FinalClusterPair> => {
+  const { position, protocol, tree } = await resolveLinkedRun(address);
   const [one, other] =
     tree?.branches.map(({ name, scenario }) => ({ label: name, scenario })) ?? [];
   if (!one || !other) throw new CourseError('This link does not hold two runs.');

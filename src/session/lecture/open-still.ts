@@ -50,7 +50,7 @@ const openSession = (
 };
 
 /** Opens a session that is paused at a moment. The page stays responsive meanwhile. */
-export const openStill = async (
+export const openPausedSession = async (
   protocol: Protocol,
   entry: StillEntry,
   view: View,
@@ -65,7 +65,7 @@ export const openStill = async (
  * Returns each step with a session that is paused at it. Steps of the same scenario share one simulation, so these
  * sessions must not be played further.
  */
-export const openStills = async <Step extends LectureItemMoment>(
+export const openPausedSessions = async <Step extends LectureItemMoment>(
   protocol: Protocol,
   steps: readonly Step[],
   view: View,

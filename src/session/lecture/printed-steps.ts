@@ -10,7 +10,9 @@ export interface PrintedSteps<Stop> {
  * Divides a story's captions at its questions, from the stop on screen at `fromMicros` up to `toMicros`. The caption of
  * a stop that asks is not among the `steps`, since it belongs to its question.
  */
-export const divideSteps = <Stop extends { readonly atMicros: number; readonly text: string }>(
+export const splitStepsAtQuestions = <
+  Stop extends { readonly atMicros: number; readonly text: string },
+>(
   stops: readonly Stop[],
   fromMicros: number,
   toMicros: number,

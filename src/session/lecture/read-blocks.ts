@@ -1,17 +1,17 @@
 import { isSwitchedOff } from '../../kit/algorithm/format.ts';
 import { findLine, type Listing, type PseudocodeBlock } from '../../kit/algorithm/listing.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { hasBlank } from '../algorithm/changed-listing.ts';
+import { hasEditableFormula } from '../algorithm/changed-listing.ts';
 import { listingFor } from '../algorithm/find-line.ts';
-import { startsOpen } from '../algorithm/folding.ts';
-import { shownStep } from '../algorithm/shown-step.ts';
+import { isBlockInitiallyOpen } from '../algorithm/folding.ts';
+import { shownAlgorithmStep } from '../algorithm/shown-step.ts';
 import type { SessionState } from '../state.ts';
 
 /**
  * Lists the blocks of pseudocode that a slide is about: those that its author has opened, scrolled to or changed. The
  * blocks of the run's current step are included too, unless the author has scrolled to a line.
  */
-export const listReadBlocks = (
+export const listPseudocodeBlocksOfSlide = (
   listing: Listing,
   run: Run,
   { folds, topLine }: Pick<SessionState, 'folds' | 'topLine'>,
@@ -19,10 +19,10 @@ export const listReadBlocks = (
   const { changes = {}, rulesOff = [] } = run.scenario;
   const variant = listingFor(listing, run.protocol, run.scenario);
   const top = topLine === null ? undefined : findLine(variant, topLine);
-  const step = shownStep(run, variant, null);
+  const step = shownAlgorithmStep(run, variant, null);
   const isFollowed = (block: PseudocodeBlock): boolean =>
     top === undefined &&
-    (step ? step.blocks.includes(block) : startsOpen(variant, block, null, []));
+    (step ? step.blocks.includes(block) : isBlockInitiallyOpen(variant, block, null, []));
   return variant.filter(
     (block) =>
       folds['all'] ||
@@ -30,7 +30,9 @@ export const listReadBlocks = (
       isFollowed(block) ||
       [block.heading, ...block.lines].some(
         (line) =>
-          line === top || hasBlank(line, Object.keys(changes)) || isSwitchedOff(line, rulesOff),
+          line === top ||
+          hasEditableFormula(line, Object.keys(changes)) ||
+          isSwitchedOff(line, rulesOff),
       ),
   );
 };

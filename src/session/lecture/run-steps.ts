@@ -11,10 +11,10 @@ import { headlineOf } from '../../narration/results.ts';
 import type { StopSubject } from '../../scenario/stories/subject.ts';
 import type { RunMoment } from '../state.ts';
 import type { Session } from '../store.ts';
-import { addressViewer } from '../text/address-viewer.ts';
+import { rewordCaptionForViewer } from '../text/address-viewer.ts';
 
 /** A stop of a run that has no written captions. */
-export interface RunStep extends RunMoment {
+export interface ComputedRunStep extends RunMoment {
   readonly text: string;
   readonly subject: StopSubject | undefined;
   readonly isAction: boolean;
@@ -24,7 +24,7 @@ export interface RunStep extends RunMoment {
  * Yields the steps of `listRunSteps`, latest first. It is lazy because each earlier action's stops require a
  * simulation.
  */
-export function* runStepsBackwards({ playback, store }: Session): Generator<RunStep, void> {
+export function* runStepsBackwards({ playback, store }: Session): Generator<ComputedRunStep, void> {
   const run = playback.theRun();
   const first = isNarratedAsWholeScript(run)
     ? undefined
@@ -38,7 +38,7 @@ export function* runStepsBackwards({ playback, store }: Session): Generator<RunS
     if (stop.event < (first?.index ?? 0)) continue;
     yield {
       ...positionOfStop(run, stop),
-      text: addressViewer(
+      text: rewordCaptionForViewer(
         stopTextWithQuestion({ ...stop, text: headlineOf(stop) }),
         stop,
         store.getState(),
@@ -51,5 +51,5 @@ export function* runStepsBackwards({ playback, store }: Session): Generator<RunS
 }
 
 /** Lists a session's stops from the first action to the moment shown, worded for a class. Call `loadNarrator` first. */
-export const listRunSteps = (session: Session): readonly RunStep[] =>
+export const listRunSteps = (session: Session): readonly ComputedRunStep[] =>
   [...runStepsBackwards(session)].reverse();

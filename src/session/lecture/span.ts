@@ -7,7 +7,7 @@ import { isStory } from '../story/story-state.ts';
 import { shownSlide } from './slides.ts';
 
 /** Returns whether one moment precedes another. A moment without an event count follows all events of its instant. */
-export const isBefore = (one: RunMoment, other: RunMoment): boolean =>
+export const isMomentBefore = (one: RunMoment, other: RunMoment): boolean =>
   one.atMicros === other.atMicros
     ? (one.eventCount ?? Number.POSITIVE_INFINITY) < (other.eventCount ?? Number.POSITIVE_INFINITY)
     : one.atMicros < other.atMicros;
@@ -27,7 +27,7 @@ export const runKeyOf = (scenario: Scenario): string => {
  * Returns true if a run still has a lecture item's setup, and no further actions except those that the remote control
  * takes.
  */
-export const isAsSaved = (
+export const isRunAsSavedInItem = (
   scenario: Scenario,
   { actionCount, runKey, turns }: LectureItemSpan,
 ): boolean =>
@@ -36,11 +36,11 @@ export const isAsSaved = (
     scenario.script.slice(actionCount).every((each, index) => isSameValue(each, turns?.[index])));
 
 /** Returns the part of the page's run that the lecture plays, if one is being given. */
-export const shownSpan = (scenario: Scenario): LectureItemSpan | undefined => {
+export const shownLectureItemSpan = (scenario: Scenario): LectureItemSpan | undefined => {
   const span = shownSlide() && useCourseContext.getState().span;
   return span?.end && span.runKey !== runKeyOf(scenario) ? { ...span, end: undefined } : span;
 };
 
 /** Returns true if a lecture item is a still picture, without steps. */
-export const isStill = (span: LectureItemSpan | undefined): boolean =>
-  span?.end !== undefined && !isBefore(span.start, span.end);
+export const isItemWithoutSteps = (span: LectureItemSpan | undefined): boolean =>
+  span?.end !== undefined && !isMomentBefore(span.start, span.end);

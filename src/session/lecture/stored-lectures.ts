@@ -1,6 +1,6 @@
 import { type Course, isLecture } from '../../course/course.ts';
 import { formatCourse } from '../../course/format-course.ts';
-import { createDraftSaver, idOf, listDrafts, unusedTitle } from '../course/drafts.ts';
+import { createDraftSaver, draftIdOf, listDrafts, unusedTitle } from '../course/drafts.ts';
 import { tryParseCourse } from '../course/other-version.ts';
 
 /** A lecture on this device, with the ID of its drafts. */
@@ -13,7 +13,7 @@ export interface StoredLecture {
 export const listLectures = (): readonly StoredLecture[] =>
   listDrafts().flatMap((draft) => {
     const course = tryParseCourse(draft.text);
-    return course && isLecture(course) ? { id: idOf(draft), course } : [];
+    return course && isLecture(course) ? { id: draftIdOf(draft), course } : [];
   });
 
 /** Stores a copy of a lecture under a title that no other has, and returns it. */

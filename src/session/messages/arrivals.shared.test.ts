@@ -8,7 +8,7 @@ import type { SharedTests } from '../../protocols/testing/every-folder/shared-ru
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
-import { fieldRows, spreadRecords } from '../variables/field-rows.ts';
+import { fieldRows, flattenRecordFields } from '../variables/field-rows.ts';
 import { explainMessage } from './explain-message.ts';
 
 const ACTIONS = [
@@ -39,7 +39,10 @@ const findSamples = (protocol, runs) => {
 export const tests: SharedTests = (protocol, runs) => {
   it('gives the fields of a message’s record a row each', () => {
     for (const { sent } of findSamples(protocol, runs))
-      for (const { items, name } of fieldRows(protocol, spreadRecords(nameFields(sent.message))))
+      for (const { items, name } of fieldRows(
+        protocol,
+        flattenRecordFields(nameFields(sent.message)),
+      ))
         expect(items[0].pieces.join(''), name).not.toMatch(/^(?:[a-z]+ [^,([]+, ){2}[a-z]+ /i);
   });
 

@@ -7,12 +7,12 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { listingFor } from '../algorithm/find-line.ts';
-import { predictionsAt } from '../story/predictions.ts';
+import { visibleQuestionsAt } from '../story/predictions.ts';
 import { storyPositionOf } from '../story/story-state.ts';
-import { formatField } from './format-field.ts';
+import { formatMessageField } from './format-field.ts';
 
 /** A field on a message's card. */
-export interface CardField extends NamedField {
+export interface MessageCardField extends NamedField {
   /** The field's full name if `name` is only a letter, and otherwise empty. */
   readonly gloss: string;
   readonly text: string;
@@ -22,7 +22,7 @@ export interface CardField extends NamedField {
 
 /** The content of a message's card. */
 export interface MessageExplanation {
-  readonly fields: readonly CardField[];
+  readonly fields: readonly MessageCardField[];
   readonly reaction: string;
   /** The heading of the pseudocode block that handles the message. */
   readonly handler: PseudocodeLine | undefined;
@@ -59,7 +59,7 @@ const namesIn = (code: string): readonly string[] => code.match(/[\p{L}\d_′]+/
 const arrangeFields = (
   { message }: MessageInFlight,
   handler: PseudocodeBlock | undefined,
-): readonly CardField[] => {
+): readonly MessageCardField[] => {
   const fields = nameFields(message, handler);
   const heading = handler?.heading.text ?? '';
   const signatures = (heading.match(/\([^)]+\)/g) ?? []).map(namesIn);
@@ -71,7 +71,7 @@ const arrangeFields = (
   return fields
     .toSorted((a, b) => rankOf(a) - rankOf(b))
     .map(({ name, source, value }) => {
-      const text = formatField(source, value);
+      const text = formatMessageField(source, value);
       return {
         name,
         source,
@@ -84,11 +84,11 @@ const arrangeFields = (
 };
 
 /** Lists a message's fields as its card does, without simulating ahead to find its handler. */
-export const cardFieldsOf = (
+export const messageCardFieldsOf = (
   run: Run,
   listing: Listing,
   sent: MessageInFlight,
-): readonly CardField[] => arrangeFields(sent, handlerNow(run, listing, sent));
+): readonly MessageCardField[] => arrangeFields(sent, handlerNow(run, listing, sent));
 
 /**
  * Returns true if a story asks a question before the message arrives or is lost, so that describing its effect could
@@ -99,7 +99,7 @@ const spoilsQuestion = (run: Run, { record }: PredictedMessageOutcome): boolean 
   if (position === null) return false;
   const endMicros = record?.atMicros ?? Number.POSITIVE_INFINITY;
   return (
-    predictionsAt(position, {}).asked !== null ||
+    visibleQuestionsAt(position, {}).asked !== null ||
     position.stops.some(
       ({ ask, atMicros }) => ask !== null && run.nowMicros <= atMicros && atMicros <= endMicros,
     )

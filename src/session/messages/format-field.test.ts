@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatField } from './format-field.ts';
+import { formatMessageField } from './format-field.ts';
 
 it.each([
   [{ number: 2, value: 'A' }, 'number 2, value A'],
@@ -9,5 +9,5 @@ it.each([
   [new Map([['myKey', '{a}']]), 'myKey: {a}'],
   [{}, 'empty'],
 ])('words the record %j', (value, text) => {
-  expect(formatField('field', value)).toBe(text);
+  expect(formatMessageField('field', value)).toBe(text);
 });

@@ -22,19 +22,19 @@ const formatKnown = (name: string, value: object): string | undefined => {
     case 'kind':
       return String(fields['kind']);
     case 'key value':
-      return `${fields['key']}=${formatField('value', fields['value'])}`;
+      return `${fields['key']}=${formatMessageField('value', fields['value'])}`;
     case 'command depth prefix':
-      return formatField('command', fields['command']);
+      return formatMessageField('command', fields['command']);
     case 'id operation request':
     case 'operation request':
-      return formatField('operation', fields['operation']);
+      return formatMessageField('operation', fields['operation']);
     default:
       return undefined;
   }
 };
 
 /** Whether a value is a record whose fields have names, unlike a vector, and which has no shorter form. */
-export const isRecord = (name: string, value: unknown): value is object =>
+export const isRecordWithNamedFields = (name: string, value: unknown): value is object =>
   value instanceof Object &&
   !(Symbol.iterator in value) &&
   !isMap(value) &&
@@ -42,7 +42,7 @@ export const isRecord = (name: string, value: unknown): value is object =>
   Object.keys(value).every((key) => !/\d/.test(key));
 
 /** Formats the value of a message's field on one line: `term 1, command x=1`. */
-export const formatField = (name: string, value: unknown, depth = 0): string => {
+export const formatMessageField = (name: string, value: unknown, depth = 0): string => {
   if (value === null || value === undefined) return 'none';
   if (typeof value !== 'object') return String(value) || '""';
   if (!isMap(value) && Symbol.iterator in value) {
@@ -50,7 +50,7 @@ export const formatField = (name: string, value: unknown, depth = 0): string => 
     // A list of numbers may be a vector timestamp, in which every position matters, so it is shown in full.
     const shown = items.every((item) => typeof item === 'number') ? items : items.slice(-MAX_ITEMS);
     const earlier = items.length > shown.length ? [`${items.length - shown.length} more`] : [];
-    return `[${[...earlier, ...shown.map((item) => formatField('', item, Math.max(1, depth)))].join(', ')}]`;
+    return `[${[...earlier, ...shown.map((item) => formatMessageField('', item, Math.max(1, depth)))].join(', ')}]`;
   }
   const record: object = isMap(value) ? Object.fromEntries(value) : value;
   const known = formatKnown(name, record);
@@ -59,7 +59,7 @@ export const formatField = (name: string, value: unknown, depth = 0): string => 
     .map(([key, item]) => {
       // The keys of a map or a vector are data, and get a colon. A record's keys are words, and do not.
       const label = isMap(value) || /\d/.test(key) ? `${key}:` : key;
-      return `${label} ${formatField(key, item, depth + 1)}`;
+      return `${label} ${formatMessageField(key, item, depth + 1)}`;
     })
     .join(', ');
   return depth === 0 ? text : `(${text})`;

@@ -3,7 +3,7 @@ import { milliseconds } from '../../sim/data/time.ts';
 import { crossesCut, type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Shortcut } from '../../text/shortcut.ts';
-import type { StageAction } from '../actions/stage-menus.ts';
+import type { StageMenuAction } from '../actions/stage-menus.ts';
 import { messageCommands } from '../commands/message.ts';
 import type { Session } from '../store.ts';
 
@@ -55,7 +55,7 @@ const closeWhenTimeMoves = (session: Session): void => {
 export const messageActions = (
   { limits, playback }: Session,
   message: MessageInFlight,
-): readonly StageAction[] =>
+): readonly StageMenuAction[] =>
   ACTIONS.flatMap(({ intervention, ...names }) => {
     const action = intervention(messageIdOf(message));
     if (crossesCut(playback.theRun().world, action, message) || limits?.allows(action) === false)

@@ -12,7 +12,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 
 /** A run that has been simulated to its last stop, or to a violation after that. */
-export interface EndedRun {
+export interface RunAtEnding {
   readonly run: Run;
   readonly lastStop: NarrationStop | undefined;
 }
@@ -21,7 +21,7 @@ export interface EndedRun {
 export function* runToEnding(
   protocol: Protocol,
   { scenario, violation }: RunWithMovedAction,
-): InterruptibleTask<EndedRun> {
+): InterruptibleTask<RunAtEnding> {
   const run = Run.start(protocol, scenario, {
     ...runOptions,
     authored: scenarioWithoutActions(scenario).script,

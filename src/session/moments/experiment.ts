@@ -26,7 +26,7 @@ export const withoutLastRepairs = (protocol: Protocol, scenario: Scenario): RunW
 };
 
 /** Adds `names` to the list of omitted actions in each of a ruler's runs. */
-export const withOmitted = (
+export const withOmittedActions = (
   ruler: ActionMomentRuler,
   names: readonly string[],
 ): ActionMomentRuler => {

@@ -20,7 +20,11 @@ export interface RulerHandleAnimation {
  * Returns the index of the snap point that a sliding handle has reached. It depends only on the elapsed time, so
  * dropped frames do not slow it.
  */
-export const glideIndexAt = (fromIndex: number, toIndex: number, elapsedMillis: number): number => {
+export const animatedSnapPointIndexAt = (
+  fromIndex: number,
+  toIndex: number,
+  elapsedMillis: number,
+): number => {
   const share = Math.min(1, Math.max(0, elapsedMillis - REST_MILLIS) / TRAVEL_MILLIS);
   return fromIndex + Math.trunc(share * (toIndex - fromIndex));
 };
@@ -29,7 +33,7 @@ export const glideIndexAt = (fromIndex: number, toIndex: number, elapsedMillis: 
  * Slides an action's handle to the middle of the range of times with the worst different result. Returns null if there
  * is no such range.
  */
-export const startGlide = (
+export const startRulerHandleAnimation = (
   ruler: ActionMomentRuler,
   onPass: (index: number) => void,
   onArrive: (index: number) => void,
@@ -41,7 +45,7 @@ export const startGlide = (
   const step = (lastIndex: number): void => {
     const index = prefersReducedMotion()
       ? toIndex
-      : glideIndexAt(ruler.ownIndex, toIndex, readClock() - startMillis);
+      : animatedSnapPointIndexAt(ruler.ownIndex, toIndex, readClock() - startMillis);
     if (index === toIndex) {
       onArrive(index);
       return;

@@ -2,23 +2,24 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { simulateActionAtEachMoment } from '../../narration/run-moments.ts';
 import { createQueue } from '../../workers/queue.ts';
 import { useCourseContext } from '../course/context.ts';
-import { NO_STRAIN } from '../playback/strain.ts';
+import { NO_FRAME_LAG } from '../playback/frame-lag.ts';
 import { playAfterRequest, sendMainRequest } from '../testing/main-request.ts';
-import type { FreePlay } from '../testing/open-free-play.ts';
-import { followMovable } from './follow.ts';
+import type { TestFreePlaySession } from '../testing/open-free-play.ts';
+import { keepMovableActionsUpdated } from './follow.ts';
 
-const crash = ({ session }: FreePlay) => session.intervene({ kind: 'kill', node: 'n1' });
-const restart = ({ session }: FreePlay) => session.intervene({ kind: 'restart', node: 'n1' });
+const crash = ({ session }: TestFreePlaySession) => session.intervene({ kind: 'kill', node: 'n1' });
+const restart = ({ session }: TestFreePlaySession) =>
+  session.intervene({ kind: 'restart', node: 'n1' });
 const until = (test: () => unknown) => vi.waitUntil(test, { interval: 5 });
 
-const open = async (actions = [crash], prepare = (_: FreePlay) => {}) => {
+const open = async (actions = [crash], prepare = (_: TestFreePlaySession) => {}) => {
   const play = await playAfterRequest('three-phase-commit', actions);
   prepare(play);
   const call = vi.fn((_, request) =>
     simulateActionAtEachMoment(play.run().protocol, structuredClone(request)),
   );
   onTestFinished(
-    followMovable(
+    keepMovableActionsUpdated(
       play.session,
       createQueue(() => ({ call, stop: () => {} })),
     ),
@@ -36,7 +37,8 @@ const open = async (actions = [crash], prepare = (_: FreePlay) => {}) => {
   return { ...play, call, state, pickUp, moveTo };
 };
 
-const dropFrames = ({ session }: FreePlay) => session.frame(0, { ...NO_STRAIN, level: 'strained' });
+const dropFrames = ({ session }: TestFreePlaySession) =>
+  session.frame(0, { ...NO_FRAME_LAG, level: 'strained' });
 
 describe('a held action', () => {
   it('moves its handle before the run, and keeps the last move', async () => {
@@ -155,7 +157,7 @@ describe('nothing can be moved', () => {
 
   it('after 10,000 events', async () => {
     const { run, session, settle } = await playAfterRequest('raft', [sendMainRequest]);
-    onTestFinished(followMovable(session));
+    onTestFinished(keepMovableActionsUpdated(session));
     expect(session.store.getState().movable).not.toBeNull();
     while (run().eventCount <= 10_000) {
       session.seekTo(run().nowMicros + 10_000_000);

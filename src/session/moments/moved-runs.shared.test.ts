@@ -23,17 +23,28 @@ import { streamKey } from '../../sim/data/random.ts';
 import { milliseconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
-import { drawPlacement } from '../testing/draw-placement.ts';
+import { generateRandomPlacement } from '../testing/draw-placement.ts';
 import { sendMainRequest } from '../testing/main-request.ts';
-import { type FreePlay, openFreePlay } from '../testing/open-free-play.ts';
-import { actAtRandom, createPick, drawSetup, type Pick } from '../testing/walks.ts';
-import { historyEntriesOf, selectHeldRows } from '../view/request-rows.ts';
-import { holdAction } from './hold.ts';
+import { openFreePlay, type TestFreePlaySession } from '../testing/open-free-play.ts';
+import {
+  actAtRandom,
+  createRandomPicker,
+  generateRandomSetup,
+  type RandomPicker,
+} from '../testing/walks.ts';
+import { historyEntriesOf, selectRowsOfMovedAction } from '../view/request-rows.ts';
+import { startMovingAction } from './hold.ts';
 
 /** Acts without waiting for any ending: in another mode and size, or for an even seed in regions. */
-const playHastily = async (protocol: Protocol, seed: number, pick: Pick): Promise<FreePlay> => {
+const playHastily = async (
+  protocol: Protocol,
+  seed: number,
+  pick: RandomPicker,
+): Promise<TestFreePlaySession> => {
   const isPlaced = seed % 2 === 0 && protocol.regionsParameter === undefined;
-  const setup = isPlaced ? drawPlacement(protocol, seed) : drawSetup(protocol, pick);
+  const setup = isPlaced
+    ? generateRandomPlacement(protocol, seed)
+    : generateRandomSetup(protocol, pick);
   const play = await openFreePlay(protocol, undefined, setup);
   for (const act of [sendMainRequest, ...Array(pick([2, 3, 4])).fill(actAtRandom)]) {
     act(play, pick);
@@ -88,7 +99,7 @@ const checkCell = (
         condition: stop.ending.allClaims.at(-1),
       }).label,
     );
-  expect(selectHeldRows(historyEntriesOf(run), snapPoint).length).toBeGreaterThanOrEqual(
+  expect(selectRowsOfMovedAction(historyEntriesOf(run), snapPoint).length).toBeGreaterThanOrEqual(
     1 + sentCount,
   );
 };
@@ -99,7 +110,7 @@ export const tests: SharedTests = (protocol) => {
     { count: 2, cost: 40, regressions: regressionSeedsOf(protocol, 'movedRuns') },
     async (seeds) => {
       for (const seed of seeds) {
-        const pick = createPick(streamKey(seed, protocol.id));
+        const pick = createRandomPicker(streamKey(seed, protocol.id));
         const { run, session, settle } = await playHastily(protocol, seed, pick);
         const { scenario } = run();
         const action = pick(listMovableActions(protocol, scenario));
@@ -109,7 +120,7 @@ export const tests: SharedTests = (protocol) => {
           protocol,
           structuredClone({ scenario, actionIndex: action.index }),
         );
-        holdAction(session, action, filling);
+        startMovingAction(session, action, filling);
         const ruler = await filling;
         const held = () => session.store.getState().held;
         const later = scenario.script.filter(({ atMicros }) => atMicros > action.atMicros);

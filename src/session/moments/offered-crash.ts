@@ -5,16 +5,16 @@ import {
   suggestMoveDirection,
 } from '../../narration/moments.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { OfferedCrash } from './state.ts';
+import type { SuggestedCrashToMove } from './state.ts';
 
 /**
  * Returns a scenario's last action if it is a crash that can be moved. Its `direction` is null, because the results at
  * other times are not known yet.
  */
-export const findLastCrash = (
+export const findLastMovableCrash = (
   { script }: Scenario,
   actions: readonly MovableAction[],
-): OfferedCrash | null => {
+): SuggestedCrashToMove | null => {
   const action = actions.at(-1);
   return action?.entries.some((entry) => entry.intervention.kind === 'kill') &&
     action.entries.some((entry) => entry === script.at(-1))
@@ -26,11 +26,11 @@ export const findLastCrash = (
  * Returns a crash with the direction in which to move it, or null if no other time gives a result that is worth
  * suggesting on the main button.
  */
-export const judgeCrash = (
+export const suggestMovingCrash = (
   action: MovableAction,
   ruler: ActionMomentRuler,
   isExperiment: boolean,
-): OfferedCrash | null => {
+): SuggestedCrashToMove | null => {
   // An experiment already crashes its server at the interesting moment. Moving that crash is worth offering only if
   // some moment does harm, such as blocking the participants.
   if (isExperiment && !momentBandOf(ruler).some(({ isGrave }) => isGrave)) return null;

@@ -23,9 +23,9 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import { toggleCrash } from '../actions/commands.ts';
 import { sendMainRequest } from '../testing/main-request.ts';
-import { type FreePlay, openFreePlay } from '../testing/open-free-play.ts';
-import { createPick, drawSetup } from '../testing/walks.ts';
-import { holderStateOf } from '../view/request-rows.ts';
+import { openFreePlay, type TestFreePlaySession } from '../testing/open-free-play.ts';
+import { createRandomPicker, generateRandomSetup } from '../testing/walks.ts';
+import { serverChipStateOf } from '../view/request-rows.ts';
 
 const DOWNTIME_MICROS = milliseconds(500);
 
@@ -68,7 +68,7 @@ const findFalseClaims = (protocol: Protocol, snapPoint: JudgedSnapPoint): readon
   const hadCopy = hasCopy(run, node, said);
   // The row may mark a copy as lost with the server's memory, but that does not excuse an unsaved step.
   const isMarkedLost =
-    holderStateOf(
+    serverChipStateOf(
       run,
       toRequestResultRow(protocol, said, () => false),
       node,
@@ -91,7 +91,7 @@ const findFalseClaims = (protocol: Protocol, snapPoint: JudgedSnapPoint): readon
   return faults.map((fault) => `${snapPoint.when}: "${said.text}" But: ${fault}`);
 };
 
-const checkBand = async (play: FreePlay, crash: () => void): Promise<void> => {
+const checkBand = async (play: TestFreePlaySession, crash: () => void): Promise<void> => {
   sendMainRequest(play);
   play.follow();
   crash();
@@ -117,9 +117,9 @@ export const tests: SharedTests = (protocol) => {
     { count: 1, cost: 40, regressions: regressionSeedsOf(protocol, 'restarts') },
     async (seeds) => {
       for (const seed of seeds) {
-        const pick = createPick(streamKey(seed, protocol.id));
+        const pick = createRandomPicker(streamKey(seed, protocol.id));
         const play = await openFreePlay(protocol, undefined, {
-          ...drawSetup(protocol, pick),
+          ...generateRandomSetup(protocol, pick),
           seed,
         });
         const node = pick(play.run().world.nodeIds.filter(isServerId));

@@ -7,7 +7,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Queue } from '../../workers/queue.ts';
 
 /** The rulers of one scenario. An action's ruler lists the times to which it can be moved, with the result of each. */
-export interface Rulers {
+export interface MomentRulerCache {
   /**
    * Returns an action's ruler, which is computed only once. With the priority `requested`, it goes ahead of the queue's
    * other work.
@@ -28,7 +28,7 @@ interface Entry {
 }
 
 /** Creates a cache of a scenario's rulers, which are computed in the queue's worker. */
-export const createRulers = (queue: Queue, scenario: Scenario): Rulers => {
+export const createMomentRulerCache = (queue: Queue, scenario: Scenario): MomentRulerCache => {
   const entries = new Map<number, Entry>();
   const createEntry = (actionIndex: number): Entry => {
     let attempt = new AbortController();

@@ -3,7 +3,11 @@ import { clusterMembersOf, connectedComponents, cutLinksOf } from '../../narrati
 import { currentCaptionStop } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { changeSide, type PartitionSideTarget, sideChanges } from './change-side.ts';
+import {
+  interventionsToChangeSide,
+  listPartitionSideChanges,
+  type PartitionSideTarget,
+} from './change-side.ts';
 
 const openSplit = async () => {
   const { run, session } = await openFreePlay(await loadProtocol('raft'));
@@ -15,7 +19,7 @@ const openSplit = async () => {
     ],
   });
   const move = (node: string, to: PartitionSideTarget): string => {
-    session.interveneAll(changeSide(run(), node, to));
+    session.interveneAll(interventionsToChangeSide(run(), node, to));
     const members = clusterMembersOf(run().world);
     return connectedComponents(members, cutLinksOf(run().world, members))
       .map(({ servers, clients }) => [...servers, ...clients.filter((id) => id === 'c1')].join(' '))
@@ -26,11 +30,11 @@ const openSplit = async () => {
 
 it('moves a server or a client across a partition, and a client onto it', async () => {
   const { run, move } = await openSplit();
-  expect(changeSide(run(), 'n3', 0)).toEqual([]);
+  expect(interventionsToChangeSide(run(), 'n3', 0)).toEqual([]);
   expect(move('n3', 1)).toBe('n1 n2 | n3 n4 n5 c1');
   expect(move('c1', 0)).toBe('n1 n2 c1 | n3 n4 n5');
   expect(move('c1', 'both')).toBe('n1 n2 | n3 n4 n5');
-  expect(sideChanges(run(), 'c1').map(({ label }) => label)).toEqual([
+  expect(listPartitionSideChanges(run(), 'c1').map(({ label }) => label)).toEqual([
     'Move to n1’s side',
     'Move to n3’s side',
   ]);
@@ -42,7 +46,7 @@ it('keeps other cut links, and heals the partition when a side loses its last se
   expect(move('n4', 0)).toBe('n1 n2 n3 n4 | n5 c1');
   expect(move('n5', 0)).toBe('n1 n2 n3 n4 n5 c1');
   expect([...cutLinksOf(run().world, clusterMembersOf(run().world))]).toEqual(['n1>n2']);
-  expect(sideChanges(run(), 'n5')).toEqual([]);
+  expect(listPartitionSideChanges(run(), 'n5')).toEqual([]);
 });
 
 it('tells only the last of several partitions made while paused', async () => {

@@ -21,7 +21,7 @@ import type { Intervention } from '../../sim/scenario/intervention.ts';
 export type PartitionSideTarget = 0 | 1 | 'both';
 
 /** Lists the clients that reach every side of a partition. */
-export const bridgingClients = (
+export const clientsReachingAllSides = (
   { clients }: ClusterMembers,
   cuts: CutLinks,
   parts: readonly NetworkComponent[],
@@ -45,7 +45,7 @@ const networkOf = (run: Run) => {
  * Returns the interventions that put a node on a side of a two-way partition, or none if it is there. Other cut
  * links stay cut. When a side loses its last server, the partition heals.
  */
-export const changeSide = (
+export const interventionsToChangeSide = (
   run: Run,
   node: NodeId,
   to: PartitionSideTarget,
@@ -78,7 +78,7 @@ export const changeSide = (
 };
 
 /** Returns the interventions that give a new server the cut links of its neighbour, and so put it on the same side. */
-export const joinSide = (
+export const interventionsToJoinSide = (
   { world }: Run,
   added: NodeId,
   neighbour: NodeId,
@@ -101,7 +101,7 @@ interface SideChange {
 }
 
 /** Lists the ways to move a server or client across a two-way partition. */
-export const sideChanges = (run: Run, node: NodeId): readonly SideChange[] => {
+export const listPartitionSideChanges = (run: Run, node: NodeId): readonly SideChange[] => {
   const { members, parts } = networkOf(run);
   const hasSide = parts.some((part) => nodesOf(part).includes(node));
   const labelOf = (to: PartitionSideTarget): string => {
@@ -112,7 +112,7 @@ export const sideChanges = (run: Run, node: NodeId): readonly SideChange[] => {
     ? [0, 1, 'both']
     : [0, 1];
   return destinations.flatMap((to): SideChange[] => {
-    const changes = changeSide(run, node, to);
+    const changes = interventionsToChangeSide(run, node, to);
     return changes.length === 0 ? [] : [{ label: labelOf(to), changes }];
   });
 };

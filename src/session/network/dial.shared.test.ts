@@ -7,13 +7,13 @@ import { regressionSeedsOf } from '../../protocols/testing/every-folder/conforma
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
-import { requestStep } from '../free-play/suggest-action.ts';
-import { takeStep } from '../free-play/take-step.ts';
-import { describeChange } from '../setup/describe-change.ts';
-import { drawPlacement } from '../testing/draw-placement.ts';
-import { offeredAction } from '../testing/offered-step.ts';
+import { sendRequestStep } from '../free-play/suggest-action.ts';
+import { performFreePlayStep } from '../free-play/take-step.ts';
+import { describeSetupChange } from '../setup/describe-change.ts';
+import { generateRandomPlacement } from '../testing/draw-placement.ts';
+import { suggestedMainAction } from '../testing/offered-step.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { startDial } from './start-dial.ts';
+import { startNetworkDial } from './start-dial.ts';
 
 export const appliesTo = (protocol) => isRegistered(protocol) && protocol.operations.length > 0;
 
@@ -37,38 +37,38 @@ const walk = async (protocol, settings, axis, scope) => {
   };
   const take = (step) => {
     told.push(`> ${step.name ?? step.kind}`);
-    takeStep(session, step);
+    performFreePlayStep(session, step);
     session.pressPause();
     return finish();
   };
   const leader = currentLeader(run())?.id ?? servers[0];
   const ends = [leader, servers.find((id) => id !== leader)].slice(0, scope);
-  startDial(session, { axis, ends });
+  startNetworkDial(session, { axis, ends });
   finish();
-  take(requestStep(run()));
+  take(sendRequestStep(run()));
   let step = null;
   for (let press = 0; press < MAX_PRESSES && !REMEDIES.includes(step?.kind); press++) {
-    step = offeredAction(run());
+    step = suggestedMainAction(run());
     take(step);
   }
   expect(REMEDIES, told.join('\n')).toContain(step.kind);
   if (step.kind === 'remedy') {
-    const { after, atEnding } = describeChange(protocol, session.store.getState().setupChange);
+    const { after, atEnding } = describeSetupChange(protocol, session.store.getState().setupChange);
     expect(atEnding).toContain('The price');
     expect(after).not.toContain('region');
     expect(run().world.badNetwork.extraDelayMicros).toBeGreaterThan(0);
   }
-  let { claims, messageFault } = take(requestStep(run()));
+  let { claims, messageFault } = take(sendRequestStep(run()));
   const hasFailed = () => run().operations.at(-1).outcome !== 'ok';
   // Heal leaves the setup's own loss, which can take any request. The caption then names the lost message.
   const isLostAgain = () => run().scenario.network?.loss && messageFault?.kind === 'messages';
   for (let press = 0; press < MAX_PRESSES && hasFailed() && isLostAgain(); press++)
-    ({ claims, messageFault } = take(requestStep(run())));
+    ({ claims, messageFault } = take(sendRequestStep(run())));
   // Nor does it reopen an aborted transaction, so the user follows the caption.
   if (told.at(-1).includes('so begin a new transaction')) {
     const begin = namedOperationsOf(protocol).find(({ kind }) => kind === 'begin()');
-    take(requestStep(run(), null, begin));
-    ({ claims } = take(requestStep(run())));
+    take(sendRequestStep(run(), null, begin));
+    ({ claims } = take(sendRequestStep(run())));
   }
   const last = run().operations.at(-1);
   const fate = claims.find(({ request }) => request?.id === last.id);
@@ -93,7 +93,7 @@ export const tests: SharedTests = (protocol) => {
           for (const seed of seeds)
             await walk(
               protocol,
-              isPlaced ? drawPlacement(protocol, seed) : { seed },
+              isPlaced ? generateRandomPlacement(protocol, seed) : { seed },
               axis,
               (seed + 2) % 3,
             );

@@ -17,13 +17,13 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { shortTimeoutsOf } from '../../scenario/timeout-notices.ts';
 import { Run } from '../../sim/run/run.ts';
 import { healAll } from '../actions/commands.ts';
-import { requestStep } from '../free-play/suggest-action.ts';
-import { takeStep } from '../free-play/take-step.ts';
-import { describeChange } from '../setup/describe-change.ts';
-import { offeredAction } from '../testing/offered-step.ts';
+import { sendRequestStep } from '../free-play/suggest-action.ts';
+import { performFreePlayStep } from '../free-play/take-step.ts';
+import { describeSetupChange } from '../setup/describe-change.ts';
+import { suggestedMainAction } from '../testing/offered-step.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { listNetworkFaults, networkTagOf } from './network-tags.ts';
-import { startDial } from './start-dial.ts';
+import { listNetworkFaults, networkFaultLabelOf } from './network-tags.ts';
+import { startNetworkDial } from './start-dial.ts';
 
 const DELAY = { axis: 'extraDelayMicros', ends: [] };
 const LOSS = { axis: 'loss', ends: [] };
@@ -44,7 +44,7 @@ const open = async (id: string, settings = {}) => {
     finish();
   };
   const take = (step) => {
-    takeStep(session, step);
+    performFreePlayStep(session, step);
     finish();
   };
   return { finish, run, session, stop, take, turn };
@@ -84,7 +84,7 @@ it.each([
 
 it('begins above the setup’s own loss', async () => {
   const { run, session } = await open('abd', { network: { loss: 0.4 } });
-  startDial(session, { ...LOSS, ends: ['n1', 'n2'] });
+  startNetworkDial(session, { ...LOSS, ends: ['n1', 'n2'] });
   expect(run().world.linkSettings('n2', 'n1').loss).toBe(0.5);
 });
 
@@ -98,15 +98,15 @@ it.each([
     const { finish, run, session, turn } = await open('abd');
     const dial = { ...DELAY, ends };
     const [usual, band] = [run().world.linkSettings('n2', 'n1'), dialTrialsRequestOf(run(), dial)];
-    startDial(session, dial);
+    startNetworkDial(session, dial);
     finish();
     turn(dial, 300_000);
-    expect(networkTagOf(run(), true)).toMatchObject({ dial, text });
+    expect(networkFaultLabelOf(run(), true)).toMatchObject({ dial, text });
     const detail = `${ends.length > 0 ? '' : 'up to '}300 ms slower`;
     expect(listNetworkFaults(run())).toEqual([`${ends[0] ? title : 'All links'}: ${detail}`]);
     expect(listWhatHappened(run(), [])).toMatchObject([{ title, detail }]);
     expect(dialTrialsRequestOf(run(), dial)).toEqual(band);
-    expect(offeredAction(run()).kind).toBe('request');
+    expect(suggestedMainAction(run()).kind).toBe('request');
     turn(dial, 0);
     expect(run().world.linkSettings('n2', 'n1')).toEqual(usual);
     expect(session.store.getState().dial.dial).toBe(dial);
@@ -142,13 +142,13 @@ it.each([
   async (micros, factor) => {
     const { run, session, take, turn } = await open('raft');
     turn(DELAY, micros);
-    take(requestStep(run()));
+    take(sendRequestStep(run()));
     expect(run().operations[0].outcome).not.toBe('ok');
-    take(offeredAction(run()));
+    take(suggestedMainAction(run()));
     expect(run().operations[0].outcome).toBe('ok');
-    expect(describeChange(run().protocol, session.store.getState().setupChange).atEnding).toContain(
-      `The price: a real failure takes ${factor} times as long to notice.`,
-    );
+    expect(
+      describeSetupChange(run().protocol, session.store.getState().setupChange).atEnding,
+    ).toContain(`The price: a real failure takes ${factor} times as long to notice.`);
   },
 );
 
@@ -157,8 +157,8 @@ it('offers no longer timeouts beyond their maximum, or to a client that had its 
   expect(findSufficientTimeoutScale(raft, freePlayOf(raft).scenario, 1e10)).toBeUndefined();
   const { run, take, turn } = await open('abd');
   turn(DELAY, 200_000);
-  take(requestStep(run()));
-  expect(offeredAction(run()).kind).toBe('repair');
+  take(sendRequestStep(run()));
+  expect(suggestedMainAction(run()).kind).toBe('repair');
 });
 
 it('warns of an advisory timeout, but keeps the user’s value in a new placement', async () => {
@@ -182,16 +182,16 @@ it.each([
   const { protocol, scenario, world } = run();
   const states = world.nodeIds.slice(0, scenario.nodes).map((id) => world.node(id).state);
   expect(protocol.describePart(states.length, states.length, states).able).toBe(false);
-  expect(offeredAction(run()).kind).toBe(kind);
-  take(offeredAction(run()));
-  take(requestStep(run()));
+  expect(suggestedMainAction(run()).kind).toBe(kind);
+  take(suggestedMainAction(run()));
+  take(sendRequestStep(run()));
   expect(run().operations.at(-1).outcome).toBe('ok');
 });
 
 it('marks a disobeyed order as expected but red, and gives it no shield', async () => {
   const { run, take, turn } = await open('byzantine-generals');
   turn(DELAY, 200_000);
-  take(requestStep(run()));
+  take(sendRequestStep(run()));
   expect(violationToMarkAt(run()).isMild).toBe(false);
   expect(formatViolationLabel(violationToMarkAt(run()))).toBe(
     'Loyal commander’s order not followed (expected)',
@@ -204,7 +204,7 @@ it('offers no restart to a ring whose members have all crashed', async () => {
   const servers = run().world.nodeIds.slice(0, run().scenario.nodes);
   session.interveneAll(servers.map((node) => ({ kind: 'kill', node })));
   finish();
-  expect(offeredAction(run()).kind).toBe('reset');
+  expect(suggestedMainAction(run()).kind).toBe('reset');
 });
 
 it.each(['raft', 'primary-backup', 'zab', 'multi-paxos'])(

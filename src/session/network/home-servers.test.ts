@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { homeServers } from './home-servers.ts';
+import { clientHomeServers } from './home-servers.ts';
 
 const servers = ['n1', 'n2', 'n3'];
 
 it('is a client’s preferred server, or else the next in turn', () => {
-  const homes = homeServers({ clients: [{ prefers: 'n3' }, {}], script: [] }, servers);
+  const homes = clientHomeServers({ clients: [{ prefers: 'n3' }, {}], script: [] }, servers);
   expect([...homes.values()]).toEqual(['n3', 'n2']);
 });
 
@@ -14,7 +14,7 @@ it('is in the client’s region', () => {
     { name: 'us', nodes: ['c1', 'c2', 'n3'] },
   ];
   const clients = [{}, { prefers: 'n1' }, {}, {}];
-  const homes = homeServers(
+  const homes = clientHomeServers(
     { clients, script: [], regions: { names, latencyMicros: [] } },
     servers,
   );
@@ -30,5 +30,5 @@ it('is on the client’s side of as many of the script’s partitions as possibl
     atMicros: 0,
     intervention: { kind: 'partition', groups: [group] } as const,
   }));
-  expect(homeServers({ clients: [{ prefers: 'n1' }], script }, servers).get('c1')).toBe('n3');
+  expect(clientHomeServers({ clients: [{ prefers: 'n1' }], script }, servers).get('c1')).toBe('n3');
 });

@@ -2,16 +2,16 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** The server beside which each client is drawn. */
-export type HomeServers = ReadonlyMap<NodeId, NodeId>;
+export type ClientHomeServers = ReadonlyMap<NodeId, NodeId>;
 
 /**
  * Returns each client's home server: its preferred one, unless its region or a partition in the
  * scenario's own script puts it with other servers. Earlier partitions take precedence.
  */
-export const homeServers = (
+export const clientHomeServers = (
   { clients, regions, script }: Pick<Scenario, 'clients' | 'regions' | 'script'>,
   servers: readonly NodeId[],
-): HomeServers => {
+): ClientHomeServers => {
   const groups = [
     ...(regions?.names ?? []).map(({ nodes }) => nodes),
     ...script.flatMap(({ intervention }) =>

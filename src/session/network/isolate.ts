@@ -18,11 +18,11 @@ export const isIsolated = (world: WorldView, node: NodeId): boolean =>
   isCutOffFrom(world, node, clusterMembersOf(world).servers);
 
 /** Cuts a node off from the other servers. A server's clients are cut off with it, as in the toolbar's partitions. */
-export const isolate = (node: NodeId, session: Session): boolean =>
+export const isolateNode = (node: NodeId, session: Session): boolean =>
   isServerId(node) ? partitionServers([node], session) : partitionNodes(new Set([node]), session);
 
 /** Heals a node's links, and those of the clients that reach only it. */
-export const rejoin = (node: NodeId, session: Session): boolean => {
+export const rejoinNode = (node: NodeId, session: Session): boolean => {
   const { world } = session.playback.theRun();
   const members = clusterMembersOf(world);
   const others = members.servers.filter((id) => id !== node);

@@ -38,7 +38,7 @@ export const listNetworkFaults = (run: Run): readonly string[] => {
  * Returns the tag for the network's faults, or null if there are none. It describes the fault of the whole network, or
  * else that of a server or link. Any further faults are counted in its text, and named in its tooltip.
  */
-export const networkTagOf = (run: Run, isWide: boolean): Tag | null => {
+export const networkFaultLabelOf = (run: Run, isWide: boolean): Tag | null => {
   const tags = listServerAndLinkDialSettings(run).map(({ strength, ...dial }): Tag => {
     const fault = { [dial.axis]: strength };
     return {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { clusterMembersOf } from '../../narration/cluster.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { partitionServers, withTheirClients } from './create-partition.ts';
-import { readyPartitions } from './sides.ts';
+import { partitionServers, withAdjacentClients } from './create-partition.ts';
+import { presetPartitions } from './sides.ts';
 
 export const tests = (protocol) => {
   it('gives each side of a ready partition a client, and a second partition strands none', async () => {
@@ -12,8 +12,8 @@ export const tests = (protocol) => {
       clients.filter((client) => group.some((id) => !run().world.isCut(client, id)));
     const inRegions = run().scenario.regions?.names.flatMap(({ nodes }) => nodes) ?? [];
     const canMove = clients.length > 1 && clients.some((id) => !inRegions.includes(id));
-    for (const { label, servers: side } of readyPartitions(run(), servers.at(-1))) {
-      const homes = withTheirClients(new Set(side), session);
+    for (const { label, servers: side } of presetPartitions(run(), servers.at(-1))) {
+      const homes = withAdjacentClients(new Set(side), session);
       partitionServers(side, session);
       if (canMove) {
         expect(reaching(side), label).not.toEqual([]);

@@ -16,8 +16,8 @@ import { streamKey } from '../../sim/data/random.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { clientIds, serverIds } from '../../sim/world/nodes.ts';
-import { checkReason } from '../testing/check-reason.ts';
-import { createPick } from '../testing/walks.ts';
+import { checkEndingReason } from '../testing/check-reason.ts';
+import { createRandomPicker } from '../testing/walks.ts';
 import releasedStops from './released-stops.json';
 
 export const appliesTo = isRegistered;
@@ -48,7 +48,7 @@ export const tests: SharedTests = (protocol) => {
     run.advanceTo(episodeOfLastActionAt(run).stops.at(-1).atMicros);
     const stop = stopsAroundPosition(run).find(({ ending }) => ending);
     expect(stop.ending.messageFault, stop.text).toBeDefined();
-    checkReason(stop, run);
+    checkEndingReason(stop, run);
     const { kind, recollection } = stop.ending.messageFault;
     // A count runs up to the ending, whose moment depends on the stops before it.
     return { kind, sentence: kind === 'count' ? '' : recollection };
@@ -75,7 +75,7 @@ export const tests: SharedTests = (protocol) => {
     { count: 1, cost: 30, regressions: regressionSeedsOf(protocol, 'lossReasons') },
     async (seeds) => {
       for (const seed of seeds) {
-        const loss = createPick(streamKey(seed, protocol.id))([0.1, 0.3, 0.5]);
+        const loss = createRandomPicker(streamKey(seed, protocol.id))([0.1, 0.3, 0.5]);
         const spare = clientIds(usual)
           .map((id) => `link ${id}>* *>${id} loss 0`)
           .join(', ');
@@ -106,7 +106,7 @@ export const tests: SharedTests = (protocol) => {
     { count: 2, cost: 10 },
     async (seeds) => {
       for (const seed of seeds) {
-        const pick = createPick(streamKey(seed, protocol.id));
+        const pick = createRandomPicker(streamKey(seed, protocol.id));
         const one = pick(servers);
         const links = pick([
           '*>*',

@@ -22,7 +22,7 @@ const groupByRegion = ({ scenario: { regions } }: Run, ids: readonly NodeId[]) =
 /**
  * Returns a menu item for each region that still has a link to another. It cuts off that region's servers and clients.
  */
-export const regionPartitions = (run: Run, session: Session): readonly RegionFault[] => {
+export const regionPartitionChoices = (run: Run, session: Session): readonly RegionFault[] => {
   const { clients, servers } = clusterMembersOf(run.world);
   return groupByRegion(run, [...servers, ...clients])
     .filter(({ nodes }) =>
@@ -36,7 +36,7 @@ export const regionPartitions = (run: Run, session: Session): readonly RegionFau
 };
 
 /** Returns a menu item for each region, which crashes its running servers as one undo step. */
-export const regionCrashes = (run: Run, session: Session): readonly RegionFault[] =>
+export const regionCrashChoices = (run: Run, session: Session): readonly RegionFault[] =>
   groupByRegion(
     run,
     clusterMembersOf(run.world).servers.filter((id) => !isDown(run.world, id)),
@@ -50,7 +50,7 @@ export const regionCrashes = (run: Run, session: Session): readonly RegionFault[
  * Returns a menu item for each region, which destroys its servers and their disks as one undo step. The region's
  * clients keep running.
  */
-export const regionDestructions = (run: Run, session: Session): readonly RegionFault[] =>
+export const regionDestructionChoices = (run: Run, session: Session): readonly RegionFault[] =>
   groupByRegion(
     run,
     clusterMembersOf(run.world).servers.filter((id) => !run.world.node(id).isDestroyed),

@@ -25,7 +25,7 @@ const groupsOf = (
  * Removes from `side` each grid row or data centre that it contains only in part, so that the partition's boundary is
  * straight.
  */
-export const keepWholeGroups = (
+export const withoutPartialServerGroups = (
   run: Run,
   servers: readonly NodeId[],
   side: readonly NodeId[],

@@ -10,11 +10,11 @@ import type { SessionState, ShownDial } from '../state.ts';
  * Returns the name with which a link opens a network dial: `delay`, `loss-n1-n2`, or `second-delay-n3` in a pair's
  * second cluster.
  */
-export const nameDial = ({ dial: { axis, ends }, isSecond }: ShownDial): string =>
+export const formatDialId = ({ dial: { axis, ends }, isSecond }: ShownDial): string =>
   [...(isSecond ? ['second'] : []), axis === 'loss' ? 'loss' : 'delay', ...ends].join('-');
 
-/** Parses a name from `nameDial`, or returns null if it is invalid. */
-export const parseDial = (name = ''): ShownDial | null => {
+/** Parses a name from `formatDialId`, or returns null if it is invalid. */
+export const parseDialId = (name = ''): ShownDial | null => {
   const [, second, axis, one, other] =
     /^(second-)?(delay|loss)(?:-([nc]\d+))?(?:-([nc]\d+))?$/.exec(name) ?? [];
   if (axis === undefined || (one !== undefined && one === other)) return null;

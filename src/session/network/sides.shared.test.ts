@@ -4,8 +4,8 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { Run } from '../../sim/run/run.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
 import { feedEvents } from '../testing/records.ts';
-import { replicasOf } from '../verdicts/replicas-of.ts';
-import { requestSides } from './sides.ts';
+import { replicaHistoryOf } from '../verdicts/replicas-of.ts';
+import { sidesWithRunningServer } from './sides.ts';
 
 export const tests = (protocol) => {
   const { scenario } = freePlayOf(protocol);
@@ -21,12 +21,12 @@ export const tests = (protocol) => {
         parameters: { ...scenario.parameters, ...parameters },
       });
       run.intervene({ kind: 'partition', groups: [group] });
-      feedEvents(replicasOf(run), run.records);
-      const sides = requestSides(run).map((side) => side.servers);
+      feedEvents(replicaHistoryOf(run), run.records);
+      const sides = sidesWithRunningServer(run).map((side) => side.servers);
       expect(sides.length).toBeGreaterThan(1);
       expect(outcomeLogOf(run).world.sides).toEqual(sides);
       expect(
-        replicasOf(run)
+        replicaHistoryOf(run)
           .partitions.at(-1)
           .sides.map((side) => side.servers),
       ).toEqual(sides);

@@ -4,7 +4,7 @@ import { raft } from '../../protocols/raft/index.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { readyPartitions, requestSides } from './sides.ts';
+import { presetPartitions, sidesWithRunningServer } from './sides.ts';
 
 /** With five Raft servers, n3 leads. */
 const runOf = (protocol: Protocol, nodes: number, script: Scenario['script'] = []): Run => {
@@ -15,7 +15,7 @@ const runOf = (protocol: Protocol, nodes: number, script: Scenario['script'] = [
 };
 
 const choicesIn = (run: Run, selected: string | null = null) =>
-  readyPartitions(run, selected).map(({ label, servers }) => `${label}: ${servers.join(' ')}`);
+  presetPartitions(run, selected).map(({ label, servers }) => `${label}: ${servers.join(' ')}`);
 
 it('offers partitions with the leader on either side, each only once', () => {
   const choices = [
@@ -49,7 +49,7 @@ it('sends a side’s requests to its leader, or else to its first running server
     { atMicros: 499_000, intervention: { kind: 'kill', node: 'n1' } },
     { atMicros: 499_000, intervention: { kind: 'kill', node: 'n5' } },
   ]);
-  expect(requestSides(run)).toEqual([
+  expect(sidesWithRunningServer(run)).toEqual([
     { servers: ['n1', 'n4'], target: 'n4' },
     { servers: ['n2', 'n3'], target: 'n3' },
   ]);
@@ -60,7 +60,7 @@ it.each([
   [36, 12],
   [20, 5],
 ])('splits a grid of %i servers between its rows', (nodes, size) => {
-  const minority = readyPartitions(runOf(gossip, nodes), null).find(
+  const minority = presetPartitions(runOf(gossip, nodes), null).find(
     ({ label }) => label === 'Split off a minority',
   );
   expect(minority?.servers).toHaveLength(size);

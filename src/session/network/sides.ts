@@ -7,17 +7,17 @@ import {
 } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { keepWholeGroups } from './server-groups.ts';
+import { withoutPartialServerGroups } from './server-groups.ts';
 
 /** A side of a partition, and the server that takes requests there. */
-export interface RequestSide {
+export interface PartitionSideWithServer {
   readonly servers: readonly NodeId[];
   /** The side's leader, or else its first running server. */
   readonly target: NodeId;
 }
 
 /** Lists the sides of the current partition that have a running server. A cluster without a partition has one side. */
-export const requestSides = (run: Run): readonly RequestSide[] => {
+export const sidesWithRunningServer = (run: Run): readonly PartitionSideWithServer[] => {
   const { world, protocol } = run;
   const members = clusterMembersOf(world);
   const links = cachedTopologyLinks(run, members.servers);
@@ -29,7 +29,7 @@ export const requestSides = (run: Run): readonly RequestSide[] => {
 };
 
 /** A partition that the toolbar offers. */
-export interface ReadyPartition {
+export interface PresetPartition {
   readonly label: string;
   /** The servers that the partition separates from the rest. */
   readonly servers: readonly NodeId[];
@@ -45,14 +45,14 @@ const minorityFrom = (servers: readonly NodeId[], index: number): readonly NodeI
 };
 
 /** Returns a largest minority of servers that includes the leader. It is empty if there is no leader. */
-export const leaderMinority = (run: Run): readonly NodeId[] => {
+export const minorityWithLeader = (run: Run): readonly NodeId[] => {
   const { servers } = clusterMembersOf(run.world);
   const leader = currentLeader(run);
   return leader === null ? [] : minorityFrom(servers, servers.indexOf(leader.id));
 };
 
 /** Lists the instructive ways to partition the cluster, each once, given the selected server if any. */
-export const readyPartitions = (run: Run, selected: NodeId | null): readonly ReadyPartition[] => {
+export const presetPartitions = (run: Run, selected: NodeId | null): readonly PresetPartition[] => {
   const { servers } = clusterMembersOf(run.world);
   const leader = currentLeader(run);
   const role = leader?.role.toLowerCase();
@@ -64,17 +64,17 @@ export const readyPartitions = (run: Run, selected: NodeId | null): readonly Rea
   const leaderIndex = leader === null ? -1 : servers.indexOf(leader.id);
   const last = followers.slice(followers.length - minority);
   const isContiguous = servers.indexOf(last[0] ?? '') > leaderIndex;
-  const half = keepWholeGroups(run, servers, servers.slice(servers.length / 2));
-  const choices: readonly (ReadyPartition | false)[] = [
+  const half = withoutPartialServerGroups(run, servers, servers.slice(servers.length / 2));
+  const choices: readonly (PresetPartition | false)[] = [
     leader !== null && { label: `Isolate the ${role}`, servers: [leader.id] },
     single !== undefined && { label: `Isolate ${single}`, servers: [single] },
     leader !== null && {
       label: `Put the ${role} in a minority`,
-      servers: leaderMinority(run),
+      servers: minorityWithLeader(run),
     },
     {
       label: 'Split off a minority',
-      servers: keepWholeGroups(
+      servers: withoutPartialServerGroups(
         run,
         servers,
         isContiguous ? last : minorityFrom(servers, leaderIndex + 1),

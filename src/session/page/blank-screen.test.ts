@@ -1,18 +1,18 @@
 // @vitest-environment happy-dom
 
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { controls, toggleBlank } from './controls.ts';
+import { keyReceivers, toggleBlankScreen } from './controls.ts';
 import { usePageLayout } from './layout.ts';
-import { step } from './step-key.ts';
+import { stepShownView } from './step-key.ts';
 
 it('only restores a blank screen at Next, so that the audience misses no step', () => {
   const next = vi.fn();
-  controls.setState({ view: { handlers: { next } } });
-  onTestFinished(() => controls.setState({ view: null }));
-  toggleBlank();
-  step('next');
+  keyReceivers.setState({ view: { handlers: { next } } });
+  onTestFinished(() => keyReceivers.setState({ view: null }));
+  toggleBlankScreen();
+  stepShownView('next');
   expect(usePageLayout.getState().isBlack).toBe(false);
   expect(next).not.toHaveBeenCalled();
-  step('next');
+  stepShownView('next');
   expect(next).toHaveBeenCalledOnce();
 });

@@ -1,9 +1,9 @@
 import { createGlobalStore } from '../../runtime/stores.ts';
 import type { Session } from '../store.ts';
-import { pageLayout, usePageLayout } from './layout.ts';
+import { pageLayoutActions, usePageLayout } from './layout.ts';
 
 /** The two main buttons of a presenter's remote. */
-export type Direction = 'next' | 'back';
+export type RemoteDirection = 'next' | 'back';
 
 type Handler = (() => void) | undefined;
 
@@ -11,7 +11,7 @@ type Handler = (() => void) | undefined;
  * A view's own handlers for the commands that have an `inView` field. If a handler is missing, that command's key is
  * disabled.
  */
-export interface ViewHandlers {
+export interface ViewCommandHandlers {
   readonly next?: Handler;
   readonly back?: Handler;
   /** Plays or pauses. */
@@ -29,22 +29,22 @@ export interface ViewHandlers {
  * run.
  */
 export interface KeyHandlingView {
-  readonly handlers: ViewHandlers;
+  readonly handlers: ViewCommandHandlers;
   /** The session that commands such as Crash act on. Without one, they are disabled. */
   readonly cluster?: Session | undefined;
   readonly isDialog?: boolean;
 }
 
 /** The reveal.js deck that has this page on a slide. */
-export interface Deck {
+export interface RevealJsDeck {
   /** Goes to the neighbouring slide. */
-  readonly leave: (direction: Direction) => void;
+  readonly leave: (direction: RemoteDirection) => void;
   readonly blank: () => void;
 }
 
 interface Controls {
   readonly view: KeyHandlingView | null;
-  readonly deck: Deck | null;
+  readonly deck: RevealJsDeck | null;
   /** The What if table on screen. Its number of cells is infinite until its rows are known. */
   readonly table: {
     readonly title: string;
@@ -60,7 +60,7 @@ interface Controls {
 }
 
 /** The store of what can receive keyboard and remote control commands, other than the page's run. */
-export const controls = createGlobalStore<Controls>(() => ({
+export const keyReceivers = createGlobalStore<Controls>(() => ({
   view: null,
   deck: null,
   table: null,
@@ -68,8 +68,8 @@ export const controls = createGlobalStore<Controls>(() => ({
 }));
 
 /** Blanks or restores the screen. If the page is on a slide of a reveal.js deck, the deck does this. */
-export const toggleBlank = (): void => {
-  const { deck } = controls.getState();
-  if (deck === null) pageLayout.setBlack(!usePageLayout.getState().isBlack);
+export const toggleBlankScreen = (): void => {
+  const { deck } = keyReceivers.getState();
+  if (deck === null) pageLayoutActions.setBlack(!usePageLayout.getState().isBlack);
   else deck.blank();
 };

@@ -6,7 +6,7 @@ const MAX_MESSAGES = 60;
 const RECENT_EVENTS = 1_000;
 
 /** Returns whether a run has too many servers, or too many messages since its last action, to read round by round. */
-export const isCrowded = ({
+export const isTooBusyForMessageDiagram = ({
   eventCount,
   interventions,
   protocol,

@@ -1,7 +1,7 @@
-import type { Deck } from './controls.ts';
+import type { RevealJsDeck } from './controls.ts';
 
 /** Steers the reveal.js deck in a window through its postMessage API. */
-export const createDeck = (outside: Window): Deck => {
+export const createRevealJsDeck = (outside: Window): RevealJsDeck => {
   const call = (method: string): void => {
     outside.postMessage(JSON.stringify({ method }), '*');
     // Give the focus back to the deck. A frame keeps the focus even on a hidden slide, and would go on receiving the

@@ -2,13 +2,13 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { pageSession } from '../store.ts';
-import { story } from '../story/story.ts';
+import { storyNavigation } from '../story/story.ts';
 import {
   connectHostPage,
-  executeRequest,
-  type HostReport,
-  readRequest,
-  reportsOf,
+  executeHostPageRequest,
+  type HostPageNotification,
+  hostPageNotificationsOf,
+  parseHostPageRequest,
 } from './host-page.ts';
 
 const scenario: Scenario = {
@@ -36,12 +36,14 @@ const scenario: Scenario = {
   ],
 };
 
-let told: HostReport[] = [];
+let told: HostPageNotification[] = [];
 let unsubscribe = () => {};
 
 beforeEach(() => {
   told = [];
-  unsubscribe = pageSession.store.subscribe((now, before) => told.push(...reportsOf(now, before)));
+  unsubscribe = pageSession.store.subscribe((now, before) =>
+    told.push(...hostPageNotificationsOf(now, before)),
+  );
   pageSession.open(raft, scenario, 0, { isPausePressed: true });
 });
 afterEach(() => {
@@ -52,7 +54,7 @@ afterEach(() => {
 it('reports the opened scenario, the current stop and answers', () => {
   expect(told).toContainEqual({ quorate: 'ready', title: 'On a slide', stops: 2 });
   expect(told).toContainEqual({ quorate: 'stop', stop: 1, text: 'All are followers.', seconds: 0 });
-  story.answer(1);
+  storyNavigation.answer(1);
   expect(told.at(-1)).toEqual({
     quorate: 'answer',
     question: 'Who stands first?',
@@ -61,23 +63,23 @@ it('reports the opened scenario, the current stop and answers', () => {
 });
 
 it('seeks, plays and pauses on request', () => {
-  executeRequest({ quorate: 'go', seconds: 1.5 });
+  executeHostPageRequest({ quorate: 'go', seconds: 1.5 });
   expect(pageSession.store.getState().run?.nowMicros).toBe(1_500_000);
   expect(told.at(-1)).toEqual({ quorate: 'stop', stop: 2, text: 'One leads.', seconds: 1.5 });
-  executeRequest({ quorate: 'play' });
+  executeHostPageRequest({ quorate: 'play' });
   expect(pageSession.store.getState().mode).toBe('playing');
-  executeRequest({ quorate: 'pause' });
+  executeHostPageRequest({ quorate: 'pause' });
   expect(pageSession.store.getState().mode).toBe('paused');
 });
 
 it('clamps a time past the end', () => {
-  executeRequest({ quorate: 'go', seconds: 1e9 });
+  executeHostPageRequest({ quorate: 'go', seconds: 1e9 });
   expect(pageSession.store.getState().run?.nowMicros).toBe(2_000_000);
 });
 
 it('reveal.js plays it when its slide is shown, and pauses it when it is left', () => {
-  expect(readRequest('slide:start')).toEqual({ quorate: 'play' });
-  expect(readRequest('slide:stop')).toEqual({ quorate: 'pause' });
+  expect(parseHostPageRequest('slide:start')).toEqual({ quorate: 'play' });
+  expect(parseHostPageRequest('slide:stop')).toEqual({ quorate: 'pause' });
 });
 
 it.each([
@@ -91,7 +93,7 @@ it.each([
   { quorate: 'go', seconds: -1 },
   { quorate: 'go', seconds: Number.NaN },
 ])('ignores unrelated messages: %j', (message) => {
-  expect(readRequest(message)).toBeNull();
+  expect(parseHostPageRequest(message)).toBeNull();
 });
 
 it('plays once a run opens if its slide was shown earlier', async () => {

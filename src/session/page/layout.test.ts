@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { DOCK_HEIGHT, rememberedLayout, wholePageAddress } from './layout.ts';
+import { DOCK_HEIGHT_LIMITS, parseStoredLayout, wholePageAddress } from './layout.ts';
 
 it('the link to the full page keeps the embed’s time', () => {
   expect(wholePageAddress('https://host/a/?embed&x=1#/raft/wrong-side?t=1.284')).toBe(
@@ -14,7 +14,7 @@ describe('the stored layout', () => {
       isDockOpen: false,
       dockHeight: 300,
     } as const;
-    expect(rememberedLayout(JSON.stringify({ version: 2, ...left }))).toEqual(left);
+    expect(parseStoredLayout(JSON.stringify({ version: 2, ...left }))).toEqual(left);
   });
 
   it('from version 1 keeps its sizes, and a panel stays open only if the user adjusted it', () => {
@@ -26,8 +26,8 @@ describe('the stored layout', () => {
       sideWidth: 340,
     };
     const migrated = (changes: object) =>
-      rememberedLayout(JSON.stringify({ ...untouched, ...changes }));
-    expect(migrated({})).toEqual(rememberedLayout(null));
+      parseStoredLayout(JSON.stringify({ ...untouched, ...changes }));
+    expect(migrated({})).toEqual(parseStoredLayout(null));
     expect(migrated({ dockPanel: 'logs' })).toEqual({
       dockPanel: 'clients',
       isDockOpen: true,
@@ -43,33 +43,33 @@ describe('the stored layout', () => {
   it.each(['{"version":2,"isSideOpen":true}', '{"isSideOpen":true,"sideWidth":400}'])(
     'opens Events in place of the Details column of %s',
     (text) => {
-      expect(rememberedLayout(text)).toMatchObject({ dockPanel: 'events', isDockOpen: true });
+      expect(parseStoredLayout(text)).toMatchObject({ dockPanel: 'events', isDockOpen: true });
     },
   );
 
   it('is the default on a first visit or if the stored data is invalid', () => {
-    const usual = rememberedLayout(null);
+    const usual = parseStoredLayout(null);
     expect(usual).toMatchObject({ dockPanel: 'messages', isDockOpen: false });
-    expect(rememberedLayout('not JSON')).toEqual(usual);
-    expect(rememberedLayout('7')).toEqual(usual);
-    expect(rememberedLayout('{"dockPanel":"attic","dockHeight":"high"}')).toEqual(usual);
+    expect(parseStoredLayout('not JSON')).toEqual(usual);
+    expect(parseStoredLayout('7')).toEqual(usual);
+    expect(parseStoredLayout('{"dockPanel":"attic","dockHeight":"high"}')).toEqual(usual);
   });
 
   it('opens the replicas in place of the logs, which have left the dock', () => {
     expect(
-      rememberedLayout('{"version":2,"dockPanel":"logs","isDockOpen":true,"dockHeight":260}'),
+      parseStoredLayout('{"version":2,"dockPanel":"logs","isDockOpen":true,"dockHeight":260}'),
     ).toMatchObject({ dockPanel: 'clients', isDockOpen: true, dockHeight: 260 });
   });
 
   it('turns a closed Space-time into Diagram only once', () => {
     const panelOf = (version: number) =>
-      rememberedLayout(JSON.stringify({ version, dockPanel: 'space-time' })).dockPanel;
+      parseStoredLayout(JSON.stringify({ version, dockPanel: 'space-time' })).dockPanel;
     expect([2, 3].map(panelOf)).toEqual(['messages', 'space-time']);
   });
 
   it('clamps sizes to the resize limits', () => {
-    expect(rememberedLayout('{"dockHeight":5}')).toMatchObject({
-      dockHeight: DOCK_HEIGHT.minimum,
+    expect(parseStoredLayout('{"dockHeight":5}')).toMatchObject({
+      dockHeight: DOCK_HEIGHT_LIMITS.minimum,
     });
   });
 });

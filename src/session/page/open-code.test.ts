@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { opensCode } from './open-code.ts';
+import { opensWithCodePane } from './open-code.ts';
 
 const LAPTOP = {
   wasOpen: false,
@@ -22,5 +22,5 @@ it.each([
   ['closes for a link that was saved so', 'closed', { wasOpen: true }, false],
   ['stays open after Run', undefined, { wasOpen: true, widthPixels: 800 }, true],
 ] as const)('the code %s', (_, linked, page, expected) => {
-  expect(opensCode(linked, { ...LAPTOP, ...page })).toBe(expected);
+  expect(opensWithCodePane(linked, { ...LAPTOP, ...page })).toBe(expected);
 });

@@ -20,7 +20,7 @@ const isServer = (selection: StageSelection | null): boolean =>
  * Returns true if a click should show its selection in the code, which highlights a selected server's latest step,
  * instead of opening a panel. If a server's panel already covers the code, that panel shows the clicked server instead.
  */
-export const selectsInCode = (state: SessionState, clicked: StageSelection): boolean =>
+export const showsSelectionInCode = (state: SessionState, clicked: StageSelection): boolean =>
   isCodeOpen(state) && isServer(clicked) && !(state.isInspecting && isServer(state.selection));
 
 /** The minimum window width at which a link opens with its code editor, unless it names another view. */
@@ -44,7 +44,10 @@ interface OpeningPage {
  * Returns whether a run opens with the code editor. If no link opened the run, as after the Run button, the editor
  * stays as it was.
  */
-export const opensCode = (linked: SessionState['linkedEditor'], page: OpeningPage): boolean => {
+export const opensWithCodePane = (
+  linked: SessionState['linkedEditor'],
+  page: OpeningPage,
+): boolean => {
   if (linked === undefined || page.isSheet) return page.wasOpen;
   if (linked !== 'auto') return linked === 'open';
   if (page.isSlide || page.hasWholeRun) return false;

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { afterEach, expect, it, vi } from 'vitest';
 import { pageSession } from '../store.ts';
-import { pageLayout, usePageLayout, wholePageAddress } from './layout.ts';
+import { pageLayoutActions, usePageLayout, wholePageAddress } from './layout.ts';
 import { startPresentation } from './presentation.ts';
 
 afterEach(() => {
@@ -30,6 +30,6 @@ it('restores its views from the address, and leaves them out of links and after 
     'side',
   ]);
   expect(new URL(wholePageAddress(location.href)).search).toBe('');
-  pageLayout.present(false);
+  pageLayoutActions.present(false);
   expect(location.search + location.hash).toBe('?embed#/raft');
 });

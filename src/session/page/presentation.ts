@@ -1,7 +1,7 @@
-import { isTab, RELEASED_QUESTION } from '../routing/shown-view.ts';
+import { isSideViewTabName, LEGACY_LINK_QUESTION } from '../routing/shown-view.ts';
 import { pageSession } from '../store.ts';
-import { pageLayout, usePageLayout, VISIBLE_VIEW_CHOICES } from './layout.ts';
-import { hasOnlyTable } from './open-table.ts';
+import { pageLayoutActions, usePageLayout, VISIBLE_VIEW_CHOICES } from './layout.ts';
+import { showsOnlyWhatIfTable } from './open-table.ts';
 
 const readAddress = (): void => {
   const query = new URLSearchParams(location.search);
@@ -10,16 +10,16 @@ const readAddress = (): void => {
   // Addresses from earlier releases name the tab in the `view` query parameter, and not in the hash.
   if (view === 'what-if')
     pageSession.store.setState(({ run, whatIf }) => ({
-      whatIf: whatIf ?? run?.scenario.freePlay?.question ?? RELEASED_QUESTION,
+      whatIf: whatIf ?? run?.scenario.freePlay?.question ?? LEGACY_LINK_QUESTION,
     }));
-  if (isTab(view)) pageSession.chooseSideView(view);
-  if (pictures) pageLayout.showPictures(pictures);
+  if (isSideViewTabName(view)) pageSession.chooseSideView(view);
+  if (pictures) pageLayoutActions.showPictures(pictures);
 };
 
 const writeAddress = (): void => {
   const { isPresenting, pictures } = usePageLayout.getState();
   if (!isPresenting) return;
-  pageLayout.writeQuery({
+  pageLayoutActions.writeQuery({
     present: '',
     view: null,
     show: pictures === 'both' ? null : pictures,
@@ -31,10 +31,10 @@ const widenTables = (): (() => void) => {
   let wasWide = false;
   const follow = (): void => {
     const { isOpeningLink, run } = pageSession.store.getState();
-    const isWide = hasOnlyTable(run);
+    const isWide = showsOnlyWhatIfTable(run);
     if (isWide === wasWide || isOpeningLink) return;
     wasWide = isWide;
-    pageLayout.showPictures(isWide ? 'side' : 'both');
+    pageLayoutActions.showPictures(isWide ? 'side' : 'both');
   };
   follow();
   return pageSession.store.subscribe(follow);

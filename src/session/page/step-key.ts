@@ -1,17 +1,18 @@
-import { isSlideRequested } from '../lecture/slides.ts';
+import { mustReopenSlide } from '../lecture/slides.ts';
 import { pageSession } from '../store.ts';
-import { controls, type Direction } from './controls.ts';
-import { pageLayout, usePageLayout } from './layout.ts';
-import { type Leave, lectureExit, stepRun } from './stepping.ts';
+import { keyReceivers, type RemoteDirection } from './controls.ts';
+import { pageLayoutActions, usePageLayout } from './layout.ts';
+import { exitToAdjacentLectureItem, type LeaveViewHandler, stepRun } from './stepping.ts';
 
 /**
  * Returns the function that moves past a view's first or last step, to a lecture's next item or a deck's next slide.
  * Undefined outside a lecture or deck.
  */
-export const viewExit = (): Leave | undefined => lectureExit() ?? controls.getState().deck?.leave;
+export const exitBeyondViewSteps = (): LeaveViewHandler | undefined =>
+  exitToAdjacentLectureItem() ?? keyReceivers.getState().deck?.leave;
 
 /** Scrolls a page of text, such as a chapter, by most of its height. Returns false at its edge. */
-const scrollPage = (direction: Direction): boolean => {
+const scrollPage = (direction: RemoteDirection): boolean => {
   const main = document.querySelector('main');
   if (main === null) return false;
   const before = main.scrollTop;
@@ -25,13 +26,14 @@ const scrollPage = (direction: Direction): boolean => {
 /**
  * Takes one step in whatever is shown. If the screen is blanked, only restores it, so that the audience misses no step.
  */
-export const step = (direction: Direction): void => {
-  const { view } = controls.getState();
+export const stepShownView = (direction: RemoteDirection): void => {
+  const { view } = keyReceivers.getState();
   const { compared, isOpeningLink, route, run } = pageSession.store.getState();
-  if (isOpeningLink || isSlideRequested()) return;
-  if (usePageLayout.getState().isBlack) pageLayout.setBlack(false);
+  if (isOpeningLink || mustReopenSlide()) return;
+  if (usePageLayout.getState().isBlack) pageLayoutActions.setBlack(false);
   // A comparison has no handlers until its code has loaded.
   else if (view !== null || compared !== null || route.kind === 'compare')
     view?.handlers[direction]?.();
-  else if (run !== null || !lectureExit() || !scrollPage(direction)) stepRun(direction, viewExit());
+  else if (run !== null || !exitToAdjacentLectureItem() || !scrollPage(direction))
+    stepRun(direction, exitBeyondViewSteps());
 };

@@ -1,5 +1,5 @@
-import { writeStored } from '../storage/local.ts';
-import { THEME_KEY } from './stored-theme.ts';
+import { writeLocalStorage } from '../storage/local.ts';
+import { THEME_STORAGE_KEY } from './stored-theme.ts';
 
 /** The user's theme preference. */
 export type Theme = 'system' | 'light' | 'dark';
@@ -23,5 +23,5 @@ export const applyTheme = (theme: Theme): void => {
   if (typeof document === 'undefined') return;
   if (theme === 'system') delete document.documentElement.dataset['theme'];
   else document.documentElement.dataset['theme'] = theme;
-  writeStored(THEME_KEY, theme === 'system' ? null : theme);
+  writeLocalStorage(THEME_STORAGE_KEY, theme === 'system' ? null : theme);
 };

@@ -1,5 +1,5 @@
 import type { EventRecord } from '../../sim/run/record.ts';
-import { CONSTANT_SPEED_FROM } from '../playback/pace.ts';
+import { CONSTANT_SPEED_THRESHOLD } from '../playback/pace.ts';
 import type { SessionState } from '../state.ts';
 
 /**
@@ -33,7 +33,7 @@ const isResult = ({ effects }: EventRecord): boolean =>
  * Returns when the panels should show a frame of Play or of a drag that began at the event `fromEvent`. Returns null
  * for any other change, which they show at once.
  */
-export const chooseUpdate = (
+export const choosePanelUpdateTiming = (
   { pendingSeek, playCaption, run, speed, tree }: SessionState,
   before: SessionState,
   fromEvent: number,
@@ -61,7 +61,10 @@ export const chooseUpdate = (
   const passed = [...run.records.between(fromEvent, run.eventCount)];
   // Update at once for a result. A changed caption counts too, because an ending is a result that no single event
   // reports.
-  if (speed < CONSTANT_SPEED_FROM && (playCaption !== before.playCaption || passed.some(isResult)))
+  if (
+    speed < CONSTANT_SPEED_THRESHOLD &&
+    (playCaption !== before.playCaption || passed.some(isResult))
+  )
     return { intervalMillis: 0, canWait: false };
   return passed.some(({ index }) => run.events.matters(index))
     ? { intervalMillis: Math.min(intervalMillis, INTERVAL_MILLIS.keyEvent), canWait: false }

@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand';
 import { usePageLayout } from '../page/layout.ts';
 import type { SessionState } from '../state.ts';
-import type { RenderScheduler } from './relay.ts';
+import type { RenderScheduler } from './render-scheduler.ts';
 
 /**
  * The fields whose change unfreezes the view. A user who changes one must see the effect, even before the seek has

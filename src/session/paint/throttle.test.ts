@@ -4,8 +4,8 @@ import { createStore } from 'zustand';
 import { fakeTimersAndClock } from '../../runtime/testing/test-clock.ts';
 import { Run } from '../../sim/run/run.ts';
 import { relay as protocol } from '../../sim/testing/relay.ts';
-import { initialState } from '../state.ts';
-import { createRelay } from './relay.ts';
+import { initialSessionState } from '../state.ts';
+import { createRenderScheduler } from './render-scheduler.ts';
 
 const FRAME_MILLIS = 16;
 const SCENARIO = { protocol: 'relay', seed: 1, nodes: 2, clients: [], script: [], untilMicros: 9 };
@@ -13,11 +13,11 @@ const SCENARIO = { protocol: 'relay', seed: 1, nodes: 2, clients: [], script: []
 const setUp = (mode) => {
   fakeTimersAndClock();
   vi.advanceTimersByTime(1_000);
-  const [store, second] = [1, 2].map(() => createStore(initialState));
+  const [store, second] = [1, 2].map(() => createStore(initialSessionState));
   const run = Run.start(protocol, SCENARIO);
   store.setState({ mode, run });
   second.setState({ run });
-  const relay = createRelay(() => store.getState().mode);
+  const relay = createRenderScheduler(() => store.getState().mode);
   for (const each of [store, second]) relay.throttle.watch(each);
   const updates: string[] = [];
   const stop = relay.page

@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand';
 import { readClock } from '../../runtime/clock.ts';
 import type { SessionState } from '../state.ts';
-import { chooseUpdate, type PanelUpdateTiming } from './choose-update.ts';
+import { choosePanelUpdateTiming, type PanelUpdateTiming } from './choose-update.ts';
 
 /** Panels catch up with a drag once the pointer has rested for this many frames. */
 const FRAMES_AT_REST = 4;
@@ -9,7 +9,7 @@ const FRAMES_AT_REST = 4;
 const SHOWN = ['run', 'revision', 'mode', 'subject', 'playCaption'] as const;
 
 /** Creates a store that changes whenever panels should read the run again. `flush` makes a change and renders it. */
-export const createThrottle = (
+export const createPanelThrottle = (
   readMode: () => SessionState['mode'],
   flush: (change: () => void) => void,
 ) => {
@@ -66,7 +66,7 @@ export const createThrottle = (
         const fromEvent = eventCount;
         eventCount = state.run?.eventCount ?? 0;
         if (panels === 0) return;
-        const update = chooseUpdate(state, before, fromEvent, readMode(), renderMillis);
+        const update = choosePanelUpdateTiming(state, before, fromEvent, readMode(), renderMillis);
         if (update === null) publish();
         else schedule(update);
       });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type AdvanceableRun, advanceWithin, readWithinBudget } from './advance.ts';
+import { type AdvanceableRun, advanceWithinBudget, readWithinBudget } from './advance.ts';
 
 /**
  * A run with a fixed number of events per microsecond. Each advances a fake clock by one
@@ -37,13 +37,13 @@ const busyRun = (eventsAMicro: number, start = 0) => {
 describe('advancing within a budget', () => {
   it('reaches a target, even a fractional one, given enough time', () => {
     const { run, clock } = busyRun(1);
-    expect(advanceWithin(run, 1_234.75, clock, 1e9)).toBe(true);
+    expect(advanceWithinBudget(run, 1_234.75, clock, 1e9)).toBe(true);
     expect(run.nowMicros).toBe(1_234);
   });
 
   it('stops soon after its budget is spent, and reports it', () => {
     const { run, clock, spent } = busyRun(1, 50);
-    expect(advanceWithin(run, 100_000, clock, 1_000)).toBe(false);
+    expect(advanceWithinBudget(run, 100_000, clock, 1_000)).toBe(false);
     expect(spent()).toBeGreaterThanOrEqual(1_000);
     expect(spent()).toBeLessThan(2_000);
     expect(run.nowMicros).toBe(50 + spent() - 1);
@@ -51,19 +51,19 @@ describe('advancing within a budget', () => {
 
   it('stops even within a million simultaneous events', () => {
     const { run, clock, spent } = busyRun(1_000_000);
-    expect(advanceWithin(run, 0, clock, 1_000)).toBe(false);
+    expect(advanceWithinBudget(run, 0, clock, 1_000)).toBe(false);
     expect(spent()).toBeLessThan(2_000);
   });
 
   it('always makes progress, however small the budget', () => {
     const { run, clock, spent } = busyRun(1_000);
-    expect(advanceWithin(run, 3, clock, 0)).toBe(false);
+    expect(advanceWithinBudget(run, 3, clock, 0)).toBe(false);
     expect(spent()).toBeGreaterThan(0);
   });
 
   it('processes due events when the target is within the same microsecond', () => {
     const { run, clock, spent } = busyRun(3, 10);
-    expect(advanceWithin(run, 10.4, clock, 1e9)).toBe(true);
+    expect(advanceWithinBudget(run, 10.4, clock, 1e9)).toBe(true);
     expect(spent()).toBe(3);
     expect(run.nowMicros).toBe(10);
   });
@@ -77,7 +77,8 @@ describe('advancing within a budget', () => {
         (goal, eventsAMicro, budget) => {
           const { run, clock, spent } = busyRun(eventsAMicro);
           let tries = 0;
-          while (!advanceWithin(run, goal, clock, budget)) expect(++tries).toBeLessThan(1_000);
+          while (!advanceWithinBudget(run, goal, clock, budget))
+            expect(++tries).toBeLessThan(1_000);
           expect(run.nowMicros).toBe(goal);
           expect(spent()).toBe((goal + 1) * eventsAMicro);
         },

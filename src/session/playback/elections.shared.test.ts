@@ -7,11 +7,15 @@ import { regressionSeedsOf } from '../../protocols/testing/every-folder/conforma
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { toggleCrash } from '../actions/commands.ts';
-import { writeNow } from '../actions/instant-requests.ts';
+import { sendDefaultWrite } from '../actions/instant-requests.ts';
 import { playFrame } from '../testing/hasty-walk.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { describeScreen, playToRest, watchToRest } from '../testing/split-transcript.ts';
-import { createPick, drawSetup } from '../testing/walks.ts';
+import {
+  describeScreen,
+  playUntilCaptionSettles,
+  watchUntilCaptionSettles,
+} from '../testing/split-transcript.ts';
+import { createRandomPicker, generateRandomSetup } from '../testing/walks.ts';
 import { historyEntriesOf } from '../view/request-rows.ts';
 
 export const appliesTo = ({ id }) =>
@@ -33,10 +37,10 @@ const transcribe = async (protocol, title, act) => {
   const other = clusterMembersOf(play.run().world).servers.find((id) => id !== leader);
   play.session.play();
   act(play.session, leader, other);
-  const lines = [`# ${title}`, ...watchToRest(play)];
+  const lines = [`# ${title}`, ...watchUntilCaptionSettles(play)];
   if (needsRequest(protocol)) {
-    writeNow(undefined, play.session);
-    lines.push(...watchToRest(play));
+    sendDefaultWrite(undefined, play.session);
+    lines.push(...watchUntilCaptionSettles(play));
   }
   return [...lines, ...describeScreen(play.run()).map((line) => `  ${line}`), ''].join('\n');
 };
@@ -62,8 +66,8 @@ const checkFailures = (run, fromEvent) => {
 };
 
 const checkWalk = async (protocol, seed) => {
-  const pick = createPick(seed);
-  const setup = { ...(seed % 2 === 0 && drawSetup(protocol, pick)), seed };
+  const pick = createRandomPicker(seed);
+  const setup = { ...(seed % 2 === 0 && generateRandomSetup(protocol, pick)), seed };
   const play = await openFreePlay(protocol, undefined, setup, 2_000_000);
   const { run, session } = play;
   const { servers } = clusterMembersOf(run().world);
@@ -79,7 +83,7 @@ const checkWalk = async (protocol, seed) => {
       cutLink(leader, other),
     ]),
   );
-  if (needsRequest(protocol)) writeNow(undefined, session);
+  if (needsRequest(protocol)) sendDefaultWrite(undefined, session);
   const { play: planned, stops } = episodeOfLastActionAt(run());
   const captions = new Set();
   for (let left = MAX_FRAMES; left > 0 && run().nowMicros <= stops.at(-1).atMicros; left--) {
@@ -94,7 +98,7 @@ const checkWalk = async (protocol, seed) => {
   expect(steps).toHaveLength(planned.steps.length);
   for (const { text } of steps) expect(stops.some((stop) => stop.text.startsWith(text))).toBe(true);
   const [first] = steps;
-  if (first) expect([...captions, ...playToRest(play)]).toContain(first.text);
+  if (first) expect([...captions, ...playUntilCaptionSettles(play)]).toContain(first.text);
   checkFailures(run(), eventCount);
 };
 

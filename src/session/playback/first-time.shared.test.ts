@@ -10,14 +10,14 @@ import { regressionSeedsOf } from '../../protocols/testing/every-folder/conforma
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
-import { arrangeTools } from '../actions/arrange-tools.ts';
-import { sendNamed, toggleCrash } from '../actions/commands.ts';
-import { startExperiment, takeTurn } from '../free-play/actions.ts';
+import { arrangeToolbar } from '../actions/arrange-tools.ts';
+import { sendNamedOperation, toggleCrash } from '../actions/commands.ts';
+import { performExperimentTurn, startExperiment } from '../free-play/actions.ts';
 import { partitionServers } from '../network/create-partition.ts';
-import { readyPartitions, requestSides } from '../network/sides.ts';
+import { presetPartitions, sidesWithRunningServer } from '../network/sides.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { playToRest, watchToRest } from '../testing/split-transcript.ts';
-import { createPick, drawSetup } from '../testing/walks.ts';
+import { playUntilCaptionSettles, watchUntilCaptionSettles } from '../testing/split-transcript.ts';
+import { createRandomPicker, generateRandomSetup } from '../testing/walks.ts';
 
 export const appliesTo = isRegistered;
 
@@ -34,9 +34,9 @@ const toldPhasesOf = (run) => phasesOf(stepsOf(run).map(({ stop }) => stop));
 
 /** Sends the protocol's first request. Returns false if it has none without a form. */
 const send = ({ run, session }, server = null): boolean => {
-  const [named] = arrangeTools(run()).buttons;
+  const [named] = arrangeToolbar(run()).buttons;
   if (!named || named.opensForm) return false;
-  sendNamed(run(), named, { client: null, server }, session);
+  sendNamedOperation(run(), named, { client: null, server }, session);
   return true;
 };
 
@@ -45,7 +45,7 @@ const watchInOrder = (play): void => {
   play.settle();
   const { stops } = episodeOfLastActionAt(play.run());
   const steps = stepsOf(play.run()).map(({ text }) => text);
-  const captions = playToRest(play);
+  const captions = playUntilCaptionSettles(play);
   const context = captions.join('\n');
   let lastStep = -1;
   let reached = -1;
@@ -81,7 +81,7 @@ export const tests: SharedTests = (protocol) => {
     if (!hasRequestSteps) {
       startExperiment(session, loadedExperiments(protocol)[0]);
       play.settle();
-      if (play.stop().turn) takeTurn(session, play.stop().turn);
+      if (play.stop().turn) performExperimentTurn(session, play.stop().turn);
     }
     const [steps, told] = [stepsOf(run()), toldPhasesOf(run())];
     // A win and a loss are told as results.
@@ -90,7 +90,7 @@ export const tests: SharedTests = (protocol) => {
     );
     if (hasRequestSteps) expect(told).toEqual(phasesOf(due));
     const texts = steps.map(({ text }) => text);
-    const captions = watchToRest(play);
+    const captions = watchUntilCaptionSettles(play);
     expect(captions.slice(0, -1).filter((each) => texts.includes(each))).toEqual(texts);
     expect(
       steps.some(({ stop, text }) => text === stop.text || modes[stop.phase?.id] === 'brief'),
@@ -115,16 +115,19 @@ export const tests: SharedTests = (protocol) => {
     { count: 2, cost: 40, regressions: regressionSeedsOf(protocol, 'firstTimes') },
     async (seeds) => {
       for (const seed of seeds) {
-        const setup = { ...(seed % 2 === 0 && drawSetup(protocol, createPick(seed))), seed };
+        const setup = {
+          ...(seed % 2 === 0 && generateRandomSetup(protocol, createRandomPicker(seed))),
+          seed,
+        };
         const play = await openFreePlay(protocol, undefined, setup, 2_000_000);
         const { run, session } = play;
         session.play();
         if (seed % 4 > 1 && send(play)) watchInOrder(play);
-        const [partition] = readyPartitions(run(), null);
+        const [partition] = presetPartitions(run(), null);
         if (partition) partitionServers(partition.servers, session);
         else toggleCrash(session);
         watchInOrder(play);
-        for (const { target } of requestSides(run()).slice(0, 2))
+        for (const { target } of sidesWithRunningServer(run()).slice(0, 2))
           if (send(play, target)) watchInOrder(play);
         if (session.intervene({ kind: 'heal' })) watchInOrder(play);
       }

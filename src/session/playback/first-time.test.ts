@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import { episodeOfLastActionAt, loadedExperiments } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { restartLastCrashed, toggleCrash } from '../actions/commands.ts';
-import { writeNow } from '../actions/instant-requests.ts';
+import { sendDefaultWrite } from '../actions/instant-requests.ts';
 import { startExperiment } from '../free-play/actions.ts';
 import { playFrame } from '../testing/hasty-walk.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { describeScreen, watchToRest } from '../testing/split-transcript.ts';
+import { describeScreen, watchUntilCaptionSettles } from '../testing/split-transcript.ts';
 
 const open = async (id, settings = {}) => {
   const play = await openFreePlay(await loadProtocol(id), undefined, settings, 1_000_000);
@@ -16,7 +16,7 @@ const open = async (id, settings = {}) => {
 
 const crash = (play) => {
   toggleCrash(play.session);
-  return watchToRest(play).join(' ');
+  return watchUntilCaptionSettles(play).join(' ');
 };
 
 it.each([1, 2, 3, 4, 5, 6])(
@@ -37,15 +37,15 @@ it('tells a new reason for a refusal after the first election', async () => {
     { kind: 'cut', from: 'n3', to: 'n1' },
     { kind: 'cut', from: 'n1', to: 'n3' },
   ]);
-  expect(watchToRest(play).join(' ')).toMatch(/wins.* log is behind/);
+  expect(watchUntilCaptionSettles(play).join(' ')).toMatch(/wins.* log is behind/);
 });
 
 it.each([
-  ['another request', (session) => writeNow(undefined, session)],
+  ['another request', (session) => sendDefaultWrite(undefined, session)],
   ['a crash', (session) => session.intervene({ kind: 'kill', node: 'n3' })],
 ])('drops the rest of a request’s steps at %s', async (_, act) => {
   const play = await open('abd');
-  writeNow(undefined, play.session);
+  sendDefaultWrite(undefined, play.session);
   for (let left = 20; left > 0; left--) playFrame(play);
   act(play.session);
   expect(episodeOfLastActionAt(play.run()).play.steps).toEqual([]);
@@ -63,8 +63,8 @@ it('opens an experiment on its scene, before the forecast', async () => {
 it('leaves out a request’s steps at a speed that does not wait for them', async () => {
   const play = await open('paxos');
   play.session.setConstantSpeed(true);
-  writeNow(undefined, play.session);
-  expect(watchToRest(play)).toHaveLength(2);
+  sendDefaultWrite(undefined, play.session);
+  expect(watchUntilCaptionSettles(play)).toHaveLength(2);
 });
 
 it.each([
@@ -73,8 +73,8 @@ it.each([
 ])('is %s after the action that follows a violation, if the user %s', async (mode, _, act) => {
   const play = await open('send-to-all');
   crash(play);
-  writeNow(undefined, play.session);
-  expect(watchToRest(play).at(-1)).toMatch(/^Paused/);
+  sendDefaultWrite(undefined, play.session);
+  expect(watchUntilCaptionSettles(play).at(-1)).toMatch(/^Paused/);
   act(play.session);
   restartLastCrashed(play.session);
   expect(play.session.playback.isPlaying()).toBe(mode === 'playing');

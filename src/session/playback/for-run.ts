@@ -3,7 +3,7 @@ import { createOwner, loadAndApply } from '../../workers/owner.ts';
 import type { SessionState } from '../state.ts';
 
 /** Like `loadAndApply`, but tied to the open run: the load is aborted if that run is replaced. */
-export const loadForRun = <Value>(
+export const loadAndApplyForCurrentRun = <Value>(
   store: StoreApi<SessionState>,
   load: (signal: AbortSignal) => Promise<Value>,
   apply: (value: Value) => void,

@@ -9,7 +9,7 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { tickClock } from '../../runtime/testing/test-clock.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { writeNow } from '../actions/instant-requests.ts';
+import { sendDefaultWrite } from '../actions/instant-requests.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { describeScreen } from '../testing/split-transcript.ts';
 import { requestRowsOf } from '../view/request-rows.ts';
@@ -31,10 +31,10 @@ describe.each(['raft', 'two-phase-commit'])(
     it('shows the action first, and then gives the same stops and position', async () => {
       const [drawn, plain] = await openBoth(id);
       for (const act of [
-        (session) => writeNow(undefined, session),
+        (session) => sendDefaultWrite(undefined, session),
         (session) => session.intervene({ kind: 'kill', node: 'n1' }),
         (session) => session.intervene({ kind: 'restart', node: 'n1' }),
-        (session) => writeNow(undefined, session),
+        (session) => sendDefaultWrite(undefined, session),
       ]) {
         for (const { session } of [drawn, plain]) act(session);
         drawn.session.frame(16);
@@ -50,7 +50,7 @@ describe.each(['raft', 'two-phase-commit'])(
 
     it('is left to the frames when a view reads an episode that is not known yet', async () => {
       const [drawn, plain] = await openBoth(id);
-      writeNow(undefined, plain.session);
+      sendDefaultWrite(undefined, plain.session);
       const ending = plain.follow().at(-1);
       const { nowMicros, protocol, scenario } = plain.run();
       drawn.session.animate();
@@ -81,7 +81,7 @@ describe.each(['raft', 'two-phase-commit'])(
     it('lets another action and Next come before it has finished', async () => {
       const [drawn, plain] = await openBoth(id);
       for (const { session } of [drawn, plain]) {
-        writeNow(undefined, session);
+        sendDefaultWrite(undefined, session);
         session.intervene({ kind: 'kill', node: 'n2' });
       }
       expect(drawn.follow()).toEqual(plain.follow());
@@ -110,7 +110,7 @@ it.each([
   expect(isWaitingForResults(drawn.run())).toBe(true);
   while (isLookaheadPending(drawn.run())) drawn.session.frame(16);
   expect(describeScreen(drawn.run())).toEqual(describeScreen(run));
-  writeNow(undefined, drawn.session);
+  sendDefaultWrite(undefined, drawn.session);
   expect(isWaitingForResults(drawn.run())).toBe(false);
 });
 

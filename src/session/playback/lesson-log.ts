@@ -25,7 +25,7 @@ interface LessonLog {
 }
 
 /** Creates an empty log. */
-export const createLessonLog = (): LessonLog => {
+export const createExplainedPhaseLog = (): LessonLog => {
   const shown = new Set<string>();
   const missed = new Set<string>();
   let protocol: Run['protocol'] | undefined;

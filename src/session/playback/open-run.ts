@@ -1,7 +1,7 @@
 import type { Run } from '../../sim/run/run.ts';
 import { withScenario } from '../branches/branches.ts';
-import { noteAtMoment } from '../routing/link-note.ts';
-import { viewOf } from '../routing/shown-view.ts';
+import { linkNoteAtCurrentMoment } from '../routing/link-note.ts';
+import { linkViewOfSession } from '../routing/shown-view.ts';
 import type { RunLocation, SessionState } from '../state.ts';
 
 /** Returns the open run, and throws if there is none. */
@@ -11,7 +11,7 @@ export const requireRun = ({ run }: SessionState): Run => {
 };
 
 /** Returns the current location, or null if no run is open. */
-export const locationOf = (state: SessionState): RunLocation | null => {
+export const runLocationOf = (state: SessionState): RunLocation | null => {
   const { run } = state;
   if (run === null) return null;
   const { protocol, scenario, world, nowMicros, eventCount } = run;
@@ -24,6 +24,6 @@ export const locationOf = (state: SessionState): RunLocation | null => {
     atMicros: nowMicros,
     eventCount: isBetween ? eventCount : null,
     tree: withScenario(state.tree, scenario),
-    view: { ...viewOf(state, scenario), note: noteAtMoment(state)?.packed },
+    view: { ...linkViewOfSession(state, scenario), note: linkNoteAtCurrentMoment(state)?.packed },
   };
 };

@@ -3,30 +3,36 @@ import { describe, expect, it } from 'vitest';
 import { loadNarrator } from '../../narration/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { Run } from '../../sim/run/run.ts';
-import { type Activity, activityOf, nextPace, targetPace, waitFactor } from './pace.ts';
+import {
+  type ClusterActivityLevel,
+  clusterActivityLevelOf,
+  easePlaybackSpeed,
+  targetPlaybackSpeed,
+  waitSpeedUp,
+} from './pace.ts';
 import { DEFAULT_SPEED } from './player.ts';
 
-const calm: Activity = { hasNotableEvent: false, isBusy: false, silenceMicros: 5_000 };
-const telling: Activity = { ...calm, hasNotableEvent: true, isBusy: true };
-const busy: Activity = { ...calm, isBusy: true };
+const calm: ClusterActivityLevel = { hasNotableEvent: false, isBusy: false, silenceMicros: 5_000 };
+const telling: ClusterActivityLevel = { ...calm, hasNotableEvent: true, isBusy: true };
+const busy: ClusterActivityLevel = { ...calm, isBusy: true };
 
 describe('the target pace', () => {
   it('is the chosen speed during notable activity, so a message takes about a second', () => {
-    expect(targetPace(telling, DEFAULT_SPEED)).toBe(DEFAULT_SPEED);
+    expect(targetPlaybackSpeed(telling, DEFAULT_SPEED)).toBe(DEFAULT_SPEED);
     const secondsToCross = 0.011 / DEFAULT_SPEED;
     expect(secondsToCross).toBeGreaterThan(0.8);
     expect(secondsToCross).toBeLessThan(1.2);
   });
 
   it('is faster through routine traffic, and faster still when idle', () => {
-    const routine = targetPace(busy, DEFAULT_SPEED);
+    const routine = targetPlaybackSpeed(busy, DEFAULT_SPEED);
     expect(routine).toBeGreaterThan(DEFAULT_SPEED);
-    expect(targetPace(calm, DEFAULT_SPEED)).toBeGreaterThan(routine);
+    expect(targetPlaybackSpeed(calm, DEFAULT_SPEED)).toBeGreaterThan(routine);
   });
 
   it('passes any idle period in under a second', () => {
     for (const silenceMicros of [1_000, 150_000, 5_000_000, 600_000_000]) {
-      const pace = targetPace({ ...calm, silenceMicros }, DEFAULT_SPEED);
+      const pace = targetPlaybackSpeed({ ...calm, silenceMicros }, DEFAULT_SPEED);
       expect(silenceMicros / 1_000_000 / pace).toBeLessThan(1);
     }
   });
@@ -34,7 +40,7 @@ describe('the target pace', () => {
   it('is constant at speeds too high to follow single messages', () => {
     for (const speed of [0.1, 1, 10]) {
       for (const happening of [calm, busy, telling])
-        expect(targetPace(happening, speed)).toBe(speed);
+        expect(targetPlaybackSpeed(happening, speed)).toBe(speed);
     }
   });
 });
@@ -46,13 +52,13 @@ it('the pace changes smoothly and reaches its target', () => {
       fc.double({ min: 0.001, max: 10, noNaN: true }),
       fc.integer({ min: 1, max: 100 }),
       (now, wanted, elapsed) => {
-        const next = nextPace(now, wanted, elapsed);
+        const next = easePlaybackSpeed(now, wanted, elapsed);
         expect(Math.max(next / now, now / next)).toBeLessThanOrEqual(2 ** (elapsed / 30) + 1e-9);
         expect(Math.abs(Math.log(next / wanted))).toBeLessThanOrEqual(
           Math.abs(Math.log(now / wanted)) + 1e-9,
         );
         let pace = now;
-        for (let frames = 0; frames < 200; frames++) pace = nextPace(pace, wanted, 16);
+        for (let frames = 0; frames < 200; frames++) pace = easePlaybackSpeed(pace, wanted, 16);
         expect(pace).toBe(wanted);
       },
     ),
@@ -79,7 +85,11 @@ describe('the activity of a run', () => {
     let seconds = 0;
     let micros: number = run.nowMicros;
     while (!hasCome(run) && seconds < 120) {
-      pace = nextPace(pace, targetPace(activityOf(run), DEFAULT_SPEED), 16);
+      pace = easePlaybackSpeed(
+        pace,
+        targetPlaybackSpeed(clusterActivityLevelOf(run), DEFAULT_SPEED),
+        16,
+      );
       micros += 16_000 * pace;
       run.advanceTo(Math.floor(micros));
       seconds += 0.016;
@@ -92,7 +102,7 @@ describe('the activity of a run', () => {
     const seen = { routine: 0, telling: 0 };
     for (let micros = 1_500_000; micros < 1_700_000; micros += 1_000) {
       run.advanceTo(micros);
-      seen[activityOf(run).hasNotableEvent ? 'telling' : 'routine']++;
+      seen[clusterActivityLevelOf(run).hasNotableEvent ? 'telling' : 'routine']++;
     }
     expect(seen).toEqual({ routine: 200, telling: 0 });
     run.intervene({
@@ -102,7 +112,7 @@ describe('the activity of a run', () => {
     });
     for (let micros = 1_702_000; micros < 1_735_000; micros += 1_000) {
       run.advanceTo(micros);
-      expect(activityOf(run).hasNotableEvent, `${micros}`).toBe(true);
+      expect(clusterActivityLevelOf(run).hasNotableEvent, `${micros}`).toBe(true);
     }
   });
 
@@ -151,7 +161,7 @@ it('hurries through a wait in a small cluster, but not among many servers', asyn
       untilMicros: 5e6,
     });
     run.advanceTo(50_000);
-    return waitFactor(run);
+    return waitSpeedUp(run);
   };
   expect(factorWith(5)).toBeGreaterThan(2);
   expect(factorWith(31)).toBe(1);

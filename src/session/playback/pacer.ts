@@ -2,20 +2,20 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { SessionState } from '../state.ts';
 import {
-  activityOf,
-  CONSTANT_SPEED_FROM,
-  isHurried,
-  nextPace,
-  ROUTINE_FACTOR,
-  raceFactor,
-  readingFactor,
-  targetPace,
-  waitFactor,
+  CONSTANT_SPEED_THRESHOLD,
+  clusterActivityLevelOf,
+  easePlaybackSpeed,
+  maxSpeedUpForReading,
+  maxSpeedUpForTimerRace,
+  ROUTINE_TRAFFIC_SPEED_UP,
+  shortensWaitsBetweenStops,
+  targetPlaybackSpeed,
+  waitSpeedUp,
 } from './pace.ts';
-import { SpeedLimit } from './speed-limit.ts';
+import { MessageSpeedLimiter } from './speed-limit.ts';
 
 /** How fast Play goes at one moment. */
-export interface Pace {
+export interface PlaybackPace {
   /** The multiple of the chosen speed. */
   readonly factor: number;
   /**
@@ -30,7 +30,7 @@ export interface Pace {
 }
 
 /** What the pace depends on, besides the session's state. */
-export interface PaceInput {
+export interface PlaybackPaceInput {
   readonly isDriven: boolean;
   /** The runs that determine the pace. The slowest of them sets it. */
   readonly pacesetters: readonly Run[];
@@ -40,46 +40,46 @@ export interface PaceInput {
 }
 
 /** Eases Play's pace from frame to frame, within the limits of `pace.ts` and `speed-limit.ts`. */
-export class Pacer {
+export class PlaybackPacer {
   #factor = 1;
-  #limits = [new SpeedLimit(), new SpeedLimit()] as const;
+  #limits = [new MessageSpeedLimiter(), new MessageSpeedLimiter()] as const;
 
   /** Forgets which messages have been seen, so that none counts as a retransmission. */
   forgetMessages(): void {
-    this.#limits = [new SpeedLimit(), new SpeedLimit()];
+    this.#limits = [new MessageSpeedLimiter(), new MessageSpeedLimiter()];
   }
 
   /** Moves the pace towards its target over `millis` of real time, and returns it. */
-  adjust(run: Run, state: SessionState, input: PaceInput, millis: number): Pace {
+  adjust(run: Run, state: SessionState, input: PlaybackPaceInput, millis: number): PlaybackPace {
     const { hasConstantSpeed, speed } = state;
     const { isDriven, pacesetters, planned, unreadMillis } = input;
-    const isSteady = hasConstantSpeed || speed >= CONSTANT_SPEED_FROM;
-    const isLimited = !isSteady && !isDriven && isHurried(run);
+    const isSteady = hasConstantSpeed || speed >= CONSTANT_SPEED_THRESHOLD;
+    const isLimited = !isSteady && !isDriven && shortensWaitsBetweenStops(run);
     const slowest = (factorOf: (run: Run) => number): number =>
       Math.min(...pacesetters.map(factorOf));
     const limit = (): number =>
       slowest((each) => this.#limits[each === run ? 0 : 1].factorOf(each));
     const wantedBy = (each: Run): number =>
       Math.max(
-        targetPace(activityOf(each), speed) / speed,
-        isLimited ? waitFactor(each, planned?.atMicros) : 1,
+        targetPlaybackSpeed(clusterActivityLevelOf(each), speed) / speed,
+        isLimited ? waitSpeedUp(each, planned?.atMicros) : 1,
       );
     const wanted = isSteady ? 1 : slowest(wantedBy);
-    const eased = isSteady ? 1 : nextPace(this.#factor, wanted, millis);
+    const eased = isSteady ? 1 : easePlaybackSpeed(this.#factor, wanted, millis);
     const pauseMicros = planned?.awaitsCaption ? planned.atMicros : undefined;
     const factor = isLimited
       ? Math.min(
           eased,
           limit(),
-          slowest(raceFactor),
-          readingFactor(run, unreadMillis(), pauseMicros),
+          slowest(maxSpeedUpForTimerRace),
+          maxSpeedUpForReading(run, unreadMillis(), pauseMicros),
         )
       : eased;
     this.#factor = factor;
     return {
       factor,
       lastingFactor: Math.min(factor, wanted),
-      isInWait: isLimited && factor === eased && eased > ROUTINE_FACTOR,
+      isInWait: isLimited && factor === eased && eased > ROUTINE_TRAFFIC_SPEED_UP,
       mustBrake: isLimited ? () => limit() < factor : null,
     };
   }

@@ -4,10 +4,10 @@ import { headlineOf, listWhatHappened } from '../../narration/results.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
-import { openHastyWalk, walkHastily } from '../testing/hasty-walk.ts';
+import { openFreePlayForImpatientWalk, walkWithoutWaiting } from '../testing/hasty-walk.ts';
 import { sendMainRequest } from '../testing/main-request.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { playToRest } from '../testing/split-transcript.ts';
+import { playUntilCaptionSettles } from '../testing/split-transcript.ts';
 import { requestRowsOf } from '../view/request-rows.ts';
 
 export const appliesTo = isRegistered;
@@ -40,8 +40,8 @@ export const tests: SharedTests = (protocol) => {
     { count: 1, cost: 40 },
     async (seeds) => {
       for (const seed of seeds) {
-        const play = await openHastyWalk(protocol, seed);
-        for (const moment of walkHastily(play, seed)) {
+        const play = await openFreePlayForImpatientWalk(protocol, seed);
+        for (const moment of walkWithoutWaiting(play, seed)) {
           const { playCaption } = play.session.store.getState();
           if (playCaption) checkPause(play.run(), playCaption);
           if (moment === 'action') checkRowOrder(play.run());
@@ -55,7 +55,7 @@ export const tests: SharedTests = (protocol) => {
     const play = await openFreePlay(protocol);
     play.session.play();
     sendMainRequest(play);
-    const captions = playToRest(play);
+    const captions = playUntilCaptionSettles(play);
     const [request] = play.run().operations;
     const stop = currentCaptionStop(play.run());
     const isWrite = ['put', 'transaction'].includes(request?.operation.kind);

@@ -13,16 +13,20 @@ import { tickClock } from '../../runtime/testing/test-clock.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { sendOperation, toggleCrash } from '../actions/commands.ts';
-import { writeNow } from '../actions/instant-requests.ts';
+import { sendDefaultWrite } from '../actions/instant-requests.ts';
 import { routeRequest } from '../actions/request-routing.ts';
-import { setTraffic, startExperiment, takeTurn } from '../free-play/actions.ts';
-import { watchNews } from '../testing/check-news.ts';
+import {
+  performExperimentTurn,
+  setBackgroundTraffic,
+  startExperiment,
+} from '../free-play/actions.ts';
+import { createCaptionNoveltyCheck } from '../testing/check-news.ts';
 import { FRAME_MILLIS, playFrame, sendTyped } from '../testing/hasty-walk.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { describeScreen, playToRest } from '../testing/split-transcript.ts';
-import { createPick } from '../testing/walks.ts';
+import { describeScreen, playUntilCaptionSettles } from '../testing/split-transcript.ts';
+import { createRandomPicker } from '../testing/walks.ts';
 import { historyEntriesOf, omitsOlderRows } from '../view/request-rows.ts';
-import { latestMicrosOf, pauseAt } from './step-through.ts';
+import { furthestReachedMicrosOf, pauseAt } from './step-through.ts';
 
 const open = async (id) => openFreePlay(await loadProtocol(id), undefined, {}, 1_000_000);
 
@@ -57,7 +61,7 @@ it.each(['raft', 'paxos', 'dynamo', 'cops', 'two-phase-commit'])(
   'leaves time to catch each message with the user’s value in %s',
   async (id) => {
     const play = await open(id);
-    writeNow(undefined, play.session);
+    sendDefaultWrite(undefined, play.session);
     const frames = new Map();
     watch(play, () => {
       for (const flight of play.run().world.messages())
@@ -95,7 +99,7 @@ it.each(['raft', 'zab', 'viewstamped-replication', 'pbft'])(
       (each) => run().protocol.describeNode(run().world.node(each).state).leads,
     );
     session.intervene({ kind: 'kill', node });
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     follow();
     expect(run().operations.at(-1).outcome).toBe('ok');
     const stops = listRunStops(run()).filter(
@@ -123,20 +127,20 @@ it('folds like results, and steps through a row without losing the later run', a
   pauseAt(session, entries[0].entries[2].beganAtMicros);
   settle();
   expect(next()).toContain('appends x=3 at index 4');
-  pauseAt(session, latestMicrosOf(run()));
+  pauseAt(session, furthestReachedMicrosOf(run()));
   settle();
   expect([historyEntriesOf(run()), run().scenario.script]).toEqual([entries, script]);
 });
 
 it('keeps a blocked transaction in view behind those that it blocks', async () => {
   const { follow, next, run, session } = await open('two-phase-commit');
-  writeNow(undefined, session);
+  sendDefaultWrite(undefined, session);
   next();
   next();
   session.intervene({ kind: 'kill', node: 'n1' });
   for (let count = 0; count < 6; count++) {
     follow();
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
   }
   const [first] = shortenHistory(historyEntriesOf(run()), 2);
   expect(first.row.request.id).toBe(run().operations[0].id);
@@ -144,7 +148,7 @@ it('keeps a blocked transaction in view behind those that it blocks', async () =
 
 it('tells many requests of one instant in one sentence', async () => {
   const { session, stop } = await open('raft');
-  for (let count = 0; count < 5; count++) writeNow(undefined, session);
+  for (let count = 0; count < 5; count++) sendDefaultWrite(undefined, session);
   expect(stop().text).toMatch(/^c\d[^.]* 5 requests, the last to write x=5\.$/);
 });
 
@@ -157,7 +161,7 @@ it('does not end a caption inside a typed value', async () => {
 it('rests on a finished write after Undo, while its steps are still being found', async () => {
   const play = await open('raft');
   const { session } = play;
-  writeNow(undefined, session);
+  sendDefaultWrite(undefined, session);
   play.follow();
   tickClock(1);
   session.animate();
@@ -180,10 +184,10 @@ it('keeps a conflict in the caption of a pause, until the run moves', async () =
   const { session } = play;
   session.intervene({ kind: 'partition', groups: [['n3', 'c1']] });
   play.follow();
-  writeNow({ client: null, server: 'n1' }, session);
+  sendDefaultWrite({ client: null, server: 'n1' }, session);
   play.follow();
   session.play();
-  writeNow({ client: null, server: 'n3' }, session);
+  sendDefaultWrite({ client: null, server: 'n3' }, session);
   const caption = () => session.store.getState().playCaption;
   for (let frames = 0; frames < 600 && !/diverged/.test(caption()); frames++) playFrame(play);
   const told = caption();
@@ -245,7 +249,7 @@ it.each([1, 4, 16])(
     session.intervene({ kind: 'partition', groups: [['n3', 'n5', 'c1']] });
     for (const server of ['n3', 'n1']) {
       play.follow();
-      writeNow({ client: null, server }, session);
+      sendDefaultWrite({ client: null, server }, session);
     }
     play.follow();
     tickClock(millis);
@@ -311,7 +315,7 @@ it.each(['dynamo', 'chain-reaction'])(
 
 /** Returns a function that plays for some seconds, checks the news, and returns the new captions. */
 const listen = (play) => {
-  const checkNews = watchNews();
+  const checkNews = createCaptionNoveltyCheck();
   let shown = null;
   play.session.play();
   return (seconds) => {
@@ -345,7 +349,7 @@ it.each(
   'tells a conflict and then siblings as they arise in %s (Keep writing: %s)',
   async (id, keepsWriting, mode) => {
     const play = await openInMode(id, mode);
-    if (keepsWriting) setTraffic(play.session, true);
+    if (keepsWriting) setBackgroundTraffic(play.session, true);
     const hear = listen(play);
     play.session.intervene({ kind: 'partition', groups: [['n1', 'c1']] });
     send(play, { kind: 'put', value: 'tea' }, 'n1');
@@ -368,7 +372,7 @@ it.each(['crdt', 'gossip'])(
   'rests on how far an acknowledged write has spread in %s',
   async (id) => {
     const play = await open(id);
-    writeNow(undefined, play.session);
+    sendDefaultWrite(undefined, play.session);
     const captions = watch(play);
     expect(captions.at(-1)).toMatch(/reached all its replicas|at all 25/);
   },
@@ -402,7 +406,7 @@ it.each(['leader-election', 'primary-backup'])(
     if (id === 'primary-backup') send(play, { kind: 'put', value: 'milk' }, 'n1');
     for (let left = 300; left > 0 && leaders().length < 2; left--) hear(0.1);
     expect(matching(hear(9), /split brain/i)).not.toEqual([]);
-    expect(playToRest(play).at(-1)).toMatch(/split brain/i);
+    expect(playUntilCaptionSettles(play).at(-1)).toMatch(/split brain/i);
   },
 );
 
@@ -416,7 +420,7 @@ it('says that two liars are more than PBFT tolerates', async () => {
     });
   expect(playFor(play, 6)).toMatch(/^n2 and n3 are Byzantine, which exceeds f = 1/);
   sendTyped(play, 'tea');
-  expect(playToRest(play).at(-1)).toContain('exceeds f = 1');
+  expect(playUntilCaptionSettles(play).at(-1)).toContain('exceeds f = 1');
 });
 
 it('warns that the vote of a server that has crashed can still elect a leader', async () => {
@@ -427,7 +431,7 @@ it('warns that the vote of a server that has crashed can still elect a leader', 
   play.session.seekTo(win.atMicros - 1_000);
   play.settle();
   play.session.intervene({ kind: 'kill', node: win.node === 'n2' ? 'n4' : 'n2' });
-  const captions = playToRest(play);
+  const captions = playUntilCaptionSettles(play);
   expect(captions[0]).toMatch(/cannot elect or commit, although any votes .* still count/);
   expect(historyEntriesOf(play.run()).at(-1).type).toBe('election');
   expect(describeScreen(play.run()).join()).not.toContain('cannot elect');
@@ -438,8 +442,8 @@ it.each(['raft', 'dynamo'])(
   async (id) => {
     const play = await open(id);
     sendTyped(play, 'tea');
-    playToRest(play);
-    setTraffic(play.session, true);
+    playUntilCaptionSettles(play);
+    setBackgroundTraffic(play.session, true);
     play.settle();
     const captions = listen(play)(20);
     expect(captions[0]).toBe('A client now keeps sending requests.');
@@ -467,7 +471,7 @@ it('calls a blind write an overwrite in both the caption and the row', async () 
       client,
       operation: { kind: 'put', key: 'x', value: `of ${client}` },
     });
-    return playToRest(play);
+    return playUntilCaptionSettles(play);
   });
   expect(matching(captions, /overwrote|discard/)).toEqual([expect.stringContaining('blind write')]);
   expect(historyEntriesOf(play.run())[0].row.label).toBe('Overwritten');
@@ -491,7 +495,7 @@ it('ends each turn of an experiment with its prompt', async () => {
   );
   play.settle();
   const turns = [1, 2, 3].map(() => {
-    takeTurn(play.session, play.stop().turn);
+    performExperimentTurn(play.session, play.stop().turn);
     return watch(play);
   });
   for (const captions of turns) expect(captions.at(-1)).toContain('Your turn: ');
@@ -526,7 +530,7 @@ it('names a duplicate after an early heal if, and only if, a retry has left one'
     play.session.seekTo(play.run().nowMicros + waitMicros);
     play.settle();
     play.session.intervene({ kind: 'heal' });
-    const captions = playToRest(play);
+    const captions = playUntilCaptionSettles(play);
     const { length } = storedCopiesAt(play.run(), 'n2').copies;
     counts.add(length);
     expect(captions.at(-1)).toContain('x=tea succeeded only after the heal');
@@ -545,7 +549,7 @@ it('says no sentence twice when every holder of two increments crashes', async (
   }
   play.session.interveneAll(['n1', 'n2', 'n3'].map((node) => ({ kind: 'kill', node })));
   expect(
-    playToRest(play)
+    playUntilCaptionSettles(play)
       .at(-1)
       .match(/only at servers that are down/g),
   ).toHaveLength(1);
@@ -560,7 +564,7 @@ it('rests on a write that will be lost, also after a later request', async () =>
     ['2', 'n4'],
   ]) {
     send(play, { kind: 'put', value }, server);
-    expect(playToRest(play).at(-1)).toMatch(/x=1[^.]* will be lost/);
+    expect(playUntilCaptionSettles(play).at(-1)).toMatch(/x=1[^.]* will be lost/);
   }
 });
 
@@ -601,7 +605,7 @@ it.each(['raft', 'zab', 'multi-paxos'].flatMap((id) => [1, 2, 3].map((seed) => [
   'lists the writes of a failover in the order in which they were made in %s (seed %i)',
   async (id, seed) => {
     const play = await open(id);
-    const pick = createPick(seed);
+    const pick = createRandomPicker(seed);
     toggleCrash(play.session);
     for (const value of ['tea', 'milk']) {
       playFor(play, pick([0.3, 1, 2, 3]));
@@ -616,7 +620,7 @@ it.each(['raft', 'zab', 'multi-paxos'].flatMap((id) => [1, 2, 3].map((seed) => [
 
 it('keeps writing through a failover, folds the rows, and says when it leaves older ones out', async () => {
   const play = await open('raft');
-  setTraffic(play.session, true);
+  setBackgroundTraffic(play.session, true);
   expect(playFor(play, 29)).toMatch(/^c2’s request to write .* succeeds\.$/);
   toggleCrash(play.session);
   playFor(play, 14);

@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { createActor } from 'xstate';
 import {
   DEFAULT_SPEED,
-  FASTEST,
-  frameTarget,
   LONGEST_FRAME_MILLIS,
+  MAX_PLAYBACK_SPEED,
+  MIN_PLAYBACK_SPEED,
   type PlayerEvent,
+  playbackPositionAfterFrame,
   playerMachine,
-  SLOWEST,
 } from './player.ts';
 
 const END = 1_000_000;
@@ -88,8 +88,8 @@ describe('the player', () => {
   });
 
   it('keeps the speed within its bounds', () => {
-    expect(sent({ type: 'setSpeed', speed: 1e9 }).context.speed).toBe(FASTEST);
-    expect(sent({ type: 'setSpeed', speed: 0 }).context.speed).toBe(SLOWEST);
+    expect(sent({ type: 'setSpeed', speed: 1e9 }).context.speed).toBe(MAX_PLAYBACK_SPEED);
+    expect(sent({ type: 'setSpeed', speed: 0 }).context.speed).toBe(MIN_PLAYBACK_SPEED);
     expect(sent({ type: 'setSpeed', speed: Number.NaN }).context.speed).toBe(DEFAULT_SPEED);
   });
 
@@ -146,19 +146,21 @@ describe('a frame', () => {
   const context = { positionMicros: 100, endMicros: END, speed: 0.5, strideSpeed: null };
 
   it('advances by elapsed real time multiplied by the speed', () => {
-    expect(frameTarget(context, 10)).toBe(100 + 5_000);
+    expect(playbackPositionAfterFrame(context, 10)).toBe(100 + 5_000);
   });
 
   it('counts a long gap as a tenth of a second', () => {
-    expect(frameTarget(context, 3_600_000)).toBe(frameTarget(context, LONGEST_FRAME_MILLIS));
+    expect(playbackPositionAfterFrame(context, 3_600_000)).toBe(
+      playbackPositionAfterFrame(context, LONGEST_FRAME_MILLIS),
+    );
   });
 
   it('uses the stride speed on the way to a stop', () => {
-    expect(frameTarget({ ...context, strideSpeed: 2 }, 10)).toBe(100 + 20_000);
+    expect(playbackPositionAfterFrame({ ...context, strideSpeed: 2 }, 10)).toBe(100 + 20_000);
   });
 
   it('does not go past the end, nor backwards when the clock does', () => {
-    expect(frameTarget({ ...context, positionMicros: END - 1 }, 100)).toBe(END);
-    expect(frameTarget(context, -5)).toBe(100);
+    expect(playbackPositionAfterFrame({ ...context, positionMicros: END - 1 }, 100)).toBe(END);
+    expect(playbackPositionAfterFrame(context, -5)).toBe(100);
   });
 });

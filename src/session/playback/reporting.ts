@@ -2,17 +2,17 @@ import type { StoreApi } from 'zustand';
 import type { Run } from '../../sim/run/run.ts';
 import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
 import type { ErrorPlacement, SessionState } from '../state.ts';
-import { latestMoment } from '../text/announcements.ts';
+import { describeLatestOutcome } from '../text/announcements.ts';
 
-import type { Steering } from './steering.ts';
+import type { TrajectoryPublisher } from './trajectory-publisher.ts';
 
 /**
  * Creates the functions that notify the store's subscribers of changes to the run. `onChange` is called first for any
  * change that does not come from Play.
  */
-export const createReporting = (
+export const createRunChangeNotifier = (
   { getState: get, setState: set }: StoreApi<SessionState>,
-  steering: Steering,
+  steering: TrajectoryPublisher,
   onChange: (run: Run | null) => void,
 ) => {
   /** The event count at the last revision. */
@@ -47,7 +47,7 @@ export const createReporting = (
   const showPlayed = (): void => {
     const { run, upcoming } = get();
     if (run !== null && run.eventCount !== shownEvents) {
-      const moment = latestMoment(run, shownEvents);
+      const moment = describeLatestOutcome(run, shownEvents);
       showEvents(moment === null ? {} : { announcement: moment });
     } else if (upcoming !== steering.upcoming) set({ upcoming: steering.upcoming });
   };
@@ -79,4 +79,4 @@ export const createReporting = (
   return { announce, tell, redraw, showEvents, publishChange, showPlayed, refuse, showError };
 };
 
-export type Reporting = ReturnType<typeof createReporting>;
+export type RunChangeNotifier = ReturnType<typeof createRunChangeNotifier>;

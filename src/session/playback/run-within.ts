@@ -5,7 +5,7 @@ import { readClock } from '../../runtime/clock.ts';
  * Runs a generator until it ends or a budget of real time is spent, taking at least one step. Returns the last step's
  * result.
  */
-export const runWithin = <Result>(
+export const runTaskWithinBudget = <Result>(
   steps: InterruptibleTask<Result>,
   budgetMillis: number,
 ): IteratorResult<void, Result> => {

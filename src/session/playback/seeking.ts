@@ -3,15 +3,15 @@ import { explainNoOutcome, findNextOutcome } from '../../narration/index.ts';
 import { type Clock, readClock } from '../../runtime/clock.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { readerOf } from '../history/run-reader.ts';
-import type { RenderScheduler } from '../paint/relay.ts';
-import type { PendingSetup, RunMoment, SessionState } from '../state.ts';
+import { eventDispatcherOf } from '../history/run-reader.ts';
+import type { RenderScheduler } from '../paint/render-scheduler.ts';
+import type { PendingSetupChanges, RunMoment, SessionState } from '../state.ts';
 import { outcomeSentence } from '../text/announcements.ts';
 import { formatTime } from '../text/format.ts';
 import { FRAME_BUDGET_MILLIS } from './advance.ts';
 import { requireRun } from './open-run.ts';
-import type { Player } from './player.ts';
-import type { Reporting } from './reporting.ts';
+import type { PlayerActor } from './player.ts';
+import type { RunChangeNotifier } from './reporting.ts';
 import { seekWithinBudget } from './seek.ts';
 
 /** The virtual time after which a search for the next outcome gives up, since an idle cluster may never produce one. */
@@ -23,7 +23,7 @@ interface Search {
   readonly steps: Generator<void, RunMoment | null>;
   readonly begunAt: { readonly eventCount: number; readonly atMicros: Micros };
   readonly onEnd: (isFound: boolean) => void;
-  readonly setup: PendingSetup | undefined;
+  readonly setup: PendingSetupChanges | undefined;
 }
 
 /** Unfinished work that the next frame continues. */
@@ -41,11 +41,11 @@ const TRAVEL_BUDGET_MILLIS = 60;
 const SEEK_FRAMES_PER_DRAW = 15;
 
 /** Moves the run to another moment. A long seek or search goes on over several frames. */
-export const createSeeking = (
+export const createSeekActions = (
   { getState: get, setState: set }: StoreApi<SessionState>,
   relay: RenderScheduler,
-  player: Player,
-  { announce, publishChange, showError, tell }: Reporting,
+  player: PlayerActor,
+  { announce, publishChange, showError, tell }: RunChangeNotifier,
   isDriven: () => boolean,
 ) => {
   let pending: PendingTravel | null = null;
@@ -53,7 +53,7 @@ export const createSeeking = (
   const setPending = (next: PendingTravel | null): void => {
     pending = next;
     const { run, pendingSeek } = get();
-    if (run !== null) readerOf(run).isSuspended = next !== null;
+    if (run !== null) eventDispatcherOf(run).isSuspended = next !== null;
     if (next?.kind === 'searching') {
       if (pendingSeek?.kind !== 'searching' || pendingSeek.setup !== next.search.setup)
         set({ pendingSeek: { kind: 'searching', setup: next.search.setup } });
@@ -153,7 +153,7 @@ export const createSeeking = (
     find: Generator<void, Result>,
     conclude: (result: Result) => RunMoment | null,
     onEnd: Search['onEnd'] = () => {},
-    setup?: PendingSetup,
+    setup?: PendingSetupChanges,
   ): void => {
     // Ignore a second search, which would start from wherever the first has got to.
     if (pending?.kind === 'searching' && setup === undefined) return;

@@ -4,7 +4,7 @@ import type { MessageId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { isTellingMessage } from './pace.ts';
+import { isNotableMessage } from './pace.ts';
 import { DEFAULT_SPEED } from './player.ts';
 
 /**
@@ -31,7 +31,7 @@ const isPartOfWait = (run: Run, flight: MessageInFlight, hasValue: boolean): boo
  * Limits Play's speed so that messages are slow enough to follow and to click, even while Play hurries through waits. A
  * retransmission counts as part of the wait, and sets no limit.
  */
-export class SpeedLimit {
+export class MessageSpeedLimiter {
   #inFlight = new Map<MessageId, number>();
   /** The time at which each distinct message content was first sent, which is used to recognise retransmissions. */
   readonly #firstMicros = new Map<string, Micros>();
@@ -61,7 +61,7 @@ export class SpeedLimit {
     if (!isStep && (!isFirst || isPartOfWait(run, flight, values.length > 0))) return UNLIMITED;
     const pace = flightMicros / DEFAULT_SPEED;
     if (values.length > 0) return pace / VALUE_CROSSING_MICROS;
-    return isStep || operation !== null || isTellingMessage(run.protocol, message)
+    return isStep || operation !== null || isNotableMessage(run.protocol, message)
       ? Math.max(1, pace / CROSSING_MICROS)
       : UNLIMITED;
   }

@@ -4,20 +4,20 @@ import { regressionSeedsOf } from '../../protocols/testing/every-folder/conforma
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { STORES } from '../../scenario/pairable.ts';
-import { transcribeSplit } from '../testing/split-transcript.ts';
-import { checkSplitWalk } from '../testing/split-walk.ts';
+import { transcribePartitionExperiment } from '../testing/split-transcript.ts';
+import { checkRandomPartitionWalk } from '../testing/split-walk.ts';
 
 export const appliesTo = ({ id }) => STORES.includes(id);
 
 export const tests: SharedTests = (protocol) => {
   it('tells a partition, a write on each side and a heal as its transcript does', async () => {
-    await expect(await transcribeSplit(protocol)).toMatchFileSnapshot(
+    await expect(await transcribePartitionExperiment(protocol)).toMatchFileSnapshot(
       resolve(import.meta.dirname, `../../protocols/${protocol.id}/generated/split.txt`),
     );
   });
 
   it('tells a heal that does not wait for the writes as its transcript does', async () => {
-    await expect(await transcribeSplit(protocol, true)).toMatchFileSnapshot(
+    await expect(await transcribePartitionExperiment(protocol, true)).toMatchFileSnapshot(
       resolve(import.meta.dirname, `../../protocols/${protocol.id}/generated/hasty-split.txt`),
     );
   });
@@ -28,7 +28,7 @@ export const tests: SharedTests = (protocol) => {
     async (seeds) => {
       for (const seed of seeds) {
         const lines = [];
-        await checkSplitWalk(protocol, seed, lines).catch((error) => {
+        await checkRandomPartitionWalk(protocol, seed, lines).catch((error) => {
           error.message += `\n${lines.join('\n')}`;
           throw error;
         });

@@ -15,7 +15,10 @@ export const resumableSeek = ({
     : null;
 
 /** Returns the stopped seek, if the run is still at the moment where that seek was stopped. */
-export const seekStoppedHere = ({ run, stoppedSeek }: SessionState): StoppedSeek | null =>
+export const stoppedSeekAtCurrentPosition = ({
+  run,
+  stoppedSeek,
+}: SessionState): StoppedSeek | null =>
   stoppedSeek?.run === run &&
   stoppedSeek.script === run.scenario.script &&
   stoppedSeek.stop.atMicros === run.nowMicros &&

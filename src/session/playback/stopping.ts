@@ -4,12 +4,16 @@ import { formatViolation } from '../../narration/text.ts';
 import { readingMillis, type StoryStop } from '../../scenario/stories/story-stops.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { RunMoment, SessionState } from '../state.ts';
-import { accountStopAfter } from '../story/account-stops.ts';
-import { awaitsUser, stopAfter } from '../story/story-state.ts';
-import { type PropertyViolation, pausesPlay, ViolationStops } from '../verdicts/violation-stops.ts';
+import { nextWholeScriptStopAfter } from '../story/account-stops.ts';
+import { isWaitingForUser, stopAfter } from '../story/story-state.ts';
+import {
+  type PropertyViolation,
+  shouldViolationPausePlay,
+  ViolationPauseTracker,
+} from '../verdicts/violation-stops.ts';
 import { requireRun } from './open-run.ts';
-import { LONGEST_FRAME_MILLIS, type Player, positionOf } from './player.ts';
-import type { Reporting } from './reporting.ts';
+import { LONGEST_FRAME_MILLIS, type PlayerActor, playbackPositionOf } from './player.ts';
+import type { RunChangeNotifier } from './reporting.ts';
 
 interface PlannedStop extends RunMoment {
   readonly run: Run;
@@ -22,15 +26,15 @@ interface PlannedStop extends RunMoment {
 const LONGEST_STRIDE_MICROS = 5_000_000;
 
 /** Stops Play at a planned moment, a story's stop or a violation. */
-export const createStopping = (
+export const createPlaybackStopper = (
   { getState: get }: StoreApi<SessionState>,
-  player: Player,
-  { publishChange }: Reporting,
+  player: PlayerActor,
+  { publishChange }: RunChangeNotifier,
   isDriven: () => boolean,
 ) => {
   /** The event at which continuous playback began. Earlier violations do not pause it. */
   let playedFromEvent = 0;
-  const violationStops = new ViolationStops();
+  const violationStops = new ViolationPauseTracker();
 
   /** The moment at which Play stops by itself. It is discarded once the run has passed it or its script has changed. */
   let plannedStop: PlannedStop | null = null;
@@ -39,7 +43,7 @@ export const createStopping = (
     const isAhead =
       plannedStop?.run === run &&
       plannedStop.script === run.scenario.script &&
-      positionOf(player) < plannedStop.atMicros;
+      playbackPositionOf(player) < plannedStop.atMicros;
     if (!isAhead) plannedStop = null;
     return plannedStop;
   };
@@ -67,10 +71,11 @@ export const createStopping = (
     if (plannedStopOf(run) !== null) return false;
     // Do not pause during Next's animation, or in the narrated run of a changed algorithm, which has its own stop for
     // the violation.
-    if (isDriven() || accountStopAfter(run, positionOf(player)) !== null) return false;
+    if (isDriven() || nextWholeScriptStopAfter(run, playbackPositionOf(player)) !== null)
+      return false;
     const found = violationStops.take(
       run,
-      violations.filter((each) => pausesPlay(run, each)),
+      violations.filter((each) => shouldViolationPausePlay(run, each)),
       playedFromEvent,
       run.eventCount,
     );
@@ -86,7 +91,7 @@ export const createStopping = (
 
   /** Counts down a stop's reading time, unless it is waiting for an answer or action. */
   const waitOn = (run: Run, elapsedMillis: number): void => {
-    if (awaitsUser(run, get().answers)) return;
+    if (isWaitingForUser(run, get().answers)) return;
     player.send({ type: 'waited', elapsedMillis: Math.min(elapsedMillis, LONGEST_FRAME_MILLIS) });
   };
 
@@ -129,4 +134,4 @@ export const createStopping = (
   };
 };
 
-export type Stopping = ReturnType<typeof createStopping>;
+export type PlaybackStopper = ReturnType<typeof createPlaybackStopper>;

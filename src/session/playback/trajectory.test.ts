@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Helm, STATIONARY_TRAJECTORY } from './trajectory.ts';
+import { STATIONARY_TRAJECTORY, TrajectoryHolder } from './trajectory.ts';
 
 const trajectoryAt = (atMillis, rate = 10, untilMicros = 1e9) => ({
   atMillis,
@@ -16,7 +16,7 @@ const drawFrame = (helm, trajectory) => {
 const BASIS = { run: {}, scenario: {}, jumpCount: 0, mode: 'free' };
 
 const steer = (...trajectories) => {
-  const helm = new Helm(() => BASIS);
+  const helm = new TrajectoryHolder(() => BASIS);
   for (const trajectory of trajectories) drawFrame(helm, trajectory);
   return helm;
 };
@@ -45,7 +45,7 @@ it('prepares flights only after a late frame, and forgets that frame', () => {
 
 it('reaches as far as a mark that is ahead of the trajectory, until the run has moved', () => {
   let basis = BASIS;
-  const helm = new Helm(() => basis);
+  const helm = new TrajectoryHolder(() => basis);
   drawFrame(helm, trajectoryAt(0));
   expect(helm.reachMicros(16)).toBe(10 * (16 + 40));
   helm.addMark((millis) => 2_000 + 5 * millis);
@@ -63,7 +63,7 @@ it.each([
   ['a pause', { mode: 'off' }, null],
 ])('withdraws its trajectory after %s, without being told', (_, change, expected) => {
   let basis = BASIS;
-  const helm = new Helm(() => basis);
+  const helm = new TrajectoryHolder(() => basis);
   drawFrame(helm, trajectoryAt(0));
   basis = { ...BASIS, ...change };
   expect(helm.trajectory).toBe(expected);

@@ -6,7 +6,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
  * marks (messages and other moving things) along it, and the next frame advances the run to match. Real times are those
  * of the page's clock.
  */
-export interface Trajectory {
+export interface ClockTrajectory {
   readonly atMillis: number;
   /** The virtual time at `atMillis`. */
   readonly micros: number;
@@ -28,7 +28,7 @@ export interface CatchUpOptions {
  * The trajectory for when Play is on but its course cannot be predicted. Marks then move only with each frame, and
  * never backwards.
  */
-export const STATIONARY_TRAJECTORY: Trajectory = {
+export const STATIONARY_TRAJECTORY: ClockTrajectory = {
   atMillis: 0,
   micros: 0,
   rate: 0,
@@ -57,20 +57,20 @@ const LEAD = { fromMillis: 40, frames: 4, mostMillis: 300 } as const;
 const DELAY = { frameShare: 0.5, displayMillis: 40 } as const;
 
 /** Returns the virtual time that a trajectory has reached at a real time. */
-export const microsOn = (trajectory: Trajectory, millis: number): number =>
+export const microsOnTrajectory = (trajectory: ClockTrajectory, millis: number): number =>
   Math.min(
     trajectory.untilMicros,
     trajectory.micros + (millis - trajectory.atMillis) * trajectory.rate,
   );
 
 /** Returns the real time by which a change that is made now will be on the screen. */
-export const seenAtMillis = (nowMillis: number, latencyMillis: number): number =>
+export const nextPaintMillis = (nowMillis: number, latencyMillis: number): number =>
   nowMillis + DELAY.frameShare * latencyMillis + DELAY.displayMillis;
 
-const isClose = (old: Trajectory, next: Trajectory): boolean =>
+const isClose = (old: ClockTrajectory, next: ClockTrajectory): boolean =>
   old.untilMicros === next.untilMicros &&
   Math.abs(old.rate - next.rate) <= TOLERANCE.rate * next.rate &&
-  Math.abs(microsOn(old, next.atMillis) - next.micros) <= TOLERANCE.millis * next.rate;
+  Math.abs(microsOnTrajectory(old, next.atMillis) - next.micros) <= TOLERANCE.millis * next.rate;
 
 /**
  * An animation on the stage, as a function from a real time to the virtual time that it shows. An animation that is
@@ -79,9 +79,9 @@ const isClose = (old: Trajectory, next: Trajectory): boolean =>
 type Mark = (millis: number) => number;
 
 /** The part of the clock that the stage's animations can use. */
-export interface Bearing {
+export interface ReadonlyClockTrajectory {
   /** The trajectory to animate along. Null while the stage must show exactly the clock's position. */
-  readonly trajectory: Trajectory | null;
+  readonly trajectory: ClockTrajectory | null;
   /** The length of the longest recent frame. */
   readonly latencyMillis: number;
   /**
@@ -92,7 +92,7 @@ export interface Bearing {
 }
 
 /** The conditions under which a trajectory was planned, and stays valid. A frame of Play changes none of them. */
-export interface Basis {
+export interface TrajectoryInputs {
   /** The run's setup and actions. */
   readonly scenario: Scenario | undefined;
   readonly run: Run | null;
@@ -104,23 +104,23 @@ export interface Basis {
   readonly mode: 'free' | 'held' | 'off';
 }
 
-const isSameBasis = (one: Basis, other: Basis): boolean =>
+const isSameBasis = (one: TrajectoryInputs, other: TrajectoryInputs): boolean =>
   one.run === other.run &&
   one.scenario === other.scenario &&
   one.jumpCount === other.jumpCount &&
   one.mode === other.mode;
 
-/** Keeps a clock's trajectory from one frame to the next, for as long as its `Basis` stays the same. */
-export class Helm implements Bearing {
+/** Keeps a clock's trajectory from one frame to the next, for as long as its `TrajectoryInputs` stays the same. */
+export class TrajectoryHolder implements ReadonlyClockTrajectory {
   latencyMillis = 0;
-  readonly #readBasis: () => Basis;
+  readonly #readBasis: () => TrajectoryInputs;
   readonly #marks = new Set<Mark>();
-  #basis: Basis | null = null;
-  #planned: Trajectory | null = null;
+  #basis: TrajectoryInputs | null = null;
+  #planned: ClockTrajectory | null = null;
   #frameMillis = 0;
   #steeredAtMillis = 0;
 
-  constructor(readBasis: () => Basis) {
+  constructor(readBasis: () => TrajectoryInputs) {
     this.#readBasis = readBasis;
   }
 
@@ -128,7 +128,7 @@ export class Helm implements Bearing {
    * Returns the current basis, which is the same object until the run, its position or the mode changes. Such a change
    * also withdraws the trajectory, and forgets the registered animations.
    */
-  currentBasis(): Basis {
+  currentBasis(): TrajectoryInputs {
     const basis = this.#readBasis();
     if (this.#basis !== null && isSameBasis(basis, this.#basis)) return this.#basis;
     this.#basis = basis;
@@ -137,7 +137,7 @@ export class Helm implements Bearing {
     return basis;
   }
 
-  get trajectory(): Trajectory | null {
+  get trajectory(): ClockTrajectory | null {
     this.currentBasis();
     return this.#planned;
   }
@@ -155,7 +155,7 @@ export class Helm implements Bearing {
     const millis = Math.min(LEAD.mostMillis, LEAD.frames * this.latencyMillis);
     // Stay just before `untilMicros`, because a story's stop may come before the other events of its instant.
     return Math.min(
-      microsOn(trajectory, this.#steeredAtMillis + millis),
+      microsOnTrajectory(trajectory, this.#steeredAtMillis + millis),
       trajectory.untilMicros - 1,
     );
   }
@@ -163,9 +163,9 @@ export class Helm implements Bearing {
   /** Returns the latest virtual time that the marks can show before a change that is made now reaches the screen. */
   reachMicros(nowMillis: number): number {
     const millis = Math.min(nowMillis, this.#frameMillis + MAX_CATCH_UP_MILLIS);
-    const seenMillis = seenAtMillis(millis, this.latencyMillis);
+    const seenMillis = nextPaintMillis(millis, this.latencyMillis);
     return Math.max(
-      microsOn(this.trajectory ?? STATIONARY_TRAJECTORY, seenMillis),
+      microsOnTrajectory(this.trajectory ?? STATIONARY_TRAJECTORY, seenMillis),
       ...[...this.#marks].map((shownAt) => shownAt(seenMillis)),
     );
   }
@@ -177,7 +177,7 @@ export class Helm implements Bearing {
   dueAt(nowMillis: number): { readonly millis: number; readonly micros: number } | null {
     if (this.trajectory === null || !this.isRunning) return null;
     const millis = Math.min(nowMillis - this.#steeredAtMillis, MAX_CATCH_UP_MILLIS);
-    return { millis, micros: microsOn(this.trajectory, this.#steeredAtMillis + millis) };
+    return { millis, micros: microsOnTrajectory(this.trajectory, this.#steeredAtMillis + millis) };
   }
 
   /**
@@ -192,7 +192,7 @@ export class Helm implements Bearing {
   }
 
   /** Keeps the current trajectory if `next` is close to it, and otherwise replaces it. */
-  steer(next: Trajectory | null): void {
+  steer(next: ClockTrajectory | null): void {
     const { trajectory } = this;
     if (trajectory === null || next === null || !isClose(trajectory, next)) this.#planned = next;
     if (next === null) this.#marks.clear();

@@ -3,7 +3,7 @@ import { raft } from '../../protocols/raft/index.ts';
 import { tickClock } from '../../runtime/testing/test-clock.ts';
 import { createSession } from '../store.ts';
 import { beginRun } from './begin-run.ts';
-import { runWithin } from './run-within.ts';
+import { runTaskWithinBudget } from './run-within.ts';
 
 const GOAL_MICROS = 2_000_000;
 const scenario = { protocol: 'raft', seed: 3, nodes: 3, clients: [], script: [], untilMicros: 5e6 };
@@ -31,5 +31,5 @@ it.each([
     while (++taken < 100) yield;
   })();
   tickClock(millis);
-  expect([runWithin(task, 10).done, taken]).toEqual([count === 100, count]);
+  expect([runTaskWithinBudget(task, 10).done, taken]).toEqual([count === 100, count]);
 });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readRolePlayLink } from '../../scenario/links/role-play-link.ts';
-import { loadPlayer } from './open.ts';
+import { loadRolePlayer } from './open.ts';
 
 it.each([
   ['raft', 'Conflicting entries', 'Take x=4 and x=5', 0],
@@ -15,6 +15,6 @@ it.each([
   const linked = await readRolePlayLink(`#/${id}/be-a-server`, loadProtocol);
   const { decisions } = linked.rolePlay;
   const index = decisions.findIndex((each) => each.title === title);
-  const { store } = await loadPlayer(linked, { [title]: label });
+  const { store } = await loadRolePlayer(linked, { [title]: label });
   expect(store.getState().firstChoices[index].option).toBe(decisions[index].options[option]);
 });

@@ -2,7 +2,7 @@ import { currentCaptionStop, hasHappened, outcomeLogOf } from '../../narration/i
 import type { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { usePageLayout } from '../page/layout.ts';
-import { readStored, writeStored } from '../storage/local.ts';
+import { readLocalStorage, writeLocalStorage } from '../storage/local.ts';
 import type { Session } from '../store.ts';
 import { hasRolePlayLink } from './offer.ts';
 
@@ -21,15 +21,15 @@ const hasElectionEnded = (run: Run): boolean => {
 };
 
 /** Returns whether to offer Raft's role play: from the end of the first election on this device until the next action. */
-export const isInvitationDue = (run: Run, invitedIn: Scenario | null): boolean =>
+export const shouldSuggestRolePlay = (run: Run, invitedIn: Scenario | null): boolean =>
   run.protocol.id === 'raft' &&
-  (invitedIn ? invitedIn === run.scenario : readStored(STORAGE_KEY) === null) &&
+  (invitedIn ? invitedIn === run.scenario : readLocalStorage(STORAGE_KEY) === null) &&
   hasRolePlayLink(run.protocol.id) &&
   !usePageLayout.getState().isPresenting &&
   hasElectionEnded(run);
 
 /** Records that the user has seen the offer in the run on screen. */
-export const recordInvitation = ({ playback, store }: Session): void => {
+export const recordRolePlaySuggested = ({ playback, store }: Session): void => {
   store.setState({ invitedIn: playback.theRun().scenario });
-  writeStored(STORAGE_KEY, 'yes');
+  writeLocalStorage(STORAGE_KEY, 'yes');
 };

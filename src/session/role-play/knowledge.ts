@@ -10,15 +10,15 @@ import {
   type VariableRow,
 } from '../../narration/variables.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import { describeStep, type StepDescription } from '../inspector/describe-step.ts';
-import { cardFieldsOf } from '../messages/explain-message.ts';
+import { describeNodeStep, type NodeStepDescription } from '../inspector/describe-step.ts';
+import { messageCardFieldsOf } from '../messages/explain-message.ts';
 import { fieldRows } from '../variables/field-rows.ts';
 
 /** Everything that a server has when it decides: one input, and its own variables. */
-export interface Knowledge {
+export interface ServerKnowledgeAtDecision {
   readonly server: NodeId;
   readonly role: string;
-  readonly input: StepDescription['input'];
+  readonly input: NodeStepDescription['input'];
   /** The sender of the input, or null for a timer or a restart. */
   readonly sender: NodeId | null;
   readonly fields: readonly VariableRow[];
@@ -44,14 +44,14 @@ const unfold = (rows: readonly VariableRow[]): readonly VariableRow[] =>
   rows.map((row) => ({ ...row, isWhole: true }));
 
 /** Returns what a question's server knows just before its step. */
-export const readKnowledge = (
+export const readServerKnowledge = (
   { decision, rolePlay, run, step }: RolePlayQuestion,
   reader: VariableReader,
   listing: Listing,
-): Knowledge => {
+): ServerKnowledgeAtDecision => {
   const node = run.world.node(decision.at[0]);
   const sent = step.kind === 'deliver' ? step.message : null;
-  const fields = (sent ? cardFieldsOf(run, listing, sent) : [])
+  const fields = (sent ? messageCardFieldsOf(run, listing, sent) : [])
     .filter(({ isFolded }) => !isFolded)
     .map((each) => (each.gloss ? { ...each, name: `${each.name} (${each.gloss})` } : each));
   const copies = sent ? copiesInFlight(run, sent) : [];
@@ -73,7 +73,7 @@ export const readKnowledge = (
   return {
     server: node.id,
     role: roleText(nodeDescriptionOf(run.protocol, node.state)),
-    input: describeStep(reader, restart ?? step).input,
+    input: describeNodeStep(reader, restart ?? step).input,
     sender: sent?.from ?? null,
     fields: unfold(rows),
     variables,

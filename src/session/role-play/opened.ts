@@ -1,19 +1,19 @@
 import { createGlobalStore } from '../../runtime/stores.ts';
-import type { RolePlayer, RolePlayState } from './player.ts';
+import type { RolePlayController, RolePlayState } from './player.ts';
 
 /** A note that the sharer of a link has written about one decision. */
-export interface DecisionNote {
+export interface SharedDecisionNote {
   readonly index: number;
   readonly text: string;
 }
 
 /** A role play, and the way back to the run or page from which it was opened. */
 export interface OpenedRolePlay {
-  readonly player: RolePlayer;
+  readonly player: RolePlayController;
   readonly leave: () => void;
   /** Identifies the slide for which the role play was opened. A different slide gets a new player. */
   readonly slideKey: string;
-  readonly note: DecisionNote | undefined;
+  readonly note: SharedDecisionNote | undefined;
 }
 
 /**
@@ -24,6 +24,6 @@ export const useOpenedRolePlay = createGlobalStore<OpenedRolePlay | null>(() => 
 
 /** Returns a link's note while its decision is on screen. */
 export const noteAtDecision = (
-  note: DecisionNote | undefined,
+  note: SharedDecisionNote | undefined,
   { index, isOver }: RolePlayState,
 ): string | undefined => (note?.index === index && !isOver ? note.text : undefined);

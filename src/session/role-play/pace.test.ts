@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { createPace } from './pace.ts';
+import { createRolePlayClock } from './pace.ts';
 
 const FRAME_MILLIS = 10;
 
 const framesOf = (timesMicros: readonly number[]): number[] => {
-  const pace = createPace(timesMicros);
+  const pace = createRolePlayClock(timesMicros);
   const frames: number[] = [];
   for (let micros = pace(FRAME_MILLIS); micros !== null; micros = pace(FRAME_MILLIS))
     frames.push(micros);

@@ -1,5 +1,5 @@
 import { type Micros, milliseconds } from '../../sim/data/time.ts';
-import { glidePosition, MAX_GLIDE_MILLIS } from '../playback/glide.ts';
+import { MAX_STEP_ANIMATION_MILLIS, stepAnimationPosition } from '../playback/glide.ts';
 
 /** The longest real time for which the consequence of a choice plays. */
 const MAX_MILLIS = 7_000;
@@ -10,17 +10,17 @@ const DELAY_MICROS = milliseconds(12);
  * events around it. The returned function takes a frame's duration, and returns the virtual time to show, or null after
  * the last.
  */
-export const createPace = (
+export const createRolePlayClock = (
   timesMicros: readonly Micros[],
 ): ((frameMillis: number) => number | null) => {
   const stops = [...new Set(timesMicros)].sort((one, other) => one - other);
-  const speed = Math.max(1, ((stops.length - 1) * MAX_GLIDE_MILLIS) / MAX_MILLIS);
+  const speed = Math.max(1, ((stops.length - 1) * MAX_STEP_ANIMATION_MILLIS) / MAX_MILLIS);
   let elapsedMillis = 0;
   return (frameMillis) => {
     const [fromMicros = 0, toMicros] = stops;
     if (toMicros === undefined) return null;
     elapsedMillis += speed * frameMillis;
-    const micros = glidePosition(
+    const micros = stepAnimationPosition(
       { fromMicros, toMicros, delayMicros: DELAY_MICROS },
       elapsedMillis,
     );

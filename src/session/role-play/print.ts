@@ -3,14 +3,14 @@ import { isCorrect } from '../../hunt/role-play/judge.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readRolePlayLink } from '../../scenario/links/role-play-link.ts';
 import { optionLetter, type PrintedStoryQuestion } from '../story/printed-story.ts';
-import type { Knowledge } from './knowledge.ts';
-import { loadPlayer } from './open.ts';
-import { decisionSpanOf } from './slide.ts';
+import type { ServerKnowledgeAtDecision } from './knowledge.ts';
+import { loadRolePlayer } from './open.ts';
+import { decisionIndexRangeOf } from './slide.ts';
 
 /** A decision on paper. */
 export interface PrintedDecision extends PrintedStoryQuestion {
   readonly recap: string;
-  readonly knowledge: Knowledge;
+  readonly knowledge: ServerKnowledgeAtDecision;
 }
 
 /** Lists the decisions that a slide asks, with their answers. Throws a `CourseError` if the address names no role play. */
@@ -20,9 +20,9 @@ export const loadPrintedDecisions = async (
 ): Promise<readonly PrintedDecision[]> => {
   const linked = (await readRolePlayLink(address, loadProtocol)) ?? 'This link names no role play.';
   if (typeof linked === 'string') throw new CourseError(linked);
-  const player = await loadPlayer(linked);
+  const player = await loadRolePlayer(linked);
   const printed: PrintedDecision[] = [];
-  for (let index = linked.index; index <= decisionSpanOf(linked, true).lastIndex; index++) {
+  for (let index = linked.index; index <= decisionIndexRangeOf(linked, true).lastIndex; index++) {
     await new Promise((resolve) => setTimeout(resolve));
     signal.throwIfAborted();
     player.ask(index);

@@ -10,18 +10,18 @@ import { isRolePlayLink, rolePlayAddress } from '../../scenario/links/role-play-
 import { readPosition } from '../../scenario/links/role-play-link.ts';
 import type { RolePlay } from '../../sim/protocol/role-play.ts';
 import { useCourseContext } from '../course/context.ts';
-import { recordReading } from '../course/results.ts';
-import { folderOf, readTable, writeRow } from '../course/storage.ts';
+import { recordItemAsRead } from '../course/results.ts';
+import { readWorkTable, workFolderOf, writeWorkRow } from '../course/storage.ts';
 
 const choicesSchema = v.record(v.string(), v.nullable(v.string()));
 
 /** Maps each decision's title to the label of the student's first choice, or to null if the page showed the answer. */
-export type StoredChoices = v.InferOutput<typeof choicesSchema>;
+export type StoredRolePlayChoices = v.InferOutput<typeof choicesSchema>;
 
 /** Returns the first choices in a protocol's role play. */
-export const loadChoices = (protocol: string): StoredChoices => {
+export const loadRolePlayChoices = (protocol: string): StoredRolePlayChoices => {
   const key = choicesKey(protocol);
-  const row = readTable('unfinished', key).get(key);
+  const row = readWorkTable('unfinished', key).get(key);
   return v.is(choicesSchema, row) ? row : {};
 };
 
@@ -38,24 +38,28 @@ const listItemAddresses = (protocol: string): readonly string[] => {
 };
 
 /** Marks as done each role play item whose decisions have all been made. */
-export const tickRolePlay = (protocol: string, rolePlay: RolePlay): void => {
-  const choices = loadChoices(protocol);
+export const markRolePlayItemsDone = (protocol: string, rolePlay: RolePlay): void => {
+  const choices = loadRolePlayChoices(protocol);
   for (const address of listItemAddresses(protocol)) {
     const { key } = unmarkedItem('role-play', address, '');
     const { index, lastIndex = Number.POSITIVE_INFINITY } = readPosition(address, rolePlay);
     const isDone = rolePlay.decisions
       .slice(index, lastIndex + 1)
       .every(({ title }) => Object.hasOwn(choices, title));
-    if (isDone && folderOf(key) === folderOf(choicesKey(protocol))) recordReading(key);
+    if (isDone && workFolderOf(key) === workFolderOf(choicesKey(protocol))) recordItemAsRead(key);
   }
 };
 
 /** Stores a choice, unless its decision already has a first choice. */
-export const recordChoice = (protocol: string, rolePlay: RolePlay, choice: StoredChoices): void => {
-  writeRow('unfinished', choicesKey(protocol), { ...choice, ...loadChoices(protocol) });
-  tickRolePlay(protocol, rolePlay);
+export const recordFirstChoice = (
+  protocol: string,
+  rolePlay: RolePlay,
+  choice: StoredRolePlayChoices,
+): void => {
+  writeWorkRow('unfinished', choicesKey(protocol), { ...choice, ...loadRolePlayChoices(protocol) });
+  markRolePlayItemsDone(protocol, rolePlay);
 };
 
 /** Forgets the choices. Items that were marked as done stay so. */
 export const forgetChoices = (protocol: string): void =>
-  writeRow('unfinished', choicesKey(protocol), null);
+  writeWorkRow('unfinished', choicesKey(protocol), null);

@@ -1,5 +1,5 @@
 import { type RolePlayView, rolePlayAddress } from '../../scenario/links/role-play-address.ts';
-import type { RolePlayer } from './player.ts';
+import type { RolePlayController } from './player.ts';
 
 /** The addresses with which a role play on screen can be shared. A slide or an embed always names its last decision. */
 export interface RolePlayLinks {
@@ -17,7 +17,7 @@ export interface RolePlayLinks {
  * Returns the addresses for sharing what a role play shows. The final list of first choices is the user's own, so from
  * there the links lead to the start.
  */
-export const rolePlayLinksOf = (player: RolePlayer, note?: string): RolePlayLinks => {
+export const rolePlayLinksOf = (player: RolePlayController, note?: string): RolePlayLinks => {
   const { index: shownIndex, isOver, question, shown } = player.store.getState();
   const index = isOver ? 0 : shownIndex;
   const choiceIndex =

@@ -16,7 +16,7 @@ const RELEASED_COUNTS: Readonly<Record<string, number>> = {
 };
 
 /** The decisions that Next and Back pass through. */
-export interface DecisionSpan {
+export interface DecisionIndexRange {
   readonly firstIndex: number;
   readonly lastIndex: number;
   /**
@@ -26,7 +26,10 @@ export interface DecisionSpan {
 }
 
 /** Returns the decisions that a link plays, on a slide of a lecture or a deck, or by itself. */
-export const decisionSpanOf = (linked: LinkedRolePlay, isSlide: boolean): DecisionSpan => {
+export const decisionIndexRangeOf = (
+  linked: LinkedRolePlay,
+  isSlide: boolean,
+): DecisionIndexRange => {
   const { index, lastIndex, protocol, rolePlay } = linked;
   const isSingle = lastIndex === index;
   if (lastIndex !== undefined)

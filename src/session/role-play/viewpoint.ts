@@ -4,7 +4,7 @@ import type { MarkedViolation } from '../../narration/violations.ts';
 import type { EvidencePlace } from '../../sim/protocol/monitor.ts';
 import type { DecisionOption } from '../../sim/protocol/role-play.ts';
 import type { Run } from '../../sim/run/run.ts';
-import type { ShownHarm } from '../state.ts';
+import type { ShownViolationMark } from '../state.ts';
 
 /**
  * Returns true if the stage should hide the quorum counts while a choice plays. On the way to a violation, most counts
@@ -21,7 +21,7 @@ const isNoOp = (run: Run, { node, place }: EvidencePlace): boolean =>
  * Returns the places that show a violation, without no-op entries, which are drawn blank. Undefined if nothing else is
  * left.
  */
-export const legibleEvidence = (
+export const evidenceWithoutNoOps = (
   run: Run,
   harm: MarkedViolation | null,
 ): readonly EvidencePlace[] | undefined => {
@@ -30,13 +30,13 @@ export const legibleEvidence = (
 };
 
 /** Returns the stage's label for a result in which servers wait forever. */
-export const stallOf = ({
+export const stallLabelOf = ({
   endMicros,
   heading,
   kind,
   text,
   waiting = [],
-}: Consequence): ShownHarm => ({
+}: Consequence): ShownViolationMark => ({
   id: kind,
   label: heading,
   description: `${heading}. ${text}`,

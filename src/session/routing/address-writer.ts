@@ -1,11 +1,11 @@
 import { lazy } from '../../kit/protocol/lazy.ts';
 import { withView } from '../../scenario/links/view.ts';
-import { seekStoppedHere } from '../playback/stopped-seek.ts';
+import { stoppedSeekAtCurrentPosition } from '../playback/stopped-seek.ts';
 import type { RunLocation } from '../state.ts';
 import { pageSession } from '../store.ts';
-import type { AddressBar } from './address-bar.ts';
-import { refreshFinalAddress } from './final-address.ts';
-import { isAsShared } from './link-note.ts';
+import type { HistoryEntryTracker } from './address-bar.ts';
+import { refreshLastAddressOfHistoryEntry } from './final-address.ts';
+import { isSharedRunUnchanged } from './link-note.ts';
 import { libraryAddress } from './page-links.ts';
 import type { AppRoute } from './route.ts';
 
@@ -40,11 +40,11 @@ const placeForAddress = (): RunLocation | null => {
   if (place === null) return null;
   const state = pageSession.store.getState();
   const { pendingSeek, sharedRun } = state;
-  if (sharedRun?.note?.status === 'replaying' && isAsShared(state))
+  if (sharedRun?.note?.status === 'replaying' && isSharedRunUnchanged(state))
     return { ...sharedRun, view: { ...place.view, note: sharedRun.note.packed } };
   if (pendingSeek?.kind === 'towards')
     return { ...place, atMicros: pendingSeek.atMicros, eventCount: null };
-  return { ...place, ...seekStoppedHere(state)?.goal };
+  return { ...place, ...stoppedSeekAtCurrentPosition(state)?.goal };
 };
 
 /**
@@ -61,7 +61,7 @@ export const addressOfPage = (route: AppRoute): string | null => {
  * Creates the writer that copies the session's state into the address bar. A change only marks the address as out of
  * date. The write then uses the session's state at that time, so no write can be stale or out of order.
  */
-export const createAddressWriter = (bar: AddressBar) => {
+export const createUrlSynchronizer = (bar: HistoryEntryTracker) => {
   let encode: ((place: RunLocation) => string | null) | undefined;
   let hasChanged = false;
   let timer = 0;
@@ -118,7 +118,7 @@ export const createAddressWriter = (bar: AddressBar) => {
     writtenParts = partsNow();
     hasChanged = hash === null;
     if (hash === null) warnOfSize();
-    else refreshFinalAddress(bar.id(), hash);
+    else refreshLastAddressOfHistoryEntry(bar.id(), hash);
   };
 
   /**
@@ -193,4 +193,4 @@ export const createAddressWriter = (bar: AddressBar) => {
   };
 };
 
-export type AddressWriter = ReturnType<typeof createAddressWriter>;
+export type UrlSynchronizer = ReturnType<typeof createUrlSynchronizer>;

@@ -1,7 +1,7 @@
 import { copyText } from '../page/copy-text.ts';
 import { pageSession } from '../store.ts';
-import { linkTo } from './address.ts';
-import { describeCopied, isLocal } from './public-site.ts';
+import { linkToLocation } from './address.ts';
+import { describeCopiedLink, isLocalAddress } from './public-site.ts';
 import { sharedViewOf } from './shared-view.ts';
 
 /**
@@ -11,10 +11,10 @@ import { sharedViewOf } from './shared-view.ts';
 export const copyLink = async (): Promise<boolean> => {
   const { ownWords, run } = pageSession.store.getState();
   if (run === null) return false;
-  const link = await linkTo(sharedViewOf(pageSession));
+  const link = await linkToLocation(sharedViewOf(pageSession));
   if (link.kind === 'link' && !ownWords?.isOutdated && (await copyText(link.url))) {
     pageSession.linkCopied();
-    if (isLocal(link.url)) pageSession.announce(describeCopied(link.url));
+    if (isLocalAddress(link.url)) pageSession.announce(describeCopiedLink(link.url));
     return true;
   }
   pageSession.openDialog('share');

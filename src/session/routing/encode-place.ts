@@ -8,23 +8,23 @@ import { encodeLink, encodeTreeLink } from '../../scenario/links/encode-link.ts'
 import { withSecondCluster } from '../../scenario/links/second-cluster-link.ts';
 import { withView } from '../../scenario/links/view.ts';
 import { pendingStopsBefore } from '../../scenario/stories/pending-stops.ts';
-import { hasBranchData, secondClusterOf, toSharedTree } from '../branches/branches.ts';
-import { submissionOf } from '../labs/protocol.ts';
+import { branchTreeToLinkFormat, hasBranchData, secondClusterOf } from '../branches/branches.ts';
+import { studentCodeOf } from '../labs/protocol.ts';
 import type { RunLocation } from '../state.ts';
 import { pageSession } from '../store.ts';
 import { shareUrl } from './public-site.ts';
-import type { LinkContent, LinkOrError } from './route.ts';
+import type { LinkBranchScope, LinkOrError } from './route.ts';
 
 const linkOf = (hash: string): LinkOrError => ({ kind: 'link', hash, url: shareUrl(hash) });
 
 /** Encodes a location as a link. For a lab's run, that link still lacks the lab and its code. */
-export const encodePlace = (
+export const encodeRunLocation = (
   { protocol, tree, view = {}, ...place }: RunLocation,
-  content: LinkContent,
+  content: LinkBranchScope,
 ): LinkOrError => {
   // A short story link implies that all awaited actions up to its time were performed.
   const isAsTold = pendingStopsBefore(place.scenario, place.atMicros).length === 0;
-  const isLab = submissionOf(protocol) !== null;
+  const isLab = studentCodeOf(protocol) !== null;
   // Compare free play only with the default free play. Comparing it with the stories would parse them all, just after
   // the user's first action.
   const bases = scenariosOf(protocol).filter(
@@ -32,7 +32,11 @@ export const encodePlace = (
   );
   const encoded =
     content === 'all' && hasBranchData(tree)
-      ? encodeTreeLink({ ...place, revision: protocol.revision, tree: toSharedTree(tree) })
+      ? encodeTreeLink({
+          ...place,
+          revision: protocol.revision,
+          tree: branchTreeToLinkFormat(tree),
+        })
       : encodeLink({ ...place, revision: protocol.revision }, isAsTold && !isLab ? bases : []);
   if (encoded.kind === 'problem') return encoded;
   if (isLab) return linkOf(encoded.hash);
@@ -55,7 +59,7 @@ export const encodePlace = (
  * null if that is too large too.
  */
 export const encodeAddress = (place: RunLocation): string | null => {
-  const whole = encodePlace(place, 'all');
-  const link = whole.kind === 'problem' ? encodePlace(place, 'branch') : whole;
+  const whole = encodeRunLocation(place, 'all');
+  const link = whole.kind === 'problem' ? encodeRunLocation(place, 'branch') : whole;
   return link.kind === 'link' ? link.hash : null;
 };

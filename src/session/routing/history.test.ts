@@ -5,8 +5,8 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { fakeTimersAndClock } from '../../runtime/testing/test-clock.ts';
 import { pageSession } from '../store.ts';
 import { fakeBrowser } from '../testing/fake-browser.ts';
-import { linkHere, startRouter } from './address.ts';
-import { useWayBack } from './opening.ts';
+import { linkToCurrentMoment, startRouter } from './address.ts';
+import { useReturnToPreviousPage } from './opening.ts';
 
 const LINK = '#/abd/free-play?t=1';
 const state = () => pageSession.store.getState();
@@ -34,7 +34,7 @@ const load = async (loader = loadProtocol) => {
 
 const expectCaughtUp = async ({ location }) => {
   await vi.advanceTimersByTimeAsync(1_000);
-  expect(await linkHere()).toMatchObject({ hash: location.hash });
+  expect(await linkToCurrentMoment()).toMatchObject({ hash: location.hash });
 };
 
 beforeEach(() => void fakeTimersAndClock({ toFake: ['setTimeout', 'clearTimeout'] }));
@@ -162,7 +162,7 @@ it('keeps an action through a reload that loses the entry’s state', async () =
 });
 
 it.each([
-  ['Esc', () => useWayBack.getState().goBack()],
+  ['Esc', () => useReturnToPreviousPage.getState().goBack()],
   ['Back', (browser) => browser.back()],
 ])('%s gives up a stalled link, and keeps the run and its Undo', async (_, giveUp) => {
   const browser = fakeBrowser(LINK);
@@ -188,7 +188,7 @@ it('returns to the run from a page whose code has not arrived', async () => {
   toggle();
   browser.enter('#/help');
   await untilOpened();
-  useWayBack.getState().goBack();
+  useReturnToPreviousPage.getState().goBack();
   expect(script()).toHaveLength(1);
   await expectCaughtUp(browser);
   pageSession.undo();

@@ -1,11 +1,11 @@
 import { type CourseContext, useCourseContext } from '../course/context.ts';
 import { pageSession } from '../store.ts';
-import { saveFinalAddress, takeFinalAddress } from './final-address.ts';
+import { saveLastAddressOfHistoryEntry, takeLastAddressOfHistoryEntry } from './final-address.ts';
 import { beginPageNavigation } from './opening.ts';
-import { keepUndoSteps, type Router, stopArriving } from './router.ts';
+import { type Router, saveUndoStepsForHistoryEntry, stopWaitingForLink } from './router.ts';
 
 /** A page that the user has left for a link. */
-export interface LeftPage {
+export interface PreviousPageRecord {
   readonly entryId: string;
   readonly hash: string;
   /** Stops opening the link, and shows the page again in the current entry. */
@@ -17,12 +17,12 @@ export interface LeftPage {
  * downloads nothing, because the connection may have stalled.
  * @param context the course's context before the other entry changed it
  */
-export const leavePage = (router: Router, context: CourseContext): LeftPage => {
+export const recordPageBeingLeft = (router: Router, context: CourseContext): PreviousPageRecord => {
   const { bar, writer } = router;
   const { greeting, route, sharedRun, storyDetails } = pageSession.store.getState();
   const [entryId, place, steps] = [bar.id(), pageSession.currentPlace(), pageSession.undoSteps()];
   const hash = writer.latest() ?? bar.written();
-  if (hash !== bar.written()) saveFinalAddress(entryId, hash);
+  if (hash !== bar.written()) saveLastAddressOfHistoryEntry(entryId, hash);
 
   const reopen = (): void => {
     if (route.kind !== 'run') {
@@ -40,11 +40,11 @@ export const leavePage = (router: Router, context: CourseContext): LeftPage => {
     // Stop the address from following the session until the page has been restored.
     router.navigation.isArriving = true;
     bar.accept();
-    takeFinalAddress(bar.id());
+    takeLastAddressOfHistoryEntry(bar.id());
     useCourseContext.setState({ ...context, requested: undefined }, true);
     if (pageSession.store.getState().route !== route) reopen();
-    keepUndoSteps(router);
-    stopArriving(router);
+    saveUndoStepsForHistoryEntry(router);
+    stopWaitingForLink(router);
     if (route.kind === 'run') writer.update();
   };
 

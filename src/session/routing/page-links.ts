@@ -12,7 +12,7 @@ const contrasts = [
 ] as const;
 
 /** Returns a link that compares a protocol with two others. */
-export const comparisonWith = (protocol: string, story = 'leader-dies'): string => {
+export const comparisonLinkWithOthers = (protocol: string, story = 'leader-dies'): string => {
   const others = contrasts.filter((id) => id !== protocol).slice(0, 2);
   return `#/compare/${story}/${[protocol, ...others].join(',')}`;
 };
@@ -21,11 +21,11 @@ export const comparisonWith = (protocol: string, story = 'leader-dies'): string 
 export const sweepsAddress = '#/sweep/';
 
 /** Returns a link to a comparison story with a single protocol. */
-export const comparisonIn = (story: string, protocol: string): string =>
+export const comparisonStoryLink = (story: string, protocol: string): string =>
   `#/compare/${story}/${protocol}`;
 
 /** The ID of each protocol's introductory story. */
-export const INTRODUCTION = 'first-visit';
+export const INTRODUCTION_STORY_ID = 'first-visit';
 
 /** Returns the link to a library story. */
 export const storyAddress = (protocol: string, story: string): string =>

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, it } from 'vitest';
 import { findPastedLink } from '../../scenario/links/pasted-link.ts';
-import { parseSite, shareUrl } from './public-site.ts';
+import { parsePublicSiteAddress, shareUrl } from './public-site.ts';
 
 it.each([
   ['example.org/quorate', 'https://example.org/quorate/'],
@@ -27,7 +27,7 @@ it.each([
     '127.0.0.1:4173',
     'http://[::1]/',
   ].map((text) => [text, null]),
-])('reads the site “%s” as %s', (typed, site) => expect(parseSite(typed)).toBe(site));
+])('reads the site “%s” as %s', (typed, site) => expect(parsePublicSiteAddress(typed)).toBe(site));
 
 it('moves only a local link to the public site, without Present', () => {
   const site = 'https://example.org/q/';

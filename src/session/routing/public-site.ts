@@ -1,13 +1,13 @@
 import { createGlobalStore } from '../../runtime/stores.ts';
 import { wholePageAddress } from '../page/layout.ts';
-import { readStored, writeStored } from '../storage/local.ts';
+import { readLocalStorage, writeLocalStorage } from '../storage/local.ts';
 
 const STORAGE_KEY = 'quorate.site';
 
 const LOOPBACK = /^(?:(?:.+\.)?localhost\.?|127(?:\.\d+){3}|0\.0\.0\.0|\[::1?\])$/;
 
 /** Returns whether an address opens only on the computer that it was made on. */
-export const isLocal = (url: string): boolean => LOOPBACK.test(new URL(url).hostname);
+export const isLocalAddress = (url: string): boolean => LOOPBACK.test(new URL(url).hostname);
 
 const GITHUB = /\/\/(?:www\.)?github\.com$/;
 
@@ -26,13 +26,13 @@ const pagesAddressOf = (path: string): string | null => {
  * Extracts the address of a Quorate site from any link to that site or to its GitHub repository. Returns null if other
  * computers could not open it.
  */
-export const parseSite = (typed: string): string | null => {
+export const parsePublicSiteAddress = (typed: string): string | null => {
   const text = typed.trim();
   const hasScheme = /^https?:\/\//i.test(text);
   if (!hasScheme && !/^[^\s/:]+\.[^\s/]+(?:\/|$)/.test(text)) return null;
   try {
     const { origin, pathname, username } = new URL(hasScheme ? text : `https://${text}`);
-    if (isLocal(origin) || username !== '' || origin.includes('%')) return null;
+    if (isLocalAddress(origin) || username !== '' || origin.includes('%')) return null;
     if (GITHUB.test(origin)) return pagesAddressOf(pathname);
     const path = pathname.replace(/%23.*/, '').replace(PLAIN_PAGE, '');
     return `${origin}${path}${/(?:\/|\.html?)$/.test(path) ? '' : '/'}`;
@@ -43,21 +43,21 @@ export const parseSite = (typed: string): string | null => {
 
 /** The address of the public copy of Quorate. When the page runs locally, shared links point there. */
 export const usePublicSite = createGlobalStore<{ readonly site: string | null }>(() => ({
-  site: parseSite(readStored(STORAGE_KEY) ?? ''),
+  site: parsePublicSiteAddress(readLocalStorage(STORAGE_KEY) ?? ''),
 }));
 
 /** Remembers a public site on this device, or forgets it. */
 export const setPublicSite = (site: string | null): void => {
-  writeStored(STORAGE_KEY, site);
+  writeLocalStorage(STORAGE_KEY, site);
   usePublicSite.setState({ site });
 };
 
 /** Returns an address of this site as others should get it: on the public site, and neither presented nor embedded. */
 export const shareUrl = (address: string, site = usePublicSite.getState().site): string => {
   const { hash, href, search } = new URL(wholePageAddress(new URL(address, location.href).href));
-  return site !== null && isLocal(href) ? site + search + hash : href;
+  return site !== null && isLocalAddress(href) ? site + search + hash : href;
 };
 
 /** Confirms that a link was copied, and warns if it is of no use to others. */
-export const describeCopied = (url: string): string =>
-  isLocal(url) ? 'Link copied. It opens only on this computer.' : 'Link copied.';
+export const describeCopiedLink = (url: string): string =>
+  isLocalAddress(url) ? 'Link copied. It opens only on this computer.' : 'Link copied.';

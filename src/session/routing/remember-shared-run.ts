@@ -1,5 +1,5 @@
 import { secondClusterOf } from '../branches/branches.ts';
-import { beginningOf } from '../lecture/beginning.ts';
+import { firstActionMicrosOf } from '../lecture/beginning.ts';
 import type { RunMoment } from '../state.ts';
 import type { Session } from '../store.ts';
 import { isStory } from '../story/story-state.ts';
@@ -12,7 +12,7 @@ export const rememberSharedRun = (session: Session, moment: RunMoment): void => 
   const place = session.currentPlace();
   if (place === null || isStory(place.scenario)) return;
   const beginnings = [place, secondClusterOf(place.tree)].flatMap((each) =>
-    each?.scenario.script.length ? (beginningOf(each, moment.atMicros) ?? []) : [],
+    each?.scenario.script.length ? (firstActionMicrosOf(each, moment.atMicros) ?? []) : [],
   );
   if (beginnings.length > 0)
     session.store.setState({

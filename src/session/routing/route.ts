@@ -12,7 +12,7 @@ export type LinkOrError =
   | { readonly kind: 'problem'; readonly problem: LinkProblem };
 
 /** Whether a link holds all branches or only the current one. */
-export type LinkContent = 'all' | 'branch';
+export type LinkBranchScope = 'all' | 'branch';
 
 /** A lab, and the link that opened it. */
 export interface OpenedLab {

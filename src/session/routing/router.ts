@@ -1,9 +1,9 @@
 import type { Run } from '../../sim/run/run.ts';
 import { createOwner, type Owner } from '../../workers/owner.ts';
-import type { UndoSteps } from '../branches/branching.ts';
+import type { UndoRedoStacks } from '../branches/branching.ts';
 import { pageSession } from '../store.ts';
-import { type AddressBar, createAddressBar } from './address-bar.ts';
-import { type AddressWriter, createAddressWriter } from './address-writer.ts';
+import { createHistoryEntryTracker, type HistoryEntryTracker } from './address-bar.ts';
+import { createUrlSynchronizer, type UrlSynchronizer } from './address-writer.ts';
 
 /** The number of history entries whose undo steps are kept for Back and Forward. */
 const MAX_KEPT_ENTRIES = 20;
@@ -25,33 +25,33 @@ interface Navigation {
 
 /** The parts of a running router. */
 export interface Router {
-  readonly bar: AddressBar;
-  readonly writer: AddressWriter;
+  readonly bar: HistoryEntryTracker;
+  readonly writer: UrlSynchronizer;
   readonly navigation: Navigation;
   /** The undo steps of the latest history entries, by entry ID. */
-  readonly undoSteps: Map<string, UndoSteps>;
+  readonly undoSteps: Map<string, UndoRedoStacks>;
 }
 
 /** Creates a router that has opened nothing yet. */
 export const createRouter = (): Router => {
-  const bar = createAddressBar();
+  const bar = createHistoryEntryTracker();
   return {
     bar,
-    writer: createAddressWriter(bar),
+    writer: createUrlSynchronizer(bar),
     navigation: { owner: createOwner(), isArriving: false, runBefore: null, hasOpened: false },
     undoSteps: new Map(),
   };
 };
 
 /** Stores the session's undo steps under the current history entry's ID. */
-export const keepUndoSteps = ({ bar, undoSteps }: Router): void => {
+export const saveUndoStepsForHistoryEntry = ({ bar, undoSteps }: Router): void => {
   undoSteps.delete(bar.id());
   undoSteps.set(bar.id(), pageSession.undoSteps());
   for (const id of [...undoSteps.keys()].slice(0, -MAX_KEPT_ENTRIES)) undoSteps.delete(id);
 };
 
 /** Ends the wait for a link. If it is still loading, it will never open. */
-export const stopArriving = ({ navigation }: Router): void => {
+export const stopWaitingForLink = ({ navigation }: Router): void => {
   navigation.owner.abort();
   navigation.isArriving = false;
   pageSession.store.setState({ isOpeningLink: false });

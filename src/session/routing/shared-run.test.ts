@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { toggleCrash } from '../actions/commands.ts';
-import { writeNow } from '../actions/instant-requests.ts';
-import { clearActions, startNewDecision } from '../free-play/actions.ts';
+import { sendDefaultWrite } from '../actions/instant-requests.ts';
+import { restartWithNextSeed, restartWithoutActions } from '../free-play/actions.ts';
 import type { Session } from '../store.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { actAtRandom, createPick } from '../testing/walks.ts';
-import { openForPair } from '../two-clusters/testing/open-pair.ts';
+import { actAtRandom, createRandomPicker } from '../testing/walks.ts';
+import { openFreePlayForPair } from '../two-clusters/testing/open-pair.ts';
 import { rememberSharedRun } from './remember-shared-run.ts';
-import { watchSharedRun } from './shared-run.ts';
+import { replaySharedRun } from './shared-run.ts';
 
 const MAX_FRAMES = 3_000;
 
 const watchToEnd = (session: Session): void => {
-  watchSharedRun(session);
+  replaySharedRun(session);
   for (let frame = 0; frame < MAX_FRAMES && session.playback.isPlaying(); frame++)
     session.frame(100);
   expect(session.store.getState()).toMatchObject({ mode: 'paused', actionError: null });
@@ -23,7 +23,7 @@ const watchToEnd = (session: Session): void => {
 const openShared = async (id: string, seed: number) => {
   const play = await openFreePlay((await loadProtocol(id))!);
   const { run, session, settle } = play;
-  const pick = createPick(seed);
+  const pick = createRandomPicker(seed);
   for (let count = 0; count < 4; count++) {
     actAtRandom(play, pick);
     settle();
@@ -46,7 +46,7 @@ it.each(
   const { run, session, settle } = await openShared(id, seed);
   const position = () => [run().nowMicros, run().eventCount, run().fingerprint()];
   const linked = position();
-  for (const act of [() => {}, toggleCrash, clearActions, startNewDecision]) {
+  for (const act of [() => {}, toggleCrash, restartWithoutActions, restartWithNextSeed]) {
     act(session);
     settle();
     watchToEnd(session);
@@ -59,7 +59,7 @@ it('begins at the first action, and leaves the reader’s actions to Undo', asyn
   const { run, session } = await openShared('raft', 1);
   toggleCrash(session);
   const { script } = run().scenario;
-  watchSharedRun(session);
+  replaySharedRun(session);
   expect(run().nowMicros).toBe(script[0]!.atMicros);
   session.undo();
   expect(run().scenario.script).toEqual(script);
@@ -68,8 +68,8 @@ it('begins at the first action, and leaves the reader’s actions to Undo', asyn
 it('plays past the link’s moment once the reader has joined in', async () => {
   const { run, session } = await openShared('raft', 1);
   const { nowMicros } = run();
-  watchSharedRun(session);
-  writeNow(undefined, session);
+  replaySharedRun(session);
+  sendDefaultWrite(undefined, session);
   for (let frame = 0; frame < MAX_FRAMES && run().nowMicros <= nowMicros; frame++)
     session.frame(100);
   expect(run().nowMicros).toBeGreaterThan(nowMicros);
@@ -86,9 +86,9 @@ it('offers nothing after a link without actions', async () => {
 });
 
 it('replays both clusters of a pair', async () => {
-  const { compare, first, runs, wait } = await openForPair('raft');
+  const { compare, first, runs, wait } = await openFreePlayForPair('raft');
   await compare('primary-backup');
-  writeNow(undefined, first);
+  sendDefaultWrite(undefined, first);
   wait(200);
   rememberSharedRun(first, first.currentPlace()!);
   const position = () => runs().map((run) => [run.nowMicros, run.fingerprint()]);

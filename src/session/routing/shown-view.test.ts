@@ -3,7 +3,7 @@ import { scenarioForRegionPlacement } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readView, withView } from '../../scenario/links/view.ts';
-import { initialState, type SessionState } from '../state.ts';
+import { initialSessionState, type SessionState } from '../state.ts';
 import { createSession } from '../store.ts';
 
 type Field = keyof SessionState;
@@ -101,7 +101,7 @@ const PRIVATE: Readonly<Record<string, readonly Field[]>> = {
 it('either shares each field of the session or declares it private', () => {
   const shared = new Set([...VIEWS.flatMap(Object.keys), ...LINKED]);
   expect([...shared, ...Object.values(PRIVATE).flat()].sort()).toEqual(
-    Object.keys(initialState()).sort(),
+    Object.keys(initialSessionState()).sort(),
   );
 });
 

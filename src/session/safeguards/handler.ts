@@ -3,7 +3,7 @@ import { confirmSafeguard, findSafeguard } from '../../hunt/safeguards/search.ts
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 
 /** Handles one search for an action's safeguard (the rule that kept it safe), in the worker. */
-export const examineAction = async (
+export const findRulesProtectingAction = async (
   protocol: Protocol,
   { overtaken, scenario }: Parameters<SafeguardApi['findSafeguard']>[0],
 ): Promise<Safeguard | null> => {
@@ -12,6 +12,6 @@ export const examineAction = async (
     : findSafeguard(protocol, scenario));
   if (found === null) return null;
   // Load this code only now, because most actions need no rule.
-  const { reachesClient } = await import('../comparison/reaches-client.ts');
-  return { ...found, reachesClient: await reachesClient(protocol, scenario, found) };
+  const { isViolationVisibleToClient } = await import('../comparison/reaches-client.ts');
+  return { ...found, reachesClient: await isViolationVisibleToClient(protocol, scenario, found) };
 };

@@ -13,7 +13,7 @@ import { Run } from '../../sim/run/run.ts';
 import { parseStory } from '../../story/parse-story.ts';
 import { printStory } from '../../story/print-story.ts';
 import { vocabularyOf } from '../../story/vocabulary.ts';
-import { modifiedText } from '../text/disabled-rules.ts';
+import { describeModifications } from '../text/disabled-rules.ts';
 
 const words = vocabularyOf(raft);
 const { story } = parseStory(
@@ -28,7 +28,9 @@ const { scenario } = story;
 
 it('keeps the time of the switch in a printed story and in its label', () => {
   expect(parseStory(printStory(story, words), words).story.scenario.rulesOffFromMicros).toBe(1e6);
-  expect(modifiedText(raft, scenario)).toBe('modified Raft: Majority quorums off from 1.000 s');
+  expect(describeModifications(raft, scenario)).toBe(
+    'modified Raft: Majority quorums off from 1.000 s',
+  );
 });
 
 it.each([

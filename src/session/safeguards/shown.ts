@@ -8,10 +8,10 @@ import { beganWith } from '../../scenario/experiment-id.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { itemQuestionStatus } from '../lecture/item-question.ts';
 import { shownSlide } from '../lecture/slides.ts';
-import type { ShownSafeguards } from '../state.ts';
+import type { ShownProtectingRules } from '../state.ts';
 
 /** Whether the latest action has reached its ending, and no experiment asks for another. */
-export const hasEnded = (run: Run): boolean => {
+export const hasLastActionEnded = (run: Run): boolean => {
   const last = episodeComputedSoFar(run)?.stops.at(-1);
   return last?.ending !== undefined && last.turn === undefined && hasHappened(last, run);
 };
@@ -36,12 +36,12 @@ const rank = (found: readonly Safeguard[]): readonly Safeguard[] =>
  * Returns the safeguards (rules that kept an action safe) that can be shown now without giving an answer away, or null.
  * The main button does not offer one that is in `played`.
  */
-export const selectShown = (
+export const selectSpoilerFreeFindings = (
   run: Run,
   found: readonly Safeguard[],
   played: Pick<WeakSet<Safeguard>, 'has'>,
   isCaptionBehind: boolean,
-): ShownSafeguards | null => {
+): ShownProtectingRules | null => {
   const { nowMicros, scenario } = run;
   const ranked = rank(found.filter(({ knownMicros }) => knownMicros <= nowMicros));
   const [current] = ranked;
@@ -56,7 +56,7 @@ export const selectShown = (
   if (!isInExperiment(run, taken)) return { all, current, isOffered: false };
   // In an experiment, show no safeguard until its remaining actions have been taken, since it would answer the
   // experiment's question too soon.
-  if (!hasEnded(run) || isCaptionBehind) return null;
+  if (!hasLastActionEnded(run) || isCaptionBehind) return null;
   const isOffered = taken === later.length && !played.has(current) && !shownSlide();
   return { all, current, isOffered };
 };

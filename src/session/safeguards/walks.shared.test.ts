@@ -13,9 +13,14 @@ import { streamKey } from '../../sim/data/random.ts';
 import { milliseconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { openComparison } from '../comparison/open-comparison.ts';
-import { NO_STOP } from '../comparison/steps.ts';
+import { NO_STOP_CAPTION } from '../comparison/steps.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { actAtRandom, createPick, drawSetup, walkExperiment } from '../testing/walks.ts';
+import {
+  actAtRandom,
+  createRandomPicker,
+  generateRandomSetup,
+  walkExperiment,
+} from '../testing/walks.ts';
 import { propertyNameOf } from '../verdicts/criteria.ts';
 
 const statusOf = (run: Run, id: string) => judgeRun(run, { properties: [id] })[0].status;
@@ -51,7 +56,7 @@ const checkFinding = async ({ protocol, scenario }: Run, found: Safeguard): Prom
     { offersFollowUp: true },
   );
   const [kept, broken] = player.steps[player.difference].map(({ text }) => text);
-  expect(kept).not.toContain(NO_STOP);
+  expect(kept).not.toContain(NO_STOP_CAPTION);
   expect(kept).not.toBe(broken);
   const [safe, harm] = player.steps[player.restIndex];
   const name = propertyNameOf(judgeRun(altered, { properties: [property] })[0]);
@@ -78,12 +83,12 @@ export const tests: SharedTests = (protocol) => {
     async (seeds) => {
       const { experiments } = await loadNarrator(protocol);
       for (const seed of seeds) {
-        const pick = createPick(streamKey(seed, protocol.id));
+        const pick = createRandomPicker(streamKey(seed, protocol.id));
         // Few random actions need a rule, so every other walk begins with an experiment.
         const isPrepared = seed % 2 === 1;
         const play = isPrepared
           ? await walkExperiment(protocol, pick(experiments), () => {})
-          : await openFreePlay(protocol, undefined, drawSetup(protocol, pick));
+          : await openFreePlay(protocol, undefined, generateRandomSetup(protocol, pick));
         for (let left = isPrepared ? 1 : 5; left > 0; left--) {
           actAtRandom(play, pick);
           play.settle();

@@ -1,5 +1,5 @@
 import { isNarratedAsWholeScript } from '../../narration/index.ts';
-import { loadForRun } from '../playback/for-run.ts';
+import { loadAndApplyForCurrentRun } from '../playback/for-run.ts';
 import type { SessionState } from '../state.ts';
 import type { Session } from '../store.ts';
 
@@ -7,16 +7,16 @@ import type { Session } from '../store.ts';
  * Returns true if the page shows a run that the search has found in place of the user's cluster, even if the changed
  * formula has since been reset.
  */
-export const showsFoundRun = ({ ownCluster, run }: SessionState): boolean =>
+export const isShowingFoundRun = ({ ownCluster, run }: SessionState): boolean =>
   run !== null &&
   run.scenario.challenge === undefined &&
   (ownCluster ? ownCluster.scenario.title !== run.scenario.title : isNarratedAsWholeScript(run));
 
 /** Returns to the user's cluster, as an undoable edit. */
 export const leaveFoundRun = (session: Session): void =>
-  void loadForRun(
+  void loadAndApplyForCurrentRun(
     session.store,
     () => import('./own-cluster.ts'),
-    ({ returnToOwnCluster }) => returnToOwnCluster(session),
+    ({ returnToRunBeforeSearch }) => returnToRunBeforeSearch(session),
     () => session.showError('A part of the page could not be loaded. Reload it.'),
   );

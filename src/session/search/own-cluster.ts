@@ -10,7 +10,7 @@ import type { Session } from '../store.ts';
  * Returns from a run that the search has found to the run from which the search began or, after a reload, to free play.
  * The current formulas are kept, since the user may have retyped or reset them meanwhile.
  */
-export const returnToOwnCluster = (session: Session): void => {
+export const returnToRunBeforeSearch = (session: Session): void => {
   const { protocol, scenario: found } = session.playback.theRun();
   const place = session.store.getState().ownCluster;
   const fresh = freePlayOf(protocol);

@@ -5,13 +5,13 @@ import { loadedExperiments } from '../../narration/stops/narrator.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readScenarioFile } from '../../scenario/files/read-file.ts';
 import { REAL_SYSTEMS, systemSetupOf } from '../../scenario/real-systems.ts';
-import { writeNow } from '../actions/instant-requests.ts';
-import { serverActions } from '../actions/stage-menus.ts';
+import { sendDefaultWrite } from '../actions/instant-requests.ts';
+import { serverMenuActions } from '../actions/stage-menus.ts';
 import { startExperiment } from '../free-play/actions.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { applySetup, switchRule } from './apply-setup.ts';
-import { describeChange } from './describe-change.ts';
-import { listResets } from './reset.ts';
+import { describeSetupChange } from './describe-change.ts';
+import { listResetChanges } from './reset.ts';
 import { shownSetupOf } from './shown-setup.ts';
 
 const open = async (id, system) => {
@@ -30,7 +30,7 @@ const open = async (id, system) => {
     change(changes) {
       expect(applySetup(session, changes)).toBe(true);
       settle();
-      return describeChange(protocol, state().setupChange);
+      return describeSetupChange(protocol, state().setupChange);
     },
     start(index, mayChangeSetup = false) {
       startExperiment(session, loadedExperiments(protocol)[index], mayChangeSetup);
@@ -46,7 +46,7 @@ describe('a change of setup', () => {
       const raft = await loadProtocol('raft');
       const setup = { nodes: 7, network: { loss } };
       const { run, session, settle, stop } = await openFreePlay(raft, undefined, setup);
-      applySetup(session, ...listResets(raft, run().scenario));
+      applySetup(session, ...listResetChanges(raft, run().scenario));
       settle();
       expect(stop().type).toBe('ending');
     },
@@ -54,7 +54,7 @@ describe('a change of setup', () => {
 
   it('stays at the same phase, keeps later actions, and can be undone', async () => {
     const { change, next, run, session, settle, stop } = await open('two-phase-commit');
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     next();
     const { atMicros, phase } = stop();
     next();
@@ -72,7 +72,7 @@ describe('a change of setup', () => {
 
   it('stays before an action that was taken at the stop shown', async () => {
     const { change, next, run, session, state, stop } = await open('two-phase-commit');
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     next();
     const { phase } = stop();
     const { eventCount, nowMicros } = run();
@@ -93,13 +93,13 @@ describe('a change of setup', () => {
       /^With 2 servers, the cluster’s state is “no leader”, whereas previously it was “one leader”\./,
     );
     expect(stop().ending.claims.map(({ kind }) => kind)).toContain('no-leader');
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     expect(state().tree.branches).toHaveLength(1);
   });
 
   it('compares the results of requests that the last ending does not mention', async () => {
     const { change, follow, session } = await open('two-phase-commit');
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     for (const kind of ['kill', 'restart']) {
       follow();
       session.intervene({ kind, node: 'n1' });
@@ -143,7 +143,7 @@ describe('a change of setup', () => {
   it('leaves an election to the user under manual timeouts', async () => {
     const { change, follow, protocol, run, session } = await open('raft');
     change(manualTimeoutsChange(protocol, run().scenario, true));
-    serverActions(run(), 'n4')
+    serverMenuActions(run(), 'n4')
       .find(({ label }) => label.startsWith('Fire election'))
       .perform(session);
     expect(follow().at(-1)).toContain('n4 leads term 1');

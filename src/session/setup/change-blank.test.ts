@@ -10,10 +10,10 @@ import { decodeLink } from '../../scenario/links/link.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
 import { blanksOf } from '../../sim/changes/blank.ts';
 import { printStory, storyOfScenario } from '../../story/print-story.ts';
-import { writeNow } from '../actions/instant-requests.ts';
+import { sendDefaultWrite } from '../actions/instant-requests.ts';
 import { changedListingOf } from '../algorithm/changed-listing.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { applySetup, changeBlank } from './apply-setup.ts';
+import { applySetup, changeFormula } from './apply-setup.ts';
 
 describe.each(['raft', 'paxos', 'two-phase-commit', 'abd'])('a changed blank of %s', (id) => {
   it('keeps the actions, survives another size, and can be reset and undone', async () => {
@@ -30,15 +30,15 @@ describe.each(['raft', 'paxos', 'two-phase-commit', 'abd'])('a changed blank of 
       ]);
       return run().scenario;
     };
-    const { nodes } = scenarioAfter(() => writeNow(undefined, session));
-    expect(scenarioAfter(() => changeBlank(session, blank, blank.suggestions[0]))).toMatchObject({
+    const { nodes } = scenarioAfter(() => sendDefaultWrite(undefined, session));
+    expect(scenarioAfter(() => changeFormula(session, blank, blank.suggestions[0]))).toMatchObject({
       changes,
     });
     expect(scenarioAfter(() => applySetup(session, { nodes: nodes + 1 }))).toMatchObject({
       changes,
       nodes: nodes + 1,
     });
-    expect(scenarioAfter(() => changeBlank(session, blank, null))).not.toHaveProperty('changes');
+    expect(scenarioAfter(() => changeFormula(session, blank, null))).not.toHaveProperty('changes');
     expect(scenarioAfter(() => session.undo())).toMatchObject({ changes });
   });
 
@@ -79,14 +79,14 @@ it.each([
     const protocol = await loadProtocol('raft');
     const { run, session, settle } = await openFreePlay(protocol);
     const blank = blanksOf(protocol).find((each) => each.id === id);
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     session.seekTo(2_000_000);
     settle();
-    changeBlank(session, blank, formula);
+    changeFormula(session, blank, formula);
     settle();
     expect(run().scenario.changes).toEqual({ [id]: formula });
     expect(session.store.getState().actionError?.text).toContain(`"${id}"`);
-    changeBlank(session, blank, null);
+    changeFormula(session, blank, null);
     settle();
     expect(run().scenario).not.toHaveProperty('changes');
     expect(run().scenario.script).toHaveLength(1);

@@ -5,9 +5,9 @@ import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { sendMainRequest } from '../testing/main-request.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { actAtRandom, createPick } from '../testing/walks.ts';
+import { actAtRandom, createRandomPicker } from '../testing/walks.ts';
 import { applySetup } from './apply-setup.ts';
-import { describeChange } from './describe-change.ts';
+import { describeSetupChange } from './describe-change.ts';
 
 export const appliesTo = isRegistered;
 
@@ -17,7 +17,7 @@ export const tests: SharedTests = (protocol) => {
     { count: 1, cost: 20 },
     async (seeds, note) => {
       for (const seed of seeds) {
-        const pick = createPick(seed);
+        const pick = createRandomPicker(seed);
         const play = await openFreePlay(protocol, undefined, { seed });
         const { run, session, settle } = play;
         for (const act of [actAtRandom, actAtRandom, sendMainRequest]) {
@@ -33,7 +33,7 @@ export const tests: SharedTests = (protocol) => {
         ].filter((each) => isSetupChangeValid(protocol, scenario, each));
         expect(applySetup(session, pick(changes))).toBe(true);
         const change = session.store.getState().setupChange;
-        const { after, atEnding } = describeChange(protocol, { ...change, gaps: [] });
+        const { after, atEnding } = describeSetupChange(protocol, { ...change, gaps: [] });
         await note(atEnding);
         expect(atEnding.startsWith(`With ${after}, `), atEnding).toBe(true);
         expect(atEnding.slice(`With ${after}, `.length)).toMatch(

@@ -11,17 +11,17 @@ import { STORES } from '../../scenario/pairable.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { WORLD_REGIONS } from '../../sim/scenario/world-regions.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
-import { writeNow } from '../actions/instant-requests.ts';
+import { sendDefaultWrite } from '../actions/instant-requests.ts';
 import { secondClusterOf } from '../branches/branches.ts';
-import { regionCrashes } from '../network/region-faults.ts';
-import { openForPair } from '../two-clusters/testing/open-pair.ts';
+import { regionCrashChoices } from '../network/region-faults.ts';
+import { openFreePlayForPair } from '../two-clusters/testing/open-pair.ts';
 import { applySetup } from './apply-setup.ts';
-import { describeChange } from './describe-change.ts';
+import { describeSetupChange } from './describe-change.ts';
 import { leaderChoicesOf, placementChangesOf, regionChoicesOf } from './region-choices.ts';
 import { shownSetupOf } from './shown-setup.ts';
 
 const open = async (id, settings = {}) => {
-  const pair = await openForPair(id, settings);
+  const pair = await openFreePlayForPair(id, settings);
   const change = (findChanges, session = pair.first) => {
     const { protocol, scenario } = session.playback.theRun();
     expect(applySetup(session, findChanges(protocol, scenario))).toBe(true);
@@ -46,10 +46,11 @@ const open = async (id, settings = {}) => {
       change((...cluster) => placementChangesOf(moveNodeToRegion(...cluster, node, region)), own),
     leader: ({ protocol, scenario } = run()) => leaderRegionOf(protocol, scenario),
     write(client) {
-      writeNow({ client, server: null }, pair.first);
+      sendDefaultWrite({ client, server: null }, pair.first);
       pair.wait(2_000);
     },
-    note: () => describeChange(run().protocol, pair.first.store.getState().setupChange).atEnding,
+    note: () =>
+      describeSetupChange(run().protocol, pair.first.store.getState().setupChange).atEnding,
   };
 };
 
@@ -109,7 +110,7 @@ it('names the map and the leader on the setup line, and says what a change did t
 it('crashes the same region again when the leader moves', async () => {
   const { first, leadIn, place, run, wait } = await open('raft');
   place('Two regions');
-  regionCrashes(run(), first)
+  regionCrashChoices(run(), first)
     .find(({ label }) => label === 'Crash Virginia')
     .onSelect();
   wait(1_000);

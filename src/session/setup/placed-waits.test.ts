@@ -7,16 +7,16 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { roundTripMicros } from '../../sim/scenario/world-regions.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
-import { cardOperations, sendFrom } from '../actions/client-requests.ts';
+import { clientCardOperations, sendFromClient } from '../actions/client-requests.ts';
 import { sendOperation } from '../actions/commands.ts';
-import { drawPlacement } from '../testing/draw-placement.ts';
+import { generateRandomPlacement } from '../testing/draw-placement.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 
 describe.each(DESIGNS_WITH_WAIT_FORMULA)('$protocol $parameters', (design) => {
   it.each([1, 2, 3, 4])('waits as long as arithmetic says in placement %i', async (seed) => {
     const protocol = await loadProtocol(design.protocol);
     const changes = { diskMicros: [0, 0], nodes: 3 + seed, parameters: design.parameters ?? {} };
-    const setup = drawPlacement(
+    const setup = generateRandomPlacement(
       protocol,
       seed,
       changeSetup(protocol, freePlayOf(protocol).scenario, changes),
@@ -24,11 +24,11 @@ describe.each(DESIGNS_WITH_WAIT_FORMULA)('$protocol $parameters', (design) => {
     const placement = regionPlacementOf(setup);
     const latency = (from, to) => roundTripMicros(placement[from], placement[to]) / 2;
     const { run, session, settle } = await openFreePlay(protocol, undefined, setup);
-    const { named } = cardOperations(run())[0];
+    const { named } = clientCardOperations(run())[0];
     // The arithmetic is for a transaction with a key at every server.
     const writes = [...'abcdefg'.slice(0, setup.nodes)].map((key) => ({ key, value: '1' }));
     for (const [index, client] of ['c1', 'c2', 'c2'].entries()) {
-      if (named.kind === 'put') sendFrom(session, client, named);
+      if (named.kind === 'put') sendFromClient(session, client, named);
       else
         sendOperation(
           run(),

@@ -7,8 +7,8 @@ import type { SharedTests } from '../../protocols/testing/every-folder/shared-ru
 import { shortTimeoutsOf, slownessOf } from '../../scenario/timeout-notices.ts';
 import { Run } from '../../sim/run/run.ts';
 import { clientIds } from '../../sim/world/nodes.ts';
-import { cardOperations } from '../actions/client-requests.ts';
-import { drawPlacement } from '../testing/draw-placement.ts';
+import { clientCardOperations } from '../actions/client-requests.ts';
+import { generateRandomPlacement } from '../testing/draw-placement.ts';
 
 /** Sends each card's requests, one after another, and lists whatever is amiss. */
 const troubleIn = (protocol, setup) => {
@@ -16,7 +16,7 @@ const troubleIn = (protocol, setup) => {
   const trouble = new Set();
   run.advanceTo(freePlayStartMicrosOf(protocol, setup) + 1);
   const leader = currentLeader(run)?.id;
-  for (const { named } of cardOperations(run))
+  for (const { named } of clientCardOperations(run))
     for (const client of clientIds(setup)) {
       run.intervene({ kind: 'operation', client, operation: operationForButton(run, named, null) });
       run.advanceTo(run.nowMicros + 700_000 * Math.ceil(slownessOf(protocol, setup)));
@@ -43,7 +43,7 @@ export const tests: SharedTests = (protocol) => {
     { count: 4, cost: 3, regressions: regressionSeedsOf(protocol, 'placements') },
     (seeds) => {
       for (const seed of seeds) {
-        const setup = drawPlacement(protocol, seed);
+        const setup = generateRandomPlacement(protocol, seed);
         expect(shortTimeoutsOf(protocol, setup), `seed ${seed}`).toEqual([]);
         const lossless = { ...setup, network: { ...setup.network, loss: 0 } };
         expect(troubleIn(protocol, lossless), `seed ${seed}`).toEqual([]);

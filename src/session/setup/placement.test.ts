@@ -11,14 +11,14 @@ import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
-import { cardOperations, sendFrom } from '../actions/client-requests.ts';
-import { writeNow } from '../actions/instant-requests.ts';
+import { clientCardOperations, sendFromClient } from '../actions/client-requests.ts';
+import { sendDefaultWrite } from '../actions/instant-requests.ts';
 import { secondClusterOf } from '../branches/branches.ts';
-import { regionCrashes, regionPartitions } from '../network/region-faults.ts';
+import { regionCrashChoices, regionPartitionChoices } from '../network/region-faults.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { openForPair } from '../two-clusters/testing/open-pair.ts';
+import { openFreePlayForPair } from '../two-clusters/testing/open-pair.ts';
 import { applySetup } from './apply-setup.ts';
-import { describeChange } from './describe-change.ts';
+import { describeSetupChange } from './describe-change.ts';
 import { leaderChoicesOf, placementChangesOf, regionChoicesOf } from './region-choices.ts';
 
 const named = (items, label) => items.find((each) => each.label === label);
@@ -37,10 +37,10 @@ const open = async (id, label = 'Around the world', leader = '') => {
   play.settle();
   /** Presses a card's button, and returns who answered and after how many milliseconds. */
   const press = (client, purpose) => {
-    sendFrom(
+    sendFromClient(
       play.session,
       client,
-      cardOperations(play.run()).find((each) => each.purpose === purpose).named,
+      clientCardOperations(play.run()).find((each) => each.purpose === purpose).named,
     );
     play.follow();
     const { answeredBy, completedAtMicros, invokedAtMicros } = play.run().operations.at(-1);
@@ -80,7 +80,7 @@ it('asks a selected server, and returns to its own region after a restart', asyn
   session.select({ kind: 'node', id: 'n1' });
   expect(press('c2', 'read')).toBe('n1 172');
   session.select(null);
-  named(regionCrashes(run(), session), 'Crash Tokyo').onSelect();
+  named(regionCrashChoices(run(), session), 'Crash Tokyo').onSelect();
   expect(press('c2', 'read')).toBe('n2 110');
   session.intervene({ kind: 'restart', node: 'n3' });
   follow();
@@ -93,7 +93,7 @@ it('replays the actions, says how the wait changed, and can be undone', async ()
   const { protocol, scenario } = run();
   place(session, 'Around the world');
   settle();
-  expect(describeChange(protocol, session.store.getState().setupChange).atEnding).toMatch(
+  expect(describeSetupChange(protocol, session.store.getState().setupChange).atEnding).toMatch(
     /no regions \(round trips of about 20 ms\), c2’s read of x takes 1 ms instead of \d\d ms.*Timeouts are 8× longer/,
   );
   const { hash } = encodeLink(
@@ -127,9 +127,9 @@ it('follows the size, and leaves no trace once the regions are gone', async () =
 it('cuts off a region with its clients, and gives an added client its server’s region', async () => {
   const { run, session } = await open('raft');
   for (const label of ['Cut off Virginia', 'Cut off Pune'])
-    named(regionPartitions(run(), session), label).onSelect();
+    named(regionPartitionChoices(run(), session), label).onSelect();
   expect(['n3', 'n4'].map((id) => run().world.isCut('c1', id))).toEqual([false, true]);
-  writeNow({ client: null, server: 'n1' }, session);
+  sendDefaultWrite({ client: null, server: 'n1' }, session);
   expect(regionNameOf(run().scenario.regions, 'c3')).toBe('Pune');
 });
 
@@ -139,7 +139,7 @@ it.each([
   ['multi-master', 'raft', true],
   ['primary-backup', 'raft', false],
 ])('places %s beside %s alike (placed first: %s)', async (id, other, isPlacedFirst) => {
-  const pair = await openForPair(id);
+  const pair = await openFreePlayForPair(id);
   if (!isPlacedFirst) await pair.compare(other);
   place(pair.first, 'Around the world');
   pair.settle();
@@ -168,10 +168,10 @@ it.each([
 
 it('tags every replica that a partition leaves behind, and not only those that lack a commit', async () => {
   const { run, session, settle } = await open('primary-backup');
-  writeNow({ client: 'c1', server: null }, session);
+  sendDefaultWrite({ client: 'c1', server: null }, session);
   session.seekTo(run().nowMicros + 76_000);
   settle();
-  named(regionPartitions(run(), session), 'Cut off Virginia').onSelect();
+  named(regionPartitionChoices(run(), session), 'Cut off Virginia').onSelect();
   const servers = ['n1', 'n2', 'n3'].map((id) => run().world.node(id));
   expect([...compareReplicasForTags(run(), servers).statuses.values()]).toEqual([
     'current',

@@ -3,8 +3,8 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { readScenarioFile } from '../../scenario/files/read-file.ts';
 import { productSettingsOf } from '../../scenario/real-system-settings.ts';
 import { REAL_SYSTEMS, systemSetupOf } from '../../scenario/real-systems.ts';
-import { spellParameter } from './product-settings.ts';
-import { optionsOf } from './shown-setup.ts';
+import { formatParameterAsRealSystem } from './product-settings.ts';
+import { settingOptionsOf } from './shown-setup.ts';
 
 it.each(REAL_SYSTEMS)('gives $name its own word for each labelled parameter', async (system) => {
   const protocol = await loadProtocol(system.protocol);
@@ -13,7 +13,9 @@ it.each(REAL_SYSTEMS)('gives $name its own word for each labelled parameter', as
   for (const [name, { spell }] of settings) {
     expect(protocol.parameters.map((each) => each.name)).toContain(name);
     if (spell)
-      expect(spellParameter(protocol, systemSetupOf(protocol, system.id), name)).toBeTruthy();
+      expect(
+        formatParameterAsRealSystem(protocol, systemSetupOf(protocol, system.id), name),
+      ).toBeTruthy();
   }
 });
 
@@ -32,12 +34,16 @@ it.each([
 ])('spells %s on %i servers with %o as %s', async (id, nodes, parameters, spelling) => {
   const protocol = await loadProtocol(REAL_SYSTEMS.find((each) => each.id === id).protocol);
   const scenario = { ...systemSetupOf(protocol, id), nodes, parameters };
-  expect(spellParameter(protocol, scenario, Object.keys(parameters)[0])).toBe(spelling);
+  expect(formatParameterAsRealSystem(protocol, scenario, Object.keys(parameters)[0])).toBe(
+    spelling,
+  );
 });
 
 it('offers one way of waiting under a controller', async () => {
   const protocol = await loadProtocol('primary-backup');
-  const options = optionsOf(protocol, systemSetupOf(protocol, 'kafka'), { id: 'acknowledge' });
+  const options = settingOptionsOf(protocol, systemSetupOf(protocol, 'kafka'), {
+    id: 'acknowledge',
+  });
   expect(options.map(({ value }) => value)).toEqual(['no backup', 'all in-sync replicas']);
 });
 

@@ -9,7 +9,7 @@ import type { SettingOption, ShownSetting } from './shown-setup.ts';
  * Formats a parameter's value as the modelled real system writes it, such as `acks=all`. Undefined if that system has
  * no such value.
  */
-export const spellParameter = (
+export const formatParameterAsRealSystem = (
   protocol: Protocol,
   scenario: Scenario,
   name: string,
@@ -23,20 +23,20 @@ export const spellParameter = (
  * Returns a main setting of a real system in that product's own words. The label is dropped if the value already names
  * the setting.
  */
-export const inProductWords = (
+export const settingInRealSystemWords = (
   protocol: Protocol,
   scenario: Scenario,
   setting: ShownSetting,
 ): ShownSetting => {
   const product = findProductSetting(scenario, setting.id);
-  const value = product?.isMain && spellParameter(protocol, scenario, setting.id);
+  const value = product?.isMain && formatParameterAsRealSystem(protocol, scenario, setting.id);
   return value
     ? { ...setting, value, label: value.startsWith(product.name) ? '' : setting.label }
     : setting;
 };
 
 /** Adds a real system's main settings to the setup line, after those of them that it already shows. */
-export const withProductSettings = (
+export const withRealSystemSettings = (
   protocol: Protocol,
   scenario: Scenario,
   shown: readonly ShownSetting[],
@@ -54,7 +54,7 @@ export const withProductSettings = (
  * Labels a setting's options. For a main setting of a real system, only the product's own values and the current value
  * are offered.
  */
-export const labelOptions = (
+export const labelSettingOptions = (
   protocol: Protocol,
   scenario: Scenario,
   { id, value }: ShownSetting,
@@ -63,7 +63,9 @@ export const labelOptions = (
   const isMain = findProductSetting(scenario, id)?.isMain;
   const isSwitch = typeof parametersOf(protocol, scenario)[id] === 'boolean';
   const spellings = options.map(({ changes }) =>
-    isMain && !isSwitch ? spellParameter(protocol, { ...scenario, ...changes }, id) : undefined,
+    isMain && !isSwitch
+      ? formatParameterAsRealSystem(protocol, { ...scenario, ...changes }, id)
+      : undefined,
   );
   return options.flatMap((option, index) => {
     const spelling = spellings[index];

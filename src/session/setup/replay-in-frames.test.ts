@@ -2,16 +2,16 @@ import { describe, expect, it } from 'vitest';
 import { parametersChange } from '../../narration/setup/setup.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { tickClock } from '../../runtime/testing/test-clock.ts';
-import { writeNow } from '../actions/instant-requests.ts';
+import { sendDefaultWrite } from '../actions/instant-requests.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { applySetup, switchRule } from './apply-setup.ts';
-import { wantedScenarioOf } from './wanted-scenario.ts';
+import { scenarioWithPendingSetupOf } from './wanted-scenario.ts';
 
 const open = async (id, isAnimated) => {
   // Each reading of the clock takes time, so no machine finishes a replay in one frame.
   tickClock(10);
   const play = await openFreePlay(await loadProtocol(id));
-  writeNow(undefined, play.session);
+  sendDefaultWrite(undefined, play.session);
   play.follow();
   if (isAnimated) play.session.animate();
   return { ...play, state: play.session.store.getState };
@@ -25,7 +25,10 @@ const dropRule =
 const set =
   (values) =>
   ({ run, session, state }) =>
-    applySetup(session, parametersChange(run().protocol, wantedScenarioOf(state()), values));
+    applySetup(
+      session,
+      parametersChange(run().protocol, scenarioWithPendingSetupOf(state()), values),
+    );
 
 describe.each([
   ['raft', [resize, dropRule(0)]],
@@ -55,7 +58,10 @@ describe.each([
     changes[0](play);
     play.session.stay();
     play.settle();
-    expect([wantedScenarioOf(play.state()), play.run().nowMicros]).toEqual([scenario, nowMicros]);
+    expect([scenarioWithPendingSetupOf(play.state()), play.run().nowMicros]).toEqual([
+      scenario,
+      nowMicros,
+    ]);
     expect(play.state().note.text).toContain('the setup has not changed');
   });
 });

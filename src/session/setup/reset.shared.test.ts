@@ -11,11 +11,11 @@ import type { SharedTests } from '../../protocols/testing/every-folder/shared-ru
 import { blanksOf } from '../../sim/changes/blank.ts';
 import { streamKey } from '../../sim/data/random.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { createPick } from '../testing/walks.ts';
+import { createRandomPicker } from '../testing/walks.ts';
 import { applySetup } from './apply-setup.ts';
 import { regionChoicesOf } from './region-choices.ts';
-import { canReset, listResets } from './reset.ts';
-import { optionsOf, shownSetupOf } from './shown-setup.ts';
+import { canReset, listResetChanges } from './reset.ts';
+import { settingOptionsOf, shownSetupOf } from './shown-setup.ts';
 
 export const appliesTo = isRegistered;
 
@@ -23,7 +23,7 @@ export const tests: SharedTests = (protocol) => {
   const listChanges = (scenario) =>
     [
       ...shownSetupOf(protocol, scenario).settings.map((each) =>
-        optionsOf(protocol, scenario, each).map(({ changes }) => changes),
+        settingOptionsOf(protocol, scenario, each).map(({ changes }) => changes),
       ),
       supportsRegionPlacement(protocol, scenario) ? regionChoicesOf(protocol, scenario) : [],
       protocol.rules.map(({ id }) => ruleSwitchChange(scenario, id, false)),
@@ -36,7 +36,7 @@ export const tests: SharedTests = (protocol) => {
     { count: 2, cost: 40 },
     async (seeds) => {
       for (const seed of seeds) {
-        const pick = createPick(streamKey(seed, protocol.id));
+        const pick = createRandomPicker(streamKey(seed, protocol.id));
         const { run, session } = await openFreePlay(protocol);
         const read = () => ({
           settings: describedSettingsOf(protocol, run().scenario).map(({ id, data }) => [id, data]),
@@ -49,7 +49,7 @@ export const tests: SharedTests = (protocol) => {
           applySetup(session, choice.findChanges?.() ?? choice);
         }
         const changed = read();
-        expect(applySetup(session, ...listResets(protocol, run().scenario))).toBe(true);
+        expect(applySetup(session, ...listResetChanges(protocol, run().scenario))).toBe(true);
         expect(read()).toEqual(usual);
         session.undo();
         expect(read()).toEqual(changed);

@@ -10,13 +10,13 @@ import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { defaultOf } from './shown-setup.ts';
+import { baseSetupOf } from './shown-setup.ts';
 
 /** Returns whether any setting, rule or formula differs from a base. */
 export const canReset = (
   protocol: Protocol,
   scenario: Scenario,
-  base = defaultOf(protocol, scenario),
+  base = baseSetupOf(protocol, scenario),
 ): boolean => settingDifferencesOf(protocol, scenario, base).length > 0;
 
 const copySettings = (protocol: Protocol, from: Scenario, to: Scenario): ScenarioChanges => {
@@ -30,10 +30,10 @@ const copySettings = (protocol: Protocol, from: Scenario, to: Scenario): Scenari
 };
 
 /** Lists the changes that, in turn, restore every setting, rule and formula. */
-export const listResets = (
+export const listResetChanges = (
   protocol: Protocol,
   scenario: Scenario,
-  base = defaultOf(protocol, scenario),
+  base = baseSetupOf(protocol, scenario),
 ): readonly ScenarioChanges[] => {
   const first = copySettings(protocol, base, scenario);
   // A second pass is needed, because one change can cause another: removing the regions shortens the timeouts that were
@@ -50,10 +50,10 @@ export const listResets = (
 
 /** Returns the setups of a fresh pair of two protocols, at a size that suits both. Empty if there is no such size. */
 const freshPairOf = (protocol: Protocol, secondCluster: SecondCluster): readonly Scenario[] => {
-  const first = { protocol, scenario: defaultOf(protocol, secondCluster.basis) };
+  const first = { protocol, scenario: baseSetupOf(protocol, secondCluster.basis) };
   const second = {
     ...secondCluster,
-    scenario: defaultOf(secondCluster.protocol, secondCluster.scenario),
+    scenario: baseSetupOf(secondCluster.protocol, secondCluster.scenario),
   };
   try {
     const scenario = findSetupSharedByPair(first, second);
@@ -65,7 +65,7 @@ const freshPairOf = (protocol: Protocol, secondCluster: SecondCluster): readonly
 };
 
 /** Returns the setup to which one cluster of a pair is reset. `protocol` is the first cluster's. */
-export const pairBaseOf = (
+export const resetSetupOfPairedCluster = (
   protocol: Protocol,
   secondCluster: SecondCluster,
   isSecond: boolean,

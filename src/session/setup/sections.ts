@@ -16,7 +16,7 @@ export const isMainSetting = (
   findProductSetting(scenario, id)?.isMain === true;
 
 /** Lists the sections of Setup that have something to set in a protocol. */
-export const listSections = ({ parameters, rules }: Protocol): readonly SetupSection[] => [
+export const listSetupSections = ({ parameters, rules }: Protocol): readonly SetupSection[] => [
   'cluster',
   'regions',
   'network',

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { loadValue, saveValue, useSavedValue } from './values.ts';
+import { loadStoredValue, saveStoredValue, useSavedValue } from './values.ts';
 
 /** The values of a form's controls by name. A checkbox is checked if its value is not empty. */
 export type FormValues = Readonly<Record<string, string>>;
@@ -8,7 +8,8 @@ const draftSchema = v.record(v.string(), v.string());
 const keyOf = (name: string): string => `quorate.draft.${name}`;
 
 /** Returns a stored draft, or null if there is none or it cannot be read. */
-export const loadDraft = (name: string): FormValues | null => loadValue(keyOf(name), draftSchema);
+export const loadDraft = (name: string): FormValues | null =>
+  loadStoredValue(keyOf(name), draftSchema);
 
 /** Like `loadDraft`, but follows edits in this tab and others. */
 export const useDraft = (name: string): FormValues | null =>
@@ -16,7 +17,7 @@ export const useDraft = (name: string): FormValues | null =>
 
 /** Stores a draft, or deletes it if null. Returns false if the browser refuses. */
 export const saveDraft = (name: string, values: FormValues | null): boolean =>
-  saveValue(keyOf(name), values);
+  saveStoredValue(keyOf(name), values);
 
 /** Holds the text of a box as a draft, so that it survives a reload and is the same in every tab. */
 export const useTextDraft = (

@@ -3,17 +3,21 @@ import { parseCourse } from '../../course/course-text.ts';
 import { formatStudentFile, parseStudentFile } from '../../course/homework/submission.ts';
 import { loadCourse } from '../../course/load-course.ts';
 import { OWN_STORY, storyLink } from '../../course/testing/homework.ts';
-import { bestScore, recordCheck } from '../course/check-results.ts';
+import { bestQuizScore, recordQuizAttempt } from '../course/check-results.ts';
 import { createDraftSaver, listDrafts, readDrafts } from '../course/drafts.ts';
-import { loadResult, recordChallenge, recordExercise } from '../course/results.ts';
-import { loadSitting, saveSitting, shareSitting } from '../course/sittings.ts';
-import { useWorkStorage, writeRow } from '../course/storage.ts';
-import { mergeWork, readWork } from '../course/stored-work.ts';
+import {
+  copyQuizAttemptToResult,
+  loadQuizAttempt,
+  saveQuizAttempt,
+} from '../course/quiz-attempts.ts';
+import { loadStoredResult, recordChallenge, recordExercise } from '../course/results.ts';
+import { useWorkStorage, writeWorkRow } from '../course/storage.ts';
+import { mergeStudentWork, readStudentWork } from '../course/stored-work.ts';
 import { withCourseDraft } from '../labs/course-work.ts';
 import { loadLabDraft, saveLabDraft } from '../labs/drafts.ts';
 import { loadAnswers, saveAnswers } from '../story/answers.ts';
 import released from '../testing/released-storage.json' with { type: 'json' };
-import { useDeviceStorage } from './device.ts';
+import { useUnsavedTexts } from './device.ts';
 import { loadDraft, saveDraft } from './drafts.ts';
 
 const switchDevice = () => {
@@ -30,7 +34,7 @@ const fillStorage = () =>
 
 /** Empties the page's memory, as a reload or a new tab does. Returns a function that goes back to the first tab. */
 const openTab = () => {
-  const stores = [useWorkStorage, useDeviceStorage].map((store) => [store, store.getState()]);
+  const stores = [useWorkStorage, useUnsavedTexts].map((store) => [store, store.getState()]);
   for (const [store] of stores) store.setState(store.getInitialState());
   return () => {
     for (const [store, state] of stores) store.setState(state);
@@ -64,39 +68,39 @@ const KINDS = {
     item: (id) => ({ key: `story/${id}`, story: storyOf(id) }),
   },
   'a check': {
-    save: (id) => recordCheck(id, { mistakes: [], score: 1 }),
-    isKept: (id) => bestScore(id) === 1,
+    save: (id) => recordQuizAttempt(id, { mistakes: [], score: 1 }),
+    isKept: (id) => bestQuizScore(id) === 1,
     item: inRow((id) => `exercise/check/${id}`),
   },
   'a half-answered paper': {
     save: (id) => {
-      saveSitting(`exercise/check/open-${id}`, sitting);
-      shareSitting(`exercise/check/open-${id}`);
+      saveQuizAttempt(`exercise/check/open-${id}`, sitting);
+      copyQuizAttemptToResult(`exercise/check/open-${id}`);
     },
-    isKept: (id) => loadSitting(`exercise/check/open-${id}`)?.responses.q[0] === '4',
+    isKept: (id) => loadQuizAttempt(`exercise/check/open-${id}`)?.responses.q[0] === '4',
     item: inRow((id) => `exercise/check/open-${id}`),
   },
   'a checked exercise': {
     save: (id) => recordExercise(id, 1, ['4'], 1),
-    isKept: (id) => loadResult(`exercise/${id}?seed=1`)?.score === 1,
+    isKept: (id) => loadStoredResult(`exercise/${id}?seed=1`)?.score === 1,
     item: inRow((id) => `exercise/${id}?seed=1`),
   },
   'an unchecked exercise': {
-    save: (id) => writeRow('unfinished', `exercise/${id}?seed=2`, { responses: ['4'] }),
-    isKept: (id) => loadResult(`exercise/${id}?seed=2`, 'unfinished')?.responses[0] === '4',
+    save: (id) => writeWorkRow('unfinished', `exercise/${id}?seed=2`, { responses: ['4'] }),
+    isKept: (id) => loadStoredResult(`exercise/${id}?seed=2`, 'unfinished')?.responses[0] === '4',
   },
   'a challenge': {
     save: (id) => recordChallenge(id, ['crash n1'], true),
-    isKept: (id) => loadResult(`challenge/${id}`)?.moves[0] === 'crash n1',
+    isKept: (id) => loadStoredResult(`challenge/${id}`)?.moves[0] === 'crash n1',
     item: inRow((id) => `challenge/${id}`),
   },
   'a reading': {
-    save: (id) => writeRow('results', `lesson/${id}`, {}),
-    isKept: (id) => loadResult(`lesson/${id}`) !== null,
+    save: (id) => writeWorkRow('results', `lesson/${id}`, {}),
+    isKept: (id) => loadStoredResult(`lesson/${id}`) !== null,
     item: inRow((id) => `lesson/${id}`),
   },
   'the code of a lab in a course': {
-    save: (id) => writeRow('results', `lab/item-${id}`, { code: id, score: 1 }),
+    save: (id) => writeWorkRow('results', `lab/item-${id}`, { code: id, score: 1 }),
     isKept: (id) => {
       const { link } = withCourseDraft({ lab: { id: `item-${id}` }, link: {} });
       return loadLabDraft(link.draftKey)?.passedSource === id;
@@ -130,7 +134,7 @@ const exportProgress = (ids) =>
     title: '',
     checksum: '',
     savedAt: '',
-    work: readWork(itemsOf(ids)),
+    work: readStudentWork(itemsOf(ids)),
   });
 
 describe.each(Object.entries(KINDS))('%s', (_, { isKept, item, save }) => {
@@ -155,7 +159,7 @@ describe.each(Object.entries(KINDS))('%s', (_, { isKept, item, save }) => {
     const file = exportProgress(['a', 'b']);
     switchDevice();
     save('b');
-    mergeWork(itemsOf(['a', 'b']), parseStudentFile(file).work);
+    mergeStudentWork(itemsOf(['a', 'b']), parseStudentFile(file).work);
     openTab();
     expect(['a', 'b'].map(isKept)).toEqual([item !== undefined, true]);
   });
@@ -163,7 +167,7 @@ describe.each(Object.entries(KINDS))('%s', (_, { isKept, item, save }) => {
   test('survives full storage, and then keeps what a second tab has stored', () => {
     const full = fillStorage();
     save('a');
-    expect(useDeviceStorage.getState().unsaved).not.toEqual({});
+    expect(useUnsavedTexts.getState().unsaved).not.toEqual({});
     expect(Object.keys(parseStudentFile(exportProgress(['a'])).work)).toHaveLength(item ? 1 : 0);
     full.mockRestore();
     const goBack = openTab();
@@ -187,18 +191,25 @@ describe.each(Object.entries(KINDS))('%s', (_, { isKept, item, save }) => {
 
 test('a half-answered paper goes on at another device, until it is marked', () => {
   const items = [{ key: 'exercise/check/time' }];
-  saveSitting('exercise/check/time', sitting);
-  shareSitting('exercise/check/time');
-  const work = readWork(items);
+  saveQuizAttempt('exercise/check/time', sitting);
+  copyQuizAttemptToResult('exercise/check/time');
+  const work = readStudentWork(items);
   switchDevice();
-  mergeWork(items, work);
-  expect([loadSitting('exercise/check/time'), bestScore('time')]).toMatchObject([sitting, null]);
-  recordCheck('time', { mistakes: [], score: 0.5 });
-  expect(loadResult('exercise/check/time')).toEqual({ edition: 2, responses: [], score: 0.5 });
-  saveSitting('exercise/check/time', { ...sitting, isMarked: true });
-  mergeWork(items, work);
+  mergeStudentWork(items, work);
+  expect([loadQuizAttempt('exercise/check/time'), bestQuizScore('time')]).toMatchObject([
+    sitting,
+    null,
+  ]);
+  recordQuizAttempt('time', { mistakes: [], score: 0.5 });
+  expect(loadStoredResult('exercise/check/time')).toEqual({
+    edition: 2,
+    responses: [],
+    score: 0.5,
+  });
+  saveQuizAttempt('exercise/check/time', { ...sitting, isMarked: true });
+  mergeStudentWork(items, work);
   vi.stubGlobal('performance', { timeOrigin: Number.POSITIVE_INFINITY });
-  expect(loadSitting('exercise/check/time')).toBeNull();
+  expect(loadQuizAttempt('exercise/check/time')).toBeNull();
   vi.unstubAllGlobals();
 });
 

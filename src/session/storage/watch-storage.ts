@@ -1,4 +1,4 @@
-import { useDeviceStorage } from './device.ts';
+import { useUnsavedTexts } from './device.ts';
 
 /** Calls a listener when another tab may have saved something. Returns a function that stops. */
 export const watchOtherTabs = (listener: () => void): (() => void) => {
@@ -12,7 +12,7 @@ export const watchOtherTabs = (listener: () => void): (() => void) => {
 
 /** Calls a listener when this tab or another saves something. Returns a function that stops. */
 export const watchStorage = (listener: () => void): (() => void) => {
-  const unsubscribe = useDeviceStorage.subscribe(listener);
+  const unsubscribe = useUnsavedTexts.subscribe(listener);
   const stop = watchOtherTabs(listener);
   return () => {
     unsubscribe();

@@ -6,11 +6,11 @@ import { LoadCache } from '../../sim/data/load-cache.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { MonitorFinding, Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { isInClass, shownSlide } from '../lecture/slides.ts';
+import { isShownToClass, shownSlide } from '../lecture/slides.ts';
 import { useAuthoring } from './authoring.ts';
 
 /** The extra stops and closing text for a story, which are found by simulating the story in advance. */
-export interface Commentary {
+export interface ComputedStoryCommentary {
   readonly stops: readonly StoryStop[];
   /**
    * A closing sentence that says which property broke, or what was lost, without a rule or with a changed formula. Null
@@ -28,7 +28,7 @@ export interface Commentary {
 }
 
 /** Each scenario's commentary, or its pending computation. */
-const commentaries = new LoadCache<Scenario, Commentary | Promise<void>>();
+const commentaries = new LoadCache<Scenario, ComputedStoryCommentary | Promise<void>>();
 
 /**
  * Computes and caches a scenario's commentary. A failure is ignored, since the story still has its written captions and
@@ -36,7 +36,7 @@ const commentaries = new LoadCache<Scenario, Commentary | Promise<void>>();
  */
 export const cacheCommentary = async (
   scenario: Scenario,
-  compute: () => Promise<Commentary>,
+  compute: () => Promise<ComputedStoryCommentary>,
 ): Promise<void> => {
   if (!commentaries.entries.has(scenario))
     commentaries.entries.set(
@@ -55,7 +55,7 @@ export const pendingCommentary = ({ scenario }: Run): Promise<void> | null => {
   return entry instanceof Promise ? entry : null;
 };
 
-const commentaryOf = ({ scenario }: Run): Commentary | undefined => {
+const commentaryOf = ({ scenario }: Run): ComputedStoryCommentary | undefined => {
   const entry = commentaries.entries.get(scenario);
   return entry instanceof Promise ? undefined : entry;
 };
@@ -64,7 +64,7 @@ const commentaryOf = ({ scenario }: Run): Commentary | undefined => {
  * Returns the time at which a story ends, which may be before the end of its run. The whole run is used on a lecture
  * slide, which has its own end, and while an author edits the story.
  */
-export const storyEndOf = (run: Run): Micros => {
+export const storyEndMicrosOf = (run: Run): Micros => {
   const { endMicros } = commentaryOf(run) ?? {};
   return endMicros === undefined || shownSlide() || useAuthoring.getState().isAuthoring
     ? run.scenario.untilMicros
@@ -72,7 +72,7 @@ export const storyEndOf = (run: Run): Micros => {
 };
 
 /** Creates a stop that has only a caption. */
-export const createStop = (
+export const createCaptionOnlyStop = (
   atMicros: Micros,
   text: string,
   subject = parseSubject(text),
@@ -86,8 +86,8 @@ export const createStop = (
 });
 
 /** Creates a stop at which Play pauses. */
-export const createPause = (atMicros: Micros, text: string): StoryStop => ({
-  ...createStop(atMicros, text),
+export const createPausingStop = (atMicros: Micros, text: string): StoryStop => ({
+  ...createCaptionOnlyStop(atMicros, text),
   pausesPlay: true,
 });
 
@@ -95,7 +95,7 @@ export const createPause = (atMicros: Micros, text: string): StoryStop => ({
  * Adjusts added stops so that no instant has two. Added stops at the same time are merged, and one at the time of a
  * written stop moves one microsecond later.
  */
-export const placeStops = (
+export const mergeSimultaneousStops = (
   stops: readonly StoryStop[],
   written: readonly StoryStop[],
 ): readonly StoryStop[] => {
@@ -117,7 +117,7 @@ const stopOfViolation = (run: Run, finding: MonitorFinding): StoryStop => {
   const label = violationLabelOf(run, finding);
   const stop =
     violationStops.get(finding) ??
-    createPause(
+    createPausingStop(
       atMicros,
       (label ? `${label}: ` : '') + formatViolation(monitor.title, violation.sentence),
     );
@@ -126,32 +126,35 @@ const stopOfViolation = (run: Run, finding: MonitorFinding): StoryStop => {
 };
 
 /** Returns true if a story stops only at the violations that its commentary has chosen. */
-export const selectsViolations = (run: Run): boolean =>
+export const showsOnlyChosenViolations = (run: Run): boolean =>
   commentaryOf(run)?.selectsViolations === true;
 
 /**
  * Returns whether a story may have an added stop at a time. In front of a class, no stop may come between a question
  * and its written answer. On a lecture slide, only stops that explain a missing rule or a changed formula are allowed.
  */
-export const allowsAddedStop = (
+export const allowsComputedStop = (
   run: Run,
   atMicros: Micros,
   written: readonly StoryStop[] = stopsOf(run.scenario.captions),
 ): boolean => {
-  if (!isInClass()) return true;
+  if (!isShownToClass()) return true;
   if (written.findLast((stop) => stop.atMicros <= atMicros)?.ask) return false;
   return !shownSlide() || commentaryOf(run)?.isAccount === true;
 };
 
 /** Merges a story's written stops with its commentary and the violations found so far. */
-export const withAddedStops = (run: Run, written: readonly StoryStop[]): readonly StoryStop[] => {
-  const findings = selectsViolations(run) ? [] : run.broken;
+export const withComputedStops = (
+  run: Run,
+  written: readonly StoryStop[],
+): readonly StoryStop[] => {
+  const findings = showsOnlyChosenViolations(run) ? [] : run.broken;
   const added = [
     ...(commentaryOf(run)?.stops ?? []),
     ...findings.map((each) => stopOfViolation(run, each)),
   ].filter(
     ({ atMicros }) =>
-      atMicros < run.scenario.untilMicros && allowsAddedStop(run, atMicros, written),
+      atMicros < run.scenario.untilMicros && allowsComputedStop(run, atMicros, written),
   );
   if (added.length === 0 || written.length === 0) return written;
   return [...written, ...added]
@@ -160,17 +163,17 @@ export const withAddedStops = (run: Run, written: readonly StoryStop[]): readonl
 };
 
 /** Returns the written and added stops of a story that explains a failure. Returns null for any other story. */
-export const accountStopsOf = (
+export const failureExplanationStopsOf = (
   run: Run,
   written: readonly StoryStop[],
 ): readonly StoryStop[] | null =>
-  commentaryOf(run)?.isAccount ? withAddedStops(run, written) : null;
+  commentaryOf(run)?.isAccount ? withComputedStops(run, written) : null;
 
 /**
  * Returns the closing sentence that says what broke in a story with a rule switched off or a formula changed. Null in
  * other stories, and if nothing broke.
  */
-export const closingOf = (run: Run): string | null => {
+export const closingCaptionOf = (run: Run): string | null => {
   const [first] = run.scenario.rulesOff?.length ? run.broken : [];
   return commentaryOf(run)?.closing ?? (first ? stopOfViolation(run, first).text : null);
 };

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import { Run } from '../../sim/run/run.ts';
-import { afterwardsInRun, captionInRun } from './changed-story.ts';
+import { captionInRun, closingTextInRun } from './changed-story.ts';
 import { questionContextOf } from './question-context.ts';
 
 const raft = await loadProtocol('raft');
@@ -37,7 +37,7 @@ it('keeps the captions if the rule makes no difference, or the user has written 
 it('names the condition of the library’s closing text', () => {
   const story = { ...scenario, afterwards: 'Nothing is lost.' };
   const protocol = { ...raft, scenarios: [{ id: 'figure-8', scenario: story }] };
-  const closingWith = (changes) => afterwardsInRun(Run.start(protocol, { ...story, ...changes }));
+  const closingWith = (changes) => closingTextInRun(Run.start(protocol, { ...story, ...changes }));
   expect(closingWith({})).toBe('Nothing is lost.');
   expect(closingWith({ rulesOff })).toBe('With the rule on: Nothing is lost.');
   expect(closingWith({ rulesOff, afterwards: 'Mine.' })).toBe('Mine.');

@@ -5,9 +5,9 @@ import { counterexampleOf } from '../../scenario/stories/counterexample.ts';
 import { withAwaitedActionsUntil } from '../../scenario/stories/pending-stops.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import { pageSession } from '../store.ts';
-import { withAddedStops } from './added-stops.ts';
+import { withComputedStops } from './added-stops.ts';
 import { computeCommentary } from './commentary.ts';
-import { story } from './story.ts';
+import { storyNavigation } from './story.ts';
 import { lastStopUpTo, storyPositionOf } from './story-state.ts';
 
 const { player, theRun } = pageSession.playback;
@@ -18,16 +18,16 @@ it('holds Play at every stop that Next shows, and pauses it at the violation', a
   const entry = zab.ruleScenarios().find(({ rule }) => rule === 'zab/accept-in-order');
   pageSession.open(zab, counterexampleOf(zab, entry), 0, { play: true });
   pageSession.setSpeed(1);
-  await story.loadCommentary();
+  await storyNavigation.loadCommentary();
   const held = new Set();
   while (pageSession.store.getState().mode === 'playing') {
     pageSession.frame(100);
     if (player.getSnapshot().value === 'waiting') held.add(theRun().nowMicros);
   }
   const written = stopsOf(theRun().scenario.captions);
-  expect(withAddedStops(theRun(), written).length).toBeGreaterThan(written.length + 2);
+  expect(withComputedStops(theRun(), written).length).toBeGreaterThan(written.length + 2);
   expect([...held, theRun().nowMicros]).toEqual(
-    timesOf(withAddedStops(theRun(), written)).filter((each) => each <= theRun().nowMicros),
+    timesOf(withComputedStops(theRun(), written)).filter((each) => each <= theRun().nowMicros),
   );
   expect(theRun().nowMicros).toBe(theRun().broken[0].atMicros);
 });
@@ -42,12 +42,12 @@ it.each([
   pageSession.open(protocol, withAwaitedActionsUntil(protocol, scenario, scenario.untilMicros), 0, {
     isPausePressed: true,
   });
-  const loading = story.loadCommentary();
+  const loading = storyNavigation.loadCommentary();
   const written = stopsOf(scenario.captions);
   const texts = new Map();
   while (!storyPositionOf(theRun()).isOver) {
-    story.next();
-    story.next();
+    storyNavigation.next();
+    storyNavigation.next();
     await loading;
     texts.set(theRun().nowMicros, lastStopUpTo(theRun(), theRun().nowMicros).text);
     expect(storyPositionOf(theRun()).stops).toEqual(written);

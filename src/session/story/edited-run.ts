@@ -9,10 +9,10 @@ import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { findStory } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { runInSlices } from '../moments/slices.ts';
+import { runInTimeSlices } from '../moments/slices.ts';
 import type { Session } from '../store.ts';
-import { findNarration } from './find-narration.ts';
-import { isStory, type ShownStop, setStopsIn, stopAt } from './story-state.ts';
+import { findSourceNarration } from './find-narration.ts';
+import { type DisplayedStoryStop, isStory, setStoryStops, stopAt } from './story-state.ts';
 
 type Story = Pick<Run, 'protocol' | 'scenario'>;
 
@@ -20,7 +20,7 @@ type Story = Pick<Run, 'protocol' | 'scenario'>;
  * Returns true if a story's captions may be recomputed after an edit. That excludes the library's stories, runs with
  * background traffic, and a story that asks the user for an action, which its script lacks.
  */
-export const mayRetell = (story: Story): boolean =>
+export const mayRecomputeCaptions = (story: Story): boolean =>
   isStory(story.scenario) &&
   !hasWorkload(story) &&
   !story.scenario.captions?.some(({ awaits }) => awaits) &&
@@ -35,7 +35,7 @@ const narrations = new WeakMap<Scenario['script'], ComputedNarration>();
 const listStops = (
   { captions = [] }: Scenario,
   narration: ComputedNarration,
-): readonly ShownStop[] => {
+): readonly DisplayedStoryStop[] => {
   const told = findStepOfEachCaption(narration, captions);
   return stopsOf(captions).map((written) => {
     const { ask, atMicros, points } = written;
@@ -57,35 +57,43 @@ const listStops = (
  * If a story is an edited run (free play turned into a story), attaches to each of its stops the matching step of free
  * play, so that the stage is drawn the same way.
  */
-export const borrowSteps = (story: Scenario, narration: ComputedNarration): void => {
+export const attachFreePlayStepsToStops = (story: Scenario, narration: ComputedNarration): void => {
   narrations.set(story.script, narration);
-  if (isStoryMadeFromFreePlay(narration, story)) setStopsIn(story, listStops(story, narration));
+  if (isStoryMadeFromFreePlay(narration, story)) setStoryStops(story, listStops(story, narration));
 };
 
 /**
  * Reuses a story's computed steps for another version of it, without simulating. Returns false unless both versions
  * have the same run.
  */
-export const keepSteps = ({ script }: Scenario, edited: Scenario): boolean => {
+export const copyStepsToStoryVersion = ({ script }: Scenario, edited: Scenario): boolean => {
   const narration = narrations.get(script);
   if (narration === undefined || !isSameRun(narration.scenario, edited)) return false;
-  borrowSteps(edited, narration);
+  attachFreePlayStepsToStops(edited, narration);
   return true;
 };
 
 /**
- * Calls `borrowSteps` for a user's story. Finding the steps replays the run in time slices, and stops once `isWanted`
+ * Calls `attachFreePlayStepsToStops` for a user's story. Finding the steps replays the run in time slices, and stops once `isWanted`
  * returns false.
  */
-export const loadSteps = async (story: Story, isWanted = (): boolean => true): Promise<void> => {
+export const loadStepsForUserStory = async (
+  story: Story,
+  isWanted = (): boolean => true,
+): Promise<void> => {
   const { protocol, scenario } = story;
-  if (scenario.story !== undefined || !mayRetell(story) || keepSteps(scenario, scenario)) return;
+  if (
+    scenario.story !== undefined ||
+    !mayRecomputeCaptions(story) ||
+    copyStepsToStoryVersion(scenario, scenario)
+  )
+    return;
   await loadNarrator(protocol);
   function* borrow(onEnd: () => void): InterruptibleTask<void> {
     try {
-      const steps = findNarration(protocol, scenario);
+      const steps = findSourceNarration(protocol, scenario);
       for (let next = steps.next(); isWanted(); next = steps.next()) {
-        if (next.done) return borrowSteps(scenario, next.value);
+        if (next.done) return attachFreePlayStepsToStops(scenario, next.value);
         yield;
       }
     } catch {
@@ -94,14 +102,14 @@ export const loadSteps = async (story: Story, isWanted = (): boolean => true): P
       onEnd();
     }
   }
-  await new Promise<void>((resolve) => runInSlices(borrow(resolve)));
+  await new Promise<void>((resolve) => runInTimeSlices(borrow(resolve)));
 };
 
 /**
  * Redraws the current stop with its step from free play. If the next action has the same time, first goes back to just
  * before that action.
  */
-export const showBorrowedStep = ({ playback, store }: Session): void => {
+export const showFreePlayStepOfStop = ({ playback, store }: Session): void => {
   const run = playback.theRun();
   const { eventCount = run.eventCount } = stopAt(run.scenario, run.nowMicros) ?? {};
   if (store.getState().pendingSeek !== null) return;
@@ -113,11 +121,11 @@ export const showBorrowedStep = ({ playback, store }: Session): void => {
  * Loads and shows the steps of a session's story. It does nothing while the captions are outdated, because updating
  * them also loads the steps.
  */
-export const showSteps = async (session: Session, story: Story): Promise<void> => {
+export const loadAndShowStorySteps = async (session: Session, story: Story): Promise<void> => {
   const isWanted = (): boolean => {
     const { ownWords, run } = session.store.getState();
     return run?.scenario === story.scenario && !ownWords?.isOutdated;
   };
-  await loadSteps(story, isWanted);
-  if (isWanted()) showBorrowedStep(session);
+  await loadStepsForUserStory(story, isWanted);
+  if (isWanted()) showFreePlayStepOfStop(session);
 };

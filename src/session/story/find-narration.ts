@@ -23,7 +23,7 @@ const countMatches = ({ steps }: ComputedNarration, { captions = [] }: Scenario)
  * experiment, which has its own scene and answer. If the script begins like an experiment, the narration that matches
  * the captions better is used.
  */
-export function* findNarration(
+export function* findSourceNarration(
   protocol: Protocol,
   story: Scenario,
 ): InterruptibleTask<ComputedNarration> {

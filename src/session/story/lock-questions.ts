@@ -1,7 +1,7 @@
 import { type StoryStop, stopsOf } from '../../scenario/stories/story-stops.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { returnToOpenQuestion } from '../course/open-question.ts';
-import { recordsAnswers } from '../lecture/slides.ts';
+import { returnToSkippedQuestion } from '../course/open-question.ts';
+import { shouldRecordAnswers } from '../lecture/slides.ts';
 import { pageSession } from '../store.ts';
 import { loadAnswers, NO_PREDICTION, saveAnswers } from './answers.ts';
 import { storyPositionOf } from './story-state.ts';
@@ -9,7 +9,7 @@ import { storyPositionOf } from './story-state.ts';
 type Story = Pick<Run, 'protocol' | 'scenario'>;
 
 /** Lists the questions at these stops whose outcome has not been shown yet. */
-export const openQuestions = (
+export const listUnrevealedQuestions = (
   { protocol, scenario }: Story,
   stops: readonly StoryStop[] = stopsOf(scenario.captions),
 ): readonly string[] => {
@@ -21,7 +21,7 @@ export const openQuestions = (
 
 /** Makes the answers at these stops, by default all, final. Later answers are only practice. */
 export const lockQuestions = (story: Story, stops?: readonly StoryStop[]): void => {
-  const questions = openQuestions(story, stops);
+  const questions = listUnrevealedQuestions(story, stops);
   if (questions.length === 0) return;
   const { protocol, scenario } = story;
   const locked = loadAnswers(protocol.scenarios, scenario, 'predictions');
@@ -37,9 +37,9 @@ export const lockQuestions = (story: Story, stops?: readonly StoryStop[]): void 
 
 /** Makes the answer to every question that the open story has passed final. */
 export const lockPassedQuestions = (): void => {
-  returnToOpenQuestion();
+  returnToSkippedQuestion();
   const { run } = pageSession.store.getState();
   const position = run && storyPositionOf(run);
-  if (run !== null && position !== null && recordsAnswers())
+  if (run !== null && position !== null && shouldRecordAnswers())
     lockQuestions(run, position.stops.slice(0, position.index + (position.isAtStop ? 0 : 1)));
 };

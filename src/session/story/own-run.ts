@@ -8,7 +8,7 @@ import { isStory } from './story-state.ts';
  * Returns true if a run has actions other than those of a library scenario. This includes such a run that its author
  * has captioned.
  */
-export const hasOwnActions = ({
+export const hasUserActions = ({
   protocol,
   scenario,
 }: Pick<Run, 'protocol' | 'scenario'>): boolean => {

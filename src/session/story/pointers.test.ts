@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { pointedCells, pointedPanel, pointersAt } from './pointers.ts';
+import { highlightedLogCells, highlightedPanel, storyHighlightsAt } from './pointers.ts';
 
 const scenario: Scenario = {
   protocol: 'raft',
@@ -32,15 +32,15 @@ const at = (micros: number) => {
 
 describe('a story’s highlight', () => {
   it('is shown at its stop, but not before or after', () => {
-    expect(pointersAt(at(100_000))).toBe(scenario.captions?.[0]?.points);
-    expect(pointersAt(at(99_999))).toEqual([]);
-    expect(pointersAt(at(100_001))).toEqual([]);
+    expect(storyHighlightsAt(at(100_000))).toBe(scenario.captions?.[0]?.points);
+    expect(storyHighlightsAt(at(99_999))).toEqual([]);
+    expect(storyHighlightsAt(at(100_001))).toEqual([]);
   });
 
   it('applies to log cells and panels', () => {
-    expect(pointedCells(at(100_000), 'n1')).toBe('2 4');
-    expect(pointedCells(at(100_000), 'n2')).toBe('');
-    expect(pointedPanel(at(100_000))).toBe('logs');
-    expect(pointedPanel(at(0))).toBeNull();
+    expect(highlightedLogCells(at(100_000), 'n1')).toBe('2 4');
+    expect(highlightedLogCells(at(100_000), 'n2')).toBe('');
+    expect(highlightedPanel(at(100_000))).toBe('logs');
+    expect(highlightedPanel(at(0))).toBeNull();
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import type { Caption } from '../../sim/scenario/scenario.ts';
-import { predictionsAt } from './predictions.ts';
+import { visibleQuestionsAt } from './predictions.ts';
 
 const asking = (question: string): NonNullable<Caption['ask']> => ({
   question,
@@ -19,7 +19,7 @@ const stops = stopsOf([
 ]);
 
 const at = (index: number, more: { isAtStop?: boolean; isOver?: boolean } = {}) =>
-  predictionsAt(
+  visibleQuestionsAt(
     { stops, index, awaiting: null, isAtStop: true, isOver: false, ...more },
     { 'A?': 1 },
   );

@@ -24,7 +24,7 @@ export interface VisibleQuestions {
 }
 
 /** Returns the questions to display at a story position. */
-export const predictionsAt = (
+export const visibleQuestionsAt = (
   { stops, index, isAtStop, isOver }: StoryPosition,
   answers: StoryAnswers,
   predictions: StoryAnswers = {},
@@ -57,7 +57,7 @@ export const predictionsAt = (
  * Returns the question that a class has just moved past, which is shown in place of the toolbar from that press until
  * the end of the next stop. A question before `startMicros` is ignored, because the slide never asked it.
  */
-export const markedQuestionAt = (
+export const questionWithFeedbackAt = (
   { index, isAtStop, stops }: StoryPosition,
   startMicros = 0,
 ): Prediction | null => {

@@ -4,8 +4,13 @@ import { isChanged } from '../../sim/changes/changes.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Prediction, Scenario } from '../../sim/scenario/scenario.ts';
-import { captionInRun, changeOf, type QuestionContext, withCondition } from './changed-story.ts';
-import { stopsIn } from './story-state.ts';
+import {
+  algorithmChangeOf,
+  captionInRun,
+  type QuestionContext,
+  withChangedAlgorithmPrefix,
+} from './changed-story.ts';
+import { storyStopsIn } from './story-state.ts';
 
 /**
  * Returns the run that answers a story's question, and how to word the question. A library story's questions describe
@@ -17,7 +22,7 @@ export const questionContextOf = (
   ask: Prediction,
 ): QuestionContext => {
   const own: QuestionContext = { scenario: story.scenario, qualify: (text) => text };
-  const change = changeOf(story);
+  const change = algorithmChangeOf(story);
   const index = change?.written.findIndex((stop) => stop.ask?.question === ask.question) ?? -1;
   if (change === null || index < 0) return own;
   // Whether a property holds depends on the whole run.
@@ -25,13 +30,13 @@ export const questionContextOf = (
   const isUnchanged = outcome !== undefined && outcome.atMicros < change.partedMicros;
   return {
     scenario: change.played,
-    qualify: isUnchanged ? own.qualify : (text) => withCondition(story.scenario, text),
+    qualify: isUnchanged ? own.qualify : (text) => withChangedAlgorithmPrefix(story.scenario, text),
   };
 };
 
 /** Lists a story's stops with the captions that the page shows at them. */
 export const shownStopsOf = (protocol: Protocol, scenario: Scenario): readonly StoryStop[] => {
-  const stops = stopsIn(scenario);
+  const stops = storyStopsIn(scenario);
   if (!scenario.rulesOff?.length && !isChanged(scenario)) return stops;
   const run = Run.start(
     protocol,

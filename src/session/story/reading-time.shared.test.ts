@@ -5,8 +5,8 @@ import { readingMillis, stopsOf } from '../../scenario/stories/story-stops.ts';
 import { pageSession } from '../store.ts';
 import { cacheCommentary } from './added-stops.ts';
 import { computeCommentary } from './commentary.ts';
-import { story } from './story.ts';
-import { awaitsUser, firstStopMicros, isStory, storyPositionOf } from './story-state.ts';
+import { storyNavigation } from './story.ts';
+import { firstStopMicros, isStory, isWaitingForUser, storyPositionOf } from './story-state.ts';
 
 const FRAME_MILLIS = 50;
 
@@ -31,13 +31,13 @@ export const tests: SharedTests = (protocol) => {
       ) {
         if (frames > 1_000_000) throw new Error(`${entry.id} never ends.`);
         const run = pageSession.playback.theRun();
-        if (awaitsUser(run, pageSession.store.getState().answers)) {
+        if (isWaitingForUser(run, pageSession.store.getState().answers)) {
           // Answer each question and perform each awaited action immediately.
-          story.answer(0);
+          storyNavigation.answer(0);
           const awaiting = storyPositionOf(run)?.awaiting ?? null;
           if (awaiting !== null) {
             shownMillis.set(awaiting.text, Number.POSITIVE_INFINITY);
-            story.next();
+            storyNavigation.next();
           }
         }
         const place = storyPositionOf(pageSession.playback.theRun());

@@ -3,17 +3,17 @@ import { captionStepsToFailure, findDecidingStepWithoutRule } from '../../narrat
 import { type StoryStop, stopIndexAt, stopsOf } from '../../scenario/stories/story-stops.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Caption } from '../../sim/scenario/scenario.ts';
-import { createStop, placeStops } from './added-stops.ts';
+import { createCaptionOnlyStop, mergeSimultaneousStops } from './added-stops.ts';
 
 /**
  * The contents of a protocol's `counterexamples.json`: for each rule, the extra captions of its counterexample, and the
  * fingerprint of the run that they describe.
  */
-export type Counterexamples = Readonly<
+export type CounterexampleCaptions = Readonly<
   Record<string, { readonly fingerprint: string; readonly captions: readonly Caption[] }>
 >;
 
-const files = import.meta.glob<Counterexamples>(
+const files = import.meta.glob<CounterexampleCaptions>(
   '../../protocols/*/generated/counterexamples.json',
   {
     import: 'default',
@@ -41,7 +41,7 @@ const loadCaptions = async (run: Run, property: string): Promise<readonly Captio
  * Returns the stops that explain why a finished run failed without a rule: the steps that set up the failure, the
  * deciding step, the events that the verdict cites, and `violations`.
  */
-export const tellRuleAccount = async (
+export const narrateRunWithoutRule = async (
   run: Run,
   failure: PropertyVerdict,
   violations: readonly StoryStop[],
@@ -64,6 +64,6 @@ export const tellRuleAccount = async (
   )
     // Add no stop after a question, because the next caption must give its answer.
     .filter(({ atMicros }) => !written[stopIndexAt(written, atMicros)]?.ask)
-    .map(({ atMicros, subject, text }) => createStop(atMicros, text, subject));
-  return placeStops([...captions, ...steps, ...violations], written);
+    .map(({ atMicros, subject, text }) => createCaptionOnlyStop(atMicros, text, subject));
+  return mergeSimultaneousStops([...captions, ...steps, ...violations], written);
 };

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
 import { pageSession } from '../store.ts';
-import { claimsOf } from '../testing/story-claims.ts';
+import { checkClaimsInText } from '../testing/story-claims.ts';
 
 describe('checking claims', () => {
   const claims = (text: string): readonly (string | null)[] => {
     const { scenario } = raft.scenarios.find((entry) => entry.id === 'wrong-side')!;
     pageSession.open(raft, scenario, 1_284_000, { isPausePressed: true });
-    return claimsOf(pageSession.playback.theRun(), text).map(({ untrue }) => untrue);
+    return checkClaimsInText(pageSession.playback.theRun(), text).map(({ untrue }) => untrue);
   };
   const isTrue = (text: string): boolean => {
     const found = claims(text);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { pageSession } from '../store.ts';
-import { story } from './story.ts';
+import { storyNavigation } from './story.ts';
 import { storyPositionOf } from './story-state.ts';
 
 /** Opens a story before its last caption, and returns its run once the command has been played. */
@@ -12,7 +12,7 @@ const playEnd = async (name, command, edit = (scenario) => scenario) => {
   pageSession.open(protocol, scenario, scenario.captions.at(-1).atMicros - 1, {
     isPausePressed: true,
   });
-  await story.loadCommentary();
+  await storyNavigation.loadCommentary();
   command();
   for (let frames = 0; frames < 2_000 && pageSession.store.getState().mode !== 'paused'; frames++)
     pageSession.frame(50);
@@ -22,7 +22,7 @@ const playEnd = async (name, command, edit = (scenario) => scenario) => {
 it.each(['send-to-all/two-writers', 'abd/minority-down', 'raft/first-election'])(
   'ends %s on the frame of its last caption, by Next and by Play',
   async (name) => {
-    for (const command of [story.next, () => pageSession.play()]) {
+    for (const command of [storyNavigation.next, () => pageSession.play()]) {
       const run = await playEnd(name, command);
       expect(run.nowMicros).toBe(run.scenario.captions.at(-1).atMicros);
       expect(storyPositionOf(run).isOver).toBe(true);
@@ -46,5 +46,5 @@ it.each([
     }),
   ],
 ])('goes on after the last caption of a story with %s', async (_, name, edit) => {
-  expect(storyPositionOf(await playEnd(name, story.next, edit)).isOver).toBe(false);
+  expect(storyPositionOf(await playEnd(name, storyNavigation.next, edit)).isOver).toBe(false);
 });

@@ -9,7 +9,7 @@ import type { Run } from '../../sim/run/run.ts';
 import { findStory } from '../../sim/scenario/origin.ts';
 import type { AwaitedAction, Scenario } from '../../sim/scenario/scenario.ts';
 import { type Branch, type BranchTree, currentBranch } from '../branches/branches.ts';
-import { storyEndOf, withAddedStops } from './added-stops.ts';
+import { storyEndMicrosOf, withComputedStops } from './added-stops.ts';
 import type { StoryAnswers } from './answers.ts';
 
 /** Whether a scenario is a story. */
@@ -23,30 +23,30 @@ export const firstStopMicros = ({ captions }: Scenario): Micros | null =>
  * A stop (a captioned moment) of a story. In an edited run, `step` is the step of free play that the caption describes,
  * and the stage is drawn as it was for that step.
  */
-export interface ShownStop extends StoryStop {
+export interface DisplayedStoryStop extends StoryStop {
   readonly step?: NarrationStop;
 }
 
-const stopsByScenario = new WeakMap<Scenario, readonly ShownStop[]>();
+const stopsByScenario = new WeakMap<Scenario, readonly DisplayedStoryStop[]>();
 
 /** Returns a scenario's stops. They are cached, because every node asks for the current one after each event. */
-export const stopsIn = (scenario: Scenario): readonly ShownStop[] => {
+export const storyStopsIn = (scenario: Scenario): readonly DisplayedStoryStop[] => {
   const stops = stopsByScenario.get(scenario) ?? stopsOf(scenario.captions);
   stopsByScenario.set(scenario, stops);
   return stops;
 };
 
 /** Replaces a scenario's cached stops, once their `step` fields have been filled in. */
-export const setStopsIn = (scenario: Scenario, stops: readonly ShownStop[]): void =>
+export const setStoryStops = (scenario: Scenario, stops: readonly DisplayedStoryStop[]): void =>
   void stopsByScenario.set(scenario, stops);
 
 /** Returns the story's stop at exactly the given time, if there is one. */
-export const stopAt = (scenario: Scenario, micros: Micros): ShownStop | undefined =>
-  stopsIn(scenario).find(({ atMicros }) => atMicros === micros);
+export const stopAt = (scenario: Scenario, micros: Micros): DisplayedStoryStop | undefined =>
+  storyStopsIn(scenario).find(({ atMicros }) => atMicros === micros);
 
 /** Returns the step of free play that the current caption of an edited run describes. */
-export const borrowedStepOf = ({ nowMicros, scenario }: Run): NarrationStop | undefined => {
-  const { step } = stopsIn(scenario).findLast(({ atMicros }) => atMicros <= nowMicros) ?? {};
+export const freePlayStepOfCaption = ({ nowMicros, scenario }: Run): NarrationStop | undefined => {
+  const { step } = storyStopsIn(scenario).findLast(({ atMicros }) => atMicros <= nowMicros) ?? {};
   // A story ends one microsecond after its last stop, and should still show that stop's step there.
   const isEnd = nowMicros === scenario.untilMicros && step?.atMicros === nowMicros - 1;
   return isEnd ? { ...step, atMicros: nowMicros } : step;
@@ -80,7 +80,7 @@ export interface StoryPosition {
 
 /** Returns the current story position, or null if the run is not a story. */
 export const storyPositionOf = (run: Run): StoryPosition | null => {
-  const stops = stopsIn(run.scenario);
+  const stops = storyStopsIn(run.scenario);
   if (stops.length === 0) return null;
   const awaiting = undone(run, stops);
   const index = awaiting === null ? stopIndexAt(stops, run.nowMicros) : stops.indexOf(awaiting);
@@ -89,20 +89,22 @@ export const storyPositionOf = (run: Run): StoryPosition | null => {
     index,
     awaiting,
     isAtStop: stops[index]?.atMicros === run.nowMicros,
-    isOver: awaiting === null && run.nowMicros >= storyEndOf(run),
+    isOver: awaiting === null && run.nowMicros >= storyEndMicrosOf(run),
   };
 };
 
 /** Returns the next stop after a time, or null. */
 export const stopAfter = (run: Run, positionMicros: number): StoryStop | null => {
   if (run.scenario.captions === undefined) return null;
-  const stops = stopsIn(run.scenario);
+  const stops = storyStopsIn(run.scenario);
   // If the user has skipped an action that the story asked for, the later captions would be false, so there is no next
   // stop.
   const awaiting = undone(run, stops);
   if (awaiting !== null && awaiting.atMicros < positionMicros) return null;
-  const stop = withAddedStops(run, stops).find(({ atMicros }) => atMicros > positionMicros) ?? null;
-  const isLast = stop?.atMicros === storyEndOf(run) && stop.atMicros < run.scenario.untilMicros;
+  const stop =
+    withComputedStops(run, stops).find(({ atMicros }) => atMicros > positionMicros) ?? null;
+  const isLast =
+    stop?.atMicros === storyEndMicrosOf(run) && stop.atMicros < run.scenario.untilMicros;
   return isLast ? { ...stop, pausesPlay: true } : stop;
 };
 
@@ -111,16 +113,16 @@ export const stopAfter = (run: Run, positionMicros: number): StoryStop | null =>
  * that the user skipped are ignored.
  */
 export const lastStopUpTo = (run: Run, micros: Micros): StoryStop | null => {
-  const stops = stopsIn(run.scenario);
+  const stops = storyStopsIn(run.scenario);
   const limitMicros = Math.min(micros, undone(run, stops)?.atMicros ?? micros);
-  return withAddedStops(run, stops).findLast(({ atMicros }) => atMicros <= limitMicros) ?? null;
+  return withComputedStops(run, stops).findLast(({ atMicros }) => atMicros <= limitMicros) ?? null;
 };
 
 /** Returns the stop to which Back leads, or null. */
 export const stopBefore = (run: Run): StoryStop | null => lastStopUpTo(run, run.nowMicros - 1);
 
 /** Returns the action that the story is waiting for at the current time, or null. */
-export const awaitedAt = (
+export const awaitedUserActionAt = (
   run: Run,
 ): { readonly action: AwaitedAction; readonly atMicros: Micros } | null => {
   const stop = storyPositionOf(run)?.awaiting ?? null;
@@ -130,7 +132,7 @@ export const awaitedAt = (
 };
 
 /** Whether the current stop is waiting for an answer or an action. */
-export const awaitsUser = (run: Run, answers: StoryAnswers): boolean => {
+export const isWaitingForUser = (run: Run, answers: StoryAnswers): boolean => {
   const place = storyPositionOf(run);
   if (place === null || !place.isAtStop) return false;
   if (place.awaiting !== null) return true;
@@ -145,7 +147,7 @@ export const originalStoryBranch = (tree: BranchTree): Branch | null =>
     : (tree.branches.find(({ scenario }) => isStory(scenario)) ?? null);
 
 /** Returns the story whose title the closing caption quotes, or else the next one in the library. */
-export const storyAfter = (
+export const nextStoryAfter = (
   library: readonly LibraryScenario[],
   current: Scenario,
 ): LibraryScenario | null => {

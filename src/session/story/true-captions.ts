@@ -9,7 +9,10 @@ import { shownStopsOf } from './question-context.ts';
  * Takes a rule's story, whose captions were written with the rule on, and returns the captions that are still true with
  * the rule off.
  */
-export const listTrueCaptions = (protocol: Protocol, entry: RuleScenario): readonly Caption[] => {
+export const listCaptionsTrueWithoutRule = (
+  protocol: Protocol,
+  entry: RuleScenario,
+): readonly Caption[] => {
   const bare = counterexampleOf(protocol, entry);
   const { captions = [] } = entry.scenario;
   if (bare.captions) return [];

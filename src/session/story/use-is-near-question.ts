@@ -1,6 +1,6 @@
-import { shownSpan } from '../lecture/span.ts';
+import { shownLectureItemSpan } from '../lecture/span.ts';
 import { storyPositionOf } from './story-state.ts';
-import { useQuestionTest } from './use-is-asking.ts';
+import { useQuestionPredicate } from './use-is-question-open.ts';
 
 /**
  * How long before a question the page already hides conclusions. Stops this close to a question usually set up the
@@ -10,10 +10,10 @@ const SET_UP_MICROS = 200_000;
 
 /** Returns whether a question is open or imminent, in which case the page hides availability labels. */
 export const useIsNearQuestion = (): boolean =>
-  useQuestionTest((run) => {
+  useQuestionPredicate((run) => {
     const position = storyPositionOf(run);
     if (position === null || position.isOver) return false;
-    const endMicros = shownSpan(run.scenario)?.end?.atMicros ?? run.scenario.untilMicros;
+    const endMicros = shownLectureItemSpan(run.scenario)?.end?.atMicros ?? run.scenario.untilMicros;
     return position.stops.some(
       ({ ask, atMicros }) =>
         ask !== null &&

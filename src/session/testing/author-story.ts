@@ -2,15 +2,15 @@ import { onTestFinished, vi } from 'vitest';
 import { runToCompletion, runToStory } from '../../narration/index.ts';
 import { playToEnding } from '../../narration/retelling.ts';
 import type { Caption } from '../../sim/scenario/scenario.ts';
-import { followOwnWords } from '../corrections/follow.ts';
+import { keepComputedCaptionsInSync } from '../corrections/follow.ts';
 import { useAuthoring } from '../story/authoring.ts';
-import type { FreePlay } from './open-free-play.ts';
+import type { TestFreePlaySession } from './open-free-play.ts';
 
 const OFTEN = { interval: 5 };
 
 /** Turns free play into a story that is being authored, with some of its captions changed. */
-export const authorStory = async (
-  { run, session, settle }: FreePlay,
+export const turnFreePlayIntoStory = async (
+  { run, session, settle }: TestFreePlaySession,
   change: (captions: readonly Caption[]) => readonly Caption[] = (captions) => captions,
 ) => {
   const computeStory = () =>
@@ -19,7 +19,7 @@ export const authorStory = async (
   session.rewrite({ ...story, captions: change(story.captions ?? []) });
   settle();
   useAuthoring.setState({ isAuthoring: true });
-  const stop = followOwnWords(session);
+  const stop = keepComputedCaptionsInSync(session);
   const finish = (): void => {
     stop();
     useAuthoring.setState({ isAuthoring: false });

@@ -10,7 +10,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { checkClaim } from './check-claims.ts';
-import type { Pick } from './walks.ts';
+import type { RandomPicker } from './walks.ts';
 
 /** The words of the original's reasoning. A client's own reason for giving up is a fact. */
 const REASONING =
@@ -24,7 +24,10 @@ const listMutations = ({ check, isOriginal, original, suggestions }: Blank): rea
   ].filter((formula) => check(formula) === null && !isOriginal(formula));
 
 /** Retypes one or two blanks, with a suggestion or a mechanical change. */
-export const drawChanges = (protocol: Protocol, pick: Pick): Readonly<Record<string, string>> =>
+export const generateFormulaChanges = (
+  protocol: Protocol,
+  pick: RandomPicker,
+): Readonly<Record<string, string>> =>
   Object.fromEntries(
     Array.from({ length: pick([1, 2]) }, () => pick(blanksOf(protocol))).map((blank) => [
       blank.id,
@@ -89,7 +92,7 @@ const listEvidence = (protocol: Protocol, { after, effects }: EventRecord): stri
 };
 
 /** Checks every note of a changed run, which the event log and the cards quote, against its step's messages and state. */
-export const checkFacts = ({ protocol, records }: Run): void => {
+export const checkNotesOfChangedRun = ({ protocol, records }: Run): void => {
   for (const { effect, record } of [...records].flatMap(notesOfEvent)) {
     if (effect.text === '') continue;
     expectNoReason(`${effect.text}${effect.callout ?? ''}`);

@@ -17,7 +17,7 @@ const deliver = (messages: string): readonly Intervention[] =>
   messages.split(' ').map((message) => ({ kind: 'deliverNow', message }));
 
 /** An order of deliveries in which two halves of a Paxos cluster learn different values. */
-export const HALF_QUORUMS: Scenario = {
+export const SPLIT_PAXOS_DELIVERIES: Scenario = {
   protocol: 'paxos',
   seed: 1,
   nodes: 4,
@@ -34,7 +34,7 @@ export const HALF_QUORUMS: Scenario = {
 };
 
 /** Returns a script in which a changed Raft cluster is sent one write. */
-export const writeWith = (changes: Readonly<Record<string, string>>): Scenario => ({
+export const changedRaftWriteScript = (changes: Readonly<Record<string, string>>): Scenario => ({
   protocol: 'raft',
   seed: 1,
   nodes: 3,

@@ -14,7 +14,7 @@ import { keyOf } from '../../sim/clients/operation.ts';
 import type { Conclusion, Sentence } from '../../sim/protocol/phases.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 
-export type FactChecks = SentenceChecks<unknown, Typed>;
+export type SentenceFactChecks = SentenceChecks<unknown, Typed>;
 
 /** Requires a check to accept a sentence, and to reject it once any of its facts is changed. */
 const verify = (
@@ -34,7 +34,7 @@ const verify = (
 
 /** Checks a phase's sentence against the events in which correct servers took the step. */
 export const checkStepFacts = (
-  { steps }: FactChecks,
+  { steps }: SentenceFactChecks,
   { id, sentence }: { readonly id: string; readonly sentence?: Sentence | null | undefined },
   records: readonly EventRecord[],
   claim: ShownClaim<unknown>,
@@ -59,7 +59,7 @@ export const checkStepFacts = (
 
 /** Checks the sentence of a fate, condition or answer against the servers' states. */
 export const checkEndingFacts = (
-  endingFacts: FactChecks['endingFacts'],
+  endingFacts: SentenceFactChecks['endingFacts'],
   { facts = {}, kind, text }: Conclusion,
   claim: ShownClaim<unknown>,
 ): void => {

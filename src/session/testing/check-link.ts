@@ -12,7 +12,10 @@ import { openFreePlay } from './open-free-play.ts';
 const lineOf = ({ atMicros, text }: NarrationStop): string => `${atMicros} ${text}`;
 
 /** Checks that Next in a link to a run, and the run's list of stops, give the stops and bad links that its author saw, and that they make a valid story. */
-export const checkLink = async (run: Run, seen: readonly NarrationStop[]): Promise<void> => {
+export const checkSharedLinkStops = async (
+  run: Run,
+  seen: readonly NarrationStop[],
+): Promise<void> => {
   const link = encodeLink({ scenario: run.scenario, atMicros: 0, eventCount: null }, []);
   const decoded = link.kind === 'link' ? decodeLink(link.hash) : link;
   if (decoded.kind !== 'scenario') throw new Error(`The link fails: ${JSON.stringify(decoded)}`);

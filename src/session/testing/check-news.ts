@@ -112,7 +112,7 @@ const watchResults = (): Check => {
 };
 
 /** Returns a check for each frame: a conflict or siblings are told when they arise, and no passing news is told twice. */
-export const watchNews = (): Check => {
+export const createCaptionNoveltyCheck = (): Check => {
   const checks = [watchDivergences('conflict'), watchDivergences('siblings'), watchResults()];
   return (...frame) => {
     for (const check of checks) check(...frame);

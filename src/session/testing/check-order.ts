@@ -17,7 +17,7 @@ const stepsOf = ({ event, phase, recovery, retry }: NarrationStop, shift: number
  * Checks that no stop tells a step which led to that of an earlier stop.
  * @param startCounts the number of events at time 0 as each stop was shown. A new client adds one, which renumbers all later events.
  */
-export const checkOrder = (
+export const checkStopOrder = (
   { events, records }: Run,
   shown: readonly NarrationStop[],
   phases: Phases<never>,

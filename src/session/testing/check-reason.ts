@@ -5,7 +5,7 @@ import { headlineOf } from '../../narration/results.ts';
 import type { Run } from '../../sim/run/run.ts';
 
 /** Checks that an ending begins with any failed request, closes with its reason, and blames only a request's own messages. */
-export const checkReason = (stop: NarrationStop<'ending'>, run: Run): void => {
+export const checkEndingReason = (stop: NarrationStop<'ending'>, run: Run): void => {
   const { claims, messageFault, recap } = stop.ending;
   if (messageFault === undefined) return;
   const headline = headlineOf(stop);

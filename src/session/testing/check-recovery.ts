@@ -25,7 +25,10 @@ export const checkRetry = ({ operations, records }: Run, { event, retry }: Narra
 };
 
 /** Checks what an ending says about recovering servers against the replicas of the run itself. */
-export const checkReturn = ({ protocol, world }: Run, { kind, nodes = [] }: CaptionClaim): void => {
+export const checkRecoveryClaims = (
+  { protocol, world }: Run,
+  { kind, nodes = [] }: CaptionClaim,
+): void => {
   const servers = world.nodeIds.filter(isServerId).map((id) => world.node(id));
   const { statuses } = compareReplicas(protocol, servers) ?? {};
   const status =

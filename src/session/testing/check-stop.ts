@@ -14,15 +14,15 @@ import { withoutUnsavedSteps } from '../../sim/protocol/unsaved-steps.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { isPlaced } from '../../sim/scenario/regions.ts';
 import { checkClaim, checkProof } from './check-claims.ts';
-import { checkEndingFacts, checkStepFacts, type FactChecks } from './check-facts.ts';
-import { checkRecoveryStop, checkRetry, checkReturn } from './check-recovery.ts';
-import { holdersOf } from './experiment-result.ts';
+import { checkEndingFacts, checkStepFacts, type SentenceFactChecks } from './check-facts.ts';
+import { checkRecoveryClaims, checkRecoveryStop, checkRetry } from './check-recovery.ts';
+import { serversHoldingValue } from './experiment-result.ts';
 
 /** A lossy or slow network deposes leaders by chance and not on a schedule, so the next changes may take this much longer. */
 const PATIENCE_WITH_CHANCE = 5;
 
 /** Presents a claim to a protocol's checks, with the run at its stop. */
-export const shownClaim = (
+export const claimForProtocolChecks = (
   run: Run,
   {
     isFromDisks,
@@ -70,7 +70,7 @@ export const shownClaim = (
           ? each.message
           : [],
       ),
-    holders: (key, stored) => holdersOf(run, key, stored),
+    holders: (key, stored) => serversHoldingValue(run, key, stored),
     later(id, micros) {
       const future = run.fork(eventCount);
       const patience = kind === 'unstable' && world.badNetwork ? PATIENCE_WITH_CHANCE : 1;
@@ -111,7 +111,7 @@ const inOwnWords = (claim: CaptionClaim): CaptionClaim => ({
 export const checkStop = (
   stop: NarrationStop,
   run: Run,
-  checks: ClaimChecks<unknown> | FactChecks | undefined,
+  checks: ClaimChecks<unknown> | SentenceFactChecks | undefined,
 ): void => {
   const { ending, proof, text } = stop;
   const { claim, phase } = lastStepOfStop(stop);
@@ -127,14 +127,14 @@ export const checkStop = (
     // Only a condition that is claimed “for now” need not outlast its ending.
     const isForNow = each.unqualifiedText !== undefined;
     const holds =
-      check?.(shownClaim(run, each)) ||
-      (isForNow && check?.(shownClaim(run, each, ending?.expiresAtMicros)));
+      check?.(claimForProtocolChecks(run, each)) ||
+      (isForNow && check?.(claimForProtocolChecks(run, each, ending?.expiresAtMicros)));
     expect(check ? holds : 'no check', each.kind).toBe(true);
   };
   const hasFacts = checks !== undefined && 'steps' in checks;
   if (phase && claim) {
     const records = (phase.step.notes as readonly RecordedNote[]).map(({ record }) => record);
-    if (hasFacts) checkStepFacts(checks, phase, records, shownClaim(run, claim));
+    if (hasFacts) checkStepFacts(checks, phase, records, claimForProtocolChecks(run, claim));
     else verify(checks?.stops, claim);
   }
   for (const each of ending?.claims.map(inOwnWords) ?? []) {
@@ -146,12 +146,12 @@ export const checkStop = (
       expect(lostWritesOf(run).ids).toContain(each.request?.id);
       continue;
     }
-    if (each.source === 'recovery') checkReturn(run, each);
+    if (each.source === 'recovery') checkRecoveryClaims(run, each);
     else if (each.source !== 'plain') verify(checks?.endings, each);
     if (each.result?.lostIf) checkLossCondition(each);
     else if (hasFacts && (each.source === 'fate' || each.source === 'condition'))
-      checkEndingFacts(checks.endingFacts, each, shownClaim(run, each));
+      checkEndingFacts(checks.endingFacts, each, claimForProtocolChecks(run, each));
     if (hasFacts && each.source === 'answer')
-      checkEndingFacts(checks.answerFacts, each, shownClaim(run, each));
+      checkEndingFacts(checks.answerFacts, each, claimForProtocolChecks(run, each));
   }
 };

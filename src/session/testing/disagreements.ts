@@ -17,7 +17,7 @@ import { judgeCaseRun } from '../../narration/what-if/plots/judge.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';
 import { Run } from '../../sim/run/run.ts';
 import { requestRowsOf } from '../view/request-rows.ts';
-import { serversThatAre } from './hasty-run.ts';
+import { serversWithStatus } from './hasty-run.ts';
 
 /** What one view shows. It has no tone if its colour is about something else. */
 type Shown = { readonly words: string; readonly tone?: ResultTone | undefined } | undefined;
@@ -161,9 +161,9 @@ const isTakenBack = (
  * Compares the views at the ending of a run's last action, repairs every fault, and compares them again. Returns the
  * rows of both endings, and every disagreement or final word that was taken back.
  */
-export const examineViews = (run: Run, phases: Phases<never>): Examined => {
+export const findViewDisagreements = (run: Run, phases: Phases<never>): Examined => {
   const before = compareViews(run, phases);
-  const [isCut, down] = [run.world.cutLinks().length > 0, serversThatAre(run, 'down')];
+  const [isCut, down] = [run.world.cutLinks().length > 0, serversWithStatus(run, 'down')];
   if (!isCut && down.length === 0) return before;
   run.advanceTo(run.nowMicros + 1_000);
   if (isCut) run.intervene({ kind: 'heal' });

@@ -7,7 +7,7 @@ import { regionsFor, WORLD_REGIONS } from '../../sim/scenario/world-regions.ts';
 import { clientIds, serverIds } from '../../sim/world/nodes.ts';
 
 /** Returns free play with each node in a random region. */
-export const drawPlacement = (
+export const generateRandomPlacement = (
   protocol: Protocol,
   seed: number,
   base: Scenario = freePlayOf(protocol).scenario,

@@ -7,7 +7,7 @@ import type { ExperimentResult } from '../../sim/protocol/free-play.ts';
 import type { Run } from '../../sim/run/run.ts';
 
 /** Returns the running servers whose replica holds a value for a key. */
-export const holdersOf = (
+export const serversHoldingValue = (
   { protocol, world }: Run,
   key: string,
   value: string,
@@ -24,7 +24,7 @@ const replyOf = ({ outcome, result }: OperationRecord): string => {
 };
 
 /** Measures, up to the moment shown, the parts of a result that `expected` states. */
-export const resultOf = (
+export const measureExperimentResult = (
   run: Run,
   shown: readonly NarrationStop[],
   expected: ExperimentResult,
@@ -40,7 +40,7 @@ export const resultOf = (
     run.broken.some(({ atEvent, monitor }) => monitor.id === id && atEvent < run.eventCount);
   const countCopies = (write: string): [string, number] => {
     const [key = '', value = ''] = write.split('=');
-    return [write, holdersOf(run, key, value).length];
+    return [write, serversHoldingValue(run, key, value).length];
   };
   const answered = shown.at(-1)?.ending?.claims.find(({ source }) => source === 'answer');
   return {

@@ -20,7 +20,7 @@ const SETUPS = ['rule off', 'default', 'mode', 'default', 'mode'] as const;
 const GAPS_MICROS = [8_000, 30_000, 100_000, 300_000, 1_000_000];
 
 /** The regression seeds depend on this generator, and on the order of its draws. */
-export const createPick = (text: string): Pick => {
+export const createRegressionRandomPicker = (text: string): Pick => {
   let state = [...text].reduce((hash, each) => Math.imul(hash ^ each.charCodeAt(0), 16777619), 1);
   return <Item>(items: readonly Item[]): Item => {
     state = (Math.imul(state ^ (state >>> 15), 1_664_525) + 1_013_904_223) >>> 0;
@@ -29,7 +29,7 @@ export const createPick = (text: string): Pick => {
 };
 
 /** Lists the servers that have a status. */
-export const serversThatAre = ({ world }: Run, status: NodeView['status']): readonly NodeId[] =>
+export const serversWithStatus = ({ world }: Run, status: NodeView['status']): readonly NodeId[] =>
   world.nodeIds.filter((id) => isServerId(id) && world.node(id).status === status);
 
 const drawScenario = (protocol: Protocol, seed: number, pick: Pick): Scenario => {
@@ -47,7 +47,7 @@ const drawScenario = (protocol: Protocol, seed: number, pick: Pick): Scenario =>
 
 const drawAction = (run: Run, pick: Pick): Intervention => {
   const { protocol, scenario, world } = run;
-  const [up, down] = [serversThatAre(run, 'up'), serversThatAre(run, 'down')];
+  const [up, down] = [serversWithStatus(run, 'up'), serversWithStatus(run, 'down')];
   const leader = up.find((id) => protocol.describeNode(world.node(id).state).leads);
   const node = pick([leader ?? up[0] ?? 'n1', pick(up)]);
   const requests = scenario.script.filter(({ intervention }) => intervention.kind === 'operation');
@@ -73,8 +73,8 @@ const drawAction = (run: Run, pick: Pick): Intervention => {
 };
 
 /** Takes five to seven toolbar actions without waiting for their results. Of five seeds, two change a mode and one a rule. */
-export const playHastily = (protocol: Protocol, seed: number): Run => {
-  const pick = createPick(`${seed} ${protocol.id}`);
+export const actWithoutWaiting = (protocol: Protocol, seed: number): Run => {
+  const pick = createRegressionRandomPicker(`${seed} ${protocol.id}`);
   const run = Run.start(protocol, drawScenario(protocol, seed, pick));
   run.advanceTo(freePlayOf(protocol).opensAtMicros ?? 0);
   for (let left = pick([5, 6, 7]); left > 0; left--) {

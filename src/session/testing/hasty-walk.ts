@@ -1,10 +1,15 @@
 import { streamKey } from '../../sim/data/random.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import { arrangeTools } from '../actions/arrange-tools.ts';
-import { sendNamed } from '../actions/commands.ts';
-import { clearTypedRequest, typeRequest } from '../actions/typed-request.ts';
-import { type FreePlay, openFreePlay } from './open-free-play.ts';
-import { actAtRandom, createPick, drawSetup, type Pick } from './walks.ts';
+import { arrangeToolbar } from '../actions/arrange-tools.ts';
+import { sendNamedOperation } from '../actions/commands.ts';
+import { clearTypedRequest, storeTypedRequest } from '../actions/typed-request.ts';
+import { openFreePlay, type TestFreePlaySession } from './open-free-play.ts';
+import {
+  actAtRandom,
+  createRandomPicker,
+  generateRandomSetup,
+  type RandomPicker,
+} from './walks.ts';
 
 export const FRAME_MILLIS = 100;
 const PAUSES_MILLIS = [200, 200, 400, 1_000, 2_500, 5_000];
@@ -13,32 +18,42 @@ const ACTIONS_PER_WALK = 7;
 const TYPED = ['tea', 'tea', 'drink=tea', '7'];
 
 /** Plays one frame. With a clock that stands still, it does not depend on the machine's speed. */
-export const playFrame = ({ session }: FreePlay): void =>
+export const playFrame = ({ session }: TestFreePlaySession): void =>
   session.playback.advanceFrame(FRAME_MILLIS, () => 0);
 
 /** Types a value and sends it. Returns false if the protocol has no field, or refuses the text. */
-export const sendTyped = ({ run, session }: FreePlay, text: string): boolean => {
-  const { field } = arrangeTools(run());
+export const sendTyped = ({ run, session }: TestFreePlaySession, text: string): boolean => {
+  const { field } = arrangeToolbar(run());
   if (!field) return false;
   const { length } = run().scenario.script;
-  typeRequest(session, field, text);
-  sendNamed(run(), field, { client: null, server: null }, session);
+  storeTypedRequest(session, field, text);
+  sendNamedOperation(run(), field, { client: null, server: null }, session);
   clearTypedRequest(session);
   return run().scenario.script.length > length;
 };
 
-const act = (play: FreePlay, pick: Pick): void => {
+const act = (play: TestFreePlaySession, pick: RandomPicker): void => {
   if (pick([true, false]) || !sendTyped(play, pick(TYPED))) actAtRandom(play, pick);
 };
 
 /** Opens free play for a hasty walk. An even seed draws another mode and size. */
-export const openHastyWalk = (protocol: Protocol, seed: number): Promise<FreePlay> =>
-  openFreePlay(protocol, undefined, seed % 2 === 0 ? drawSetup(protocol, createPick(seed)) : {});
+export const openFreePlayForImpatientWalk = (
+  protocol: Protocol,
+  seed: number,
+): Promise<TestFreePlaySession> =>
+  openFreePlay(
+    protocol,
+    undefined,
+    seed % 2 === 0 ? generateRandomSetup(protocol, createRandomPicker(seed)) : {},
+  );
 
 /** Acts like a visitor who leaves Play running and never waits for an ending. Yields after each action and each frame. */
-export function* walkHastily(play: FreePlay, seed: number): Generator<'action' | 'frame', void> {
+export function* walkWithoutWaiting(
+  play: TestFreePlaySession,
+  seed: number,
+): Generator<'action' | 'frame', void> {
   const { run, session } = play;
-  const pick = createPick(streamKey(seed, run().protocol.id));
+  const pick = createRandomPicker(streamKey(seed, run().protocol.id));
   session.play();
   for (let left = ACTIONS_PER_WALK; left > 0; left--) {
     const { length } = run().scenario.script;

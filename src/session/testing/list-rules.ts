@@ -2,7 +2,7 @@ import { listSafeguards } from '../../hunt/safeguards/search.ts';
 import type { Run } from '../../sim/run/run.ts';
 
 /** Returns a transcript's lines for the rules that a run has needed. */
-export const listRuleLines = async ({
+export const listProtectingRuleLines = async ({
   nowMicros,
   protocol,
   scenario,

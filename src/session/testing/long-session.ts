@@ -11,15 +11,15 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { arrangeTools } from '../actions/arrange-tools.ts';
-import { healAll, sendNamed } from '../actions/commands.ts';
-import { partitionNodes, withTheirClients } from '../network/create-partition.ts';
-import { readyPartitions, requestSides } from '../network/sides.ts';
-import { type FreePlay, openFreePlay } from './open-free-play.ts';
-import { createPick, drawSetup, type Pick } from './walks.ts';
+import { arrangeToolbar } from '../actions/arrange-tools.ts';
+import { healAll, sendNamedOperation } from '../actions/commands.ts';
+import { partitionNodes, withAdjacentClients } from '../network/create-partition.ts';
+import { presetPartitions, sidesWithRunningServer } from '../network/sides.ts';
+import { openFreePlay, type TestFreePlaySession } from './open-free-play.ts';
+import { createRandomPicker, generateRandomSetup, type RandomPicker } from './walks.ts';
 
 /** An action whose ending the run now shows. */
-export interface SessionStep {
+export interface LongSessionAction {
   readonly run: Run;
   readonly kind: Kind | 'repair';
   /** The number of events before the action. */
@@ -27,7 +27,7 @@ export interface SessionStep {
 }
 
 type Kind = keyof typeof ACTIONS;
-type Act = (play: FreePlay, pick: Pick) => unknown;
+type Act = (play: TestFreePlaySession, pick: RandomPicker) => unknown;
 
 const LENGTHS = [8, 9, 10, 11, 12, 13, 14, 15];
 const SLOW_DISKS = [400, 2_000].map(milliseconds);
@@ -49,7 +49,7 @@ const setDisks = (nodes: readonly NodeId[], micros: Micros): readonly Interventi
   nodes.map((node) => ({ kind: 'setDisk', node, settings: { latencyMicros: [micros, micros] } }));
 
 /** Picks a running server, and the leader at least half of the time. */
-const pickVictim = (run: Run, pick: Pick): NodeId => {
+const pickVictim = (run: Run, pick: RandomPicker): NodeId => {
   const up = serversThatAre(run, 'up');
   return pick([up.find((id) => id === currentLeader(run)?.id) ?? pick(up), pick(up)]);
 };
@@ -57,14 +57,14 @@ const pickVictim = (run: Run, pick: Pick): NodeId => {
 const request =
   (isReading: boolean): Act =>
   ({ run, session }, pick) => {
-    const { buttons } = arrangeTools(run());
+    const { buttons } = arrangeToolbar(run());
     const named = isReading ? buttons.find(({ kind }) => isRead(kind)) : buttons[0];
-    const sides = requestSides(run());
+    const sides = sidesWithRunningServer(run());
     const server =
       sides.length > 1
         ? pick(sides).target
         : pick([null, null, null, pick(serversThatAre(run(), 'up'))]);
-    if (named) sendNamed(run(), named, { client: null, server }, session);
+    if (named) sendNamedOperation(run(), named, { client: null, server }, session);
   };
 
 const stopServer =
@@ -86,8 +86,8 @@ const ACTIONS = {
   wipe: attendTo('down', 'wipeDisk'),
   resume: attendTo('paused', 'resume'),
   partition: ({ run, session }, pick) => {
-    const side = pick(readyPartitions(run(), null));
-    if (side) partitionNodes(withTheirClients(new Set(side.servers), session), session);
+    const side = pick(presetPartitions(run(), null));
+    if (side) partitionNodes(withAdjacentClients(new Set(side.servers), session), session);
   },
   dial: ({ run, session }, pick) => {
     const axis = pick(['loss', 'extraDelayMicros'] as const);
@@ -108,7 +108,7 @@ const ACTIONS = {
 const FAULTS: readonly Kind[] = ['crash', 'pause', 'partition', 'dial', 'slow disks'];
 
 /** Favours a write after a fault, and a repair once there are two faults. */
-const pickKind = (run: Run, last: Kind, pick: Pick): Kind => {
+const pickKind = (run: Run, last: Kind, pick: RandomPicker): Kind => {
   const { world } = run;
   const count = (status: string): number => serversThatAre(run, status).length;
   const [up, down, paused] = [count('up'), count('down'), count('paused')];
@@ -141,14 +141,14 @@ const pickKind = (run: Run, last: Kind, pick: Pick): Kind => {
 export const playLongSession = async (
   protocol: Protocol,
   seed: number,
-  onEnding: (step: SessionStep) => void,
+  onEnding: (step: LongSessionAction) => void,
   settings: Partial<Scenario> = {},
 ): Promise<Run> => {
-  const pick = createPick(streamKey(seed, protocol.id));
-  const setup = { ...(seed % 2 === 0 && drawSetup(protocol, pick)), ...settings };
+  const pick = createRandomPicker(streamKey(seed, protocol.id));
+  const setup = { ...(seed % 2 === 0 && generateRandomSetup(protocol, pick)), ...settings };
   const play = await openFreePlay(protocol, undefined, setup);
   const { run, session, settle } = play;
-  const take = (kind: SessionStep['kind'], act: Act): boolean => {
+  const take = (kind: LongSessionAction['kind'], act: Act): boolean => {
     const { eventCount: fromEvent, scenario } = run();
     act(play, pick);
     settle();

@@ -1,21 +1,21 @@
 import { loadProtocol } from '../../protocols/index.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { arrangeTools } from '../actions/arrange-tools.ts';
-import { sendNamed } from '../actions/commands.ts';
-import { type FreePlay, openFreePlay } from './open-free-play.ts';
+import { arrangeToolbar } from '../actions/arrange-tools.ts';
+import { sendNamedOperation } from '../actions/commands.ts';
+import { openFreePlay, type TestFreePlaySession } from './open-free-play.ts';
 
 /** Sends the toolbar's first request, if it has one. */
-export const sendMainRequest = ({ run, session }: FreePlay): void => {
-  const [named] = arrangeTools(run()).buttons;
-  if (named) sendNamed(run(), named, { client: null, server: null }, session);
+export const sendMainRequest = ({ run, session }: TestFreePlaySession): void => {
+  const [named] = arrangeToolbar(run()).buttons;
+  if (named) sendNamedOperation(run(), named, { client: null, server: null }, session);
 };
 
 /** Opens free play, and follows the main request and then some actions, each to its ending. */
 export const playAfterRequest = async (
   id: string,
-  actions: readonly ((play: FreePlay) => unknown)[],
+  actions: readonly ((play: TestFreePlaySession) => unknown)[],
   settings: Partial<Scenario> = {},
-): Promise<FreePlay> => {
+): Promise<TestFreePlaySession> => {
   const protocol = await loadProtocol(id);
   if (protocol === null) throw new Error(`There is no protocol "${id}".`);
   const play = await openFreePlay(protocol, undefined, settings);

@@ -11,22 +11,26 @@ import { messageIdOf } from '../../sim/run/record.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { restartLastCrashed } from '../actions/commands.ts';
-import { holdClients, holdsClients, takeNextMove } from '../by-hand/commands.ts';
+import {
+  areClientMessagesHeld,
+  setClientMessagesHeld,
+  takeNextByHandMove,
+} from '../by-hand/commands.ts';
 import { sendMainRequest } from './main-request.ts';
-import { type FreePlay, openFreePlay } from './open-free-play.ts';
+import { openFreePlay, type TestFreePlaySession } from './open-free-play.ts';
 
 /** Opens a protocol's free play, and stops time. */
 export const openByHand = async (
   protocol: Protocol,
   settings: Partial<Scenario> = {},
-): Promise<FreePlay> => {
+): Promise<TestFreePlaySession> => {
   const play = await openFreePlay(protocol, undefined, settings);
   play.session.interveneAll(actionsToStopTime(play.run()));
   return play;
 };
 
 /** Does one of the things that a user can do on the stage while time stands still. */
-export const takeRandomMove = (play: FreePlay, draws: Draws): void => {
+export const takeRandomMove = (play: TestFreePlaySession, draws: Draws): void => {
   const { run, session } = play;
   const waiting = listWaitingMessages(run()).map(({ message }) => message);
   const timers = listTimerMoves(run());
@@ -37,7 +41,7 @@ export const takeRandomMove = (play: FreePlay, draws: Draws): void => {
   const node = draws.oneOf(run().world.nodeIds.filter(isServerId));
   draws
     .weighted<{ readonly weight: number; readonly take: () => unknown }>([
-      { weight: 10, take: () => takeNextMove(session) },
+      { weight: 10, take: () => takeNextByHandMove(session) },
       { weight: 4, take: () => sendMainRequest(play) },
       { weight: ifWaiting(12), take: act(() => deliveryActionOf(draws.oneOf(waiting))) },
       { weight: ifWaiting(2), take: act(() => ({ kind: 'deliverAll' })) },
@@ -46,7 +50,7 @@ export const takeRandomMove = (play: FreePlay, draws: Draws): void => {
       { weight: timers.length > 0 ? 2 : 0, take: act(() => draws.oneOf(timers).action) },
       { weight: 1, take: act(() => ({ kind: 'kill', node })) },
       { weight: 2, take: () => restartLastCrashed(session) },
-      { weight: 1, take: () => holdClients(session, !holdsClients(run())) },
+      { weight: 1, take: () => setClientMessagesHeld(session, !areClientMessagesHeld(run())) },
     ])
     .take();
 };

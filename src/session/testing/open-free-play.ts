@@ -73,4 +73,4 @@ export const openFreePlay = async (
   return { session, run, stop, look, next, follow, settle, letStart };
 };
 
-export type FreePlay = Awaited<ReturnType<typeof openFreePlay>>;
+export type TestFreePlaySession = Awaited<ReturnType<typeof openFreePlay>>;

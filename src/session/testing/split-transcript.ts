@@ -2,13 +2,13 @@ import { episodeComputedSoFar, hasHappened, loadedReplyTags } from '../../narrat
 import { clientCardOf, formatClientCard, formatRequestResultRow } from '../../narration/results.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { cardOperations, sendFrom } from '../actions/client-requests.ts';
-import { typeRequest } from '../actions/typed-request.ts';
+import { clientCardOperations, sendFromClient } from '../actions/client-requests.ts';
+import { storeTypedRequest } from '../actions/typed-request.ts';
 import { partitionServers } from '../network/create-partition.ts';
-import { readyPartitions } from '../network/sides.ts';
+import { presetPartitions } from '../network/sides.ts';
 import { historyEntriesOf } from '../view/request-rows.ts';
 import { FRAME_MILLIS, playFrame } from './hasty-walk.ts';
-import { type FreePlay, openFreePlay } from './open-free-play.ts';
+import { openFreePlay, type TestFreePlaySession } from './open-free-play.ts';
 
 /** Longer than any caption that gives way to another. */
 const REST_MILLIS = 7_000;
@@ -16,7 +16,7 @@ const HASTY_MILLIS = 4_000;
 const MAX_MILLIS = 180_000;
 
 /** Adds the caption on the screen if it is new. Returns false once Play has paused, as it does at a violation. */
-const readCaption = ({ session }: FreePlay, captions: string[]): boolean => {
+const readCaption = ({ session }: TestFreePlaySession, captions: string[]): boolean => {
   const { mode, playCaption, run, stoppedAt } = session.store.getState();
   const caption = playCaption ?? (stoppedAt?.eventCount === run?.eventCount && stoppedAt?.text);
   if (caption && caption !== captions.at(-1)) captions.push(caption);
@@ -24,7 +24,7 @@ const readCaption = ({ session }: FreePlay, captions: string[]): boolean => {
 };
 
 /** Watches until the last action's ending has passed and the caption stays, or until Play pauses. Returns the captions. */
-export const watchToRest = (play: FreePlay): readonly string[] => {
+export const watchUntilCaptionSettles = (play: TestFreePlaySession): readonly string[] => {
   const captions: string[] = [];
   for (let [millis, restMillis] = [0, 0]; restMillis < REST_MILLIS; millis += FRAME_MILLIS) {
     if (millis > MAX_MILLIS) throw new Error(`Play does not rest:\n${captions.join('\n')}`);
@@ -38,16 +38,16 @@ export const watchToRest = (play: FreePlay): readonly string[] => {
   return captions;
 };
 
-/** Presses Play, and again after each violation, until the caption rests. Transcripts use `watchToRest`, which presses nothing. */
-export const playToRest = (play: FreePlay): readonly string[] => {
+/** Presses Play, and again after each violation, until the caption rests. Transcripts use `watchUntilCaptionSettles`, which presses nothing. */
+export const playUntilCaptionSettles = (play: TestFreePlaySession): readonly string[] => {
   play.session.play();
-  const captions = watchToRest(play);
+  const captions = watchUntilCaptionSettles(play);
   const { ended, mode } = play.session.store.getState();
-  return mode === 'paused' && !ended ? [...captions, ...playToRest(play)] : captions;
+  return mode === 'paused' && !ended ? [...captions, ...playUntilCaptionSettles(play)] : captions;
 };
 
 /** Watches for a while, and returns the captions. */
-const watchFor = (play: FreePlay, millis: number): readonly string[] => {
+const watchFor = (play: TestFreePlaySession, millis: number): readonly string[] => {
   const captions: string[] = [];
   for (let left = millis; left > 0 && readCaption(play, captions); left -= FRAME_MILLIS)
     playFrame(play);
@@ -73,31 +73,34 @@ export const describeScreen = (run: Run): readonly string[] => [
  * Makes the first ready partition under Play, writes from each card, and heals. Returns what the user is told. A hasty
  * user writes last from the side that is cut off, and heals without waiting for the result.
  */
-export const transcribeSplit = async (protocol: Protocol, isHasty = false): Promise<string> => {
+export const transcribePartitionExperiment = async (
+  protocol: Protocol,
+  isHasty = false,
+): Promise<string> => {
   const play = await openFreePlay(protocol, undefined, {}, 1_500_000);
   const { run, session } = play;
   const lines: string[] = [];
-  const [partition] = readyPartitions(run(), null);
+  const [partition] = presetPartitions(run(), null);
   session.play();
   partitionServers(partition?.servers ?? [], session);
-  lines.push(`# ${partition?.label}`, ...watchToRest(play));
-  const [{ named } = {}] = cardOperations(run());
+  lines.push(`# ${partition?.label}`, ...watchUntilCaptionSettles(play));
+  const [{ named } = {}] = clientCardOperations(run());
   if (named === undefined) throw new Error('A card has no request.');
   const writes = Object.entries({ c1: 'tea', c2: 'milk' });
   const isCutOff = !run().world.isCut('c1', partition?.servers[0] ?? '');
   for (const [client, word] of isHasty && isCutOff ? writes.toReversed() : writes) {
-    typeRequest(session, named, word);
-    sendFrom(session, client, named);
+    storeTypedRequest(session, named, word);
+    sendFromClient(session, client, named);
     play.settle();
     lines.push(
       '',
       `# ${client} writes`,
-      ...(isHasty ? watchFor(play, HASTY_MILLIS) : watchToRest(play)),
+      ...(isHasty ? watchFor(play, HASTY_MILLIS) : watchUntilCaptionSettles(play)),
     );
   }
   const screen = () => describeScreen(run()).map((line) => `  ${line}`);
   lines.push(...screen());
   session.intervene({ kind: 'heal' });
-  lines.push('', '# Heal', ...watchToRest(play), ...screen(), '');
+  lines.push('', '# Heal', ...watchUntilCaptionSettles(play), ...screen(), '');
   return lines.join('\n');
 };

@@ -17,7 +17,7 @@ import { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { requestRowsOf } from '../view/request-rows.ts';
 import { describeScreen } from './split-transcript.ts';
-import { createPick, drawSetup } from './walks.ts';
+import { createRandomPicker, generateRandomSetup } from './walks.ts';
 
 const WAITS_MICROS = [15_000, 60_000, 400_000, 1_500_000, 5_000_000];
 const MAX_USUAL_MICROS = 150_000;
@@ -118,14 +118,18 @@ const checkRecap = (run: Run, caption: string): void => {
 };
 
 /** Splits a cluster of some mode and size, writes and reads on both sides, heals it early or late, and crashes a server. */
-export const checkSplitWalk = async (
+export const checkRandomPartitionWalk = async (
   protocol: Protocol,
   seed: number,
   lines: string[],
 ): Promise<void> => {
   const { phases } = await loadNarrator(protocol);
-  const pick = createPick(streamKey(seed, protocol.id));
-  const run = Run.start(protocol, { ...drawSetup(protocol, pick), seed }, { monitors: false });
+  const pick = createRandomPicker(streamKey(seed, protocol.id));
+  const run = Run.start(
+    protocol,
+    { ...generateRandomSetup(protocol, pick), seed },
+    { monitors: false },
+  );
   lines.push(JSON.stringify([run.scenario.nodes, run.scenario.parameters]));
   run.advanceTo(seconds(1.5));
   const { servers } = clusterMembersOf(run.world);

@@ -4,19 +4,19 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { writeNow } from '../actions/instant-requests.ts';
-import { partitionNodes, withTheirClients } from '../network/create-partition.ts';
+import { sendDefaultWrite } from '../actions/instant-requests.ts';
+import { partitionNodes, withAdjacentClients } from '../network/create-partition.ts';
 import { createSession } from '../store.ts';
 
 /** The experiments that a person tries first. */
-export const EXPERIMENTS = ['write', 'crash', 'partition'] as const;
+export const STANDARD_EXPERIMENTS = ['write', 'crash', 'partition'] as const;
 
 const STEP_MICROS = 1_000_000;
 
 /** Performs an experiment as a user would. Returns the run, and the times at which each action had played out. */
 export const performExperiment = (
   protocol: Protocol,
-  experiment: (typeof EXPERIMENTS)[number],
+  experiment: (typeof STANDARD_EXPERIMENTS)[number],
   { scenario, opensAtMicros = 0 } = freePlayOf(protocol),
 ): { readonly run: Run; readonly pausesMicros: readonly Micros[] } => {
   const session = createSession();
@@ -32,7 +32,8 @@ export const performExperiment = (
     settle();
     pausesMicros.push(run().nowMicros);
   };
-  const write = (server: NodeId | null): void => writeNow({ client: null, server }, session);
+  const write = (server: NodeId | null): void =>
+    sendDefaultWrite({ client: null, server }, session);
   const servers = run().world.nodeIds.filter((id) => run().world.node(id).kind === 'server');
   const first = currentLeader(run())?.id ?? 'n1';
   if (experiment === 'write') write(null);
@@ -49,7 +50,7 @@ export const performExperiment = (
       ...others.slice(0, Math.max(0, Math.ceil(servers.length / 2) - 2)),
     ]);
     const majority = servers.filter((id) => !minority.has(id));
-    partitionNodes(withTheirClients(minority, session), session);
+    partitionNodes(withAdjacentClients(minority, session), session);
     write(first);
     wait(1);
     const leader = currentLeader(run())?.id ?? first;

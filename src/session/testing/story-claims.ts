@@ -223,7 +223,7 @@ const isOfTheFuture = (sentence: string): boolean =>
   /\b(?:will|about to|is going to|soon)\b|\?$/i.test(sentence);
 
 /** Extracts the machine-checkable claims of a text and checks each against the run's current state. */
-export const claimsOf = (run: Run, text: string): readonly CheckedStoryClaim[] => {
+export const checkClaimsInText = (run: Run, text: string): readonly CheckedStoryClaim[] => {
   const claims: CheckedStoryClaim[] = [];
   for (const sentence of text.split(/(?<=[.:?!])\s+/)) {
     for (const name of namesIn(sentence, NODE)) {

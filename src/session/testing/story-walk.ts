@@ -4,10 +4,10 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { pageSession } from '../store.ts';
-import { pointersAt } from '../story/pointers.ts';
-import { story } from '../story/story.ts';
+import { storyHighlightsAt } from '../story/pointers.ts';
+import { storyNavigation } from '../story/story.ts';
 import { firstStopMicros, storyPositionOf } from '../story/story-state.ts';
-import { type CheckedStoryClaim, claimsOf } from './story-claims.ts';
+import { type CheckedStoryClaim, checkClaimsInText } from './story-claims.ts';
 
 /** What a reader saw at one stop of a story. */
 interface Visit {
@@ -42,7 +42,7 @@ const pictureOf = ({ protocol, operations, world }: Run): string =>
     operations.map(({ outcome }) => outcome),
     world.messages().length,
     world.cutLinks(),
-    pointersAt(pageSession.store.getState()),
+    storyHighlightsAt(pageSession.store.getState()),
   ]);
 
 const viewOf = (run: Run): string => {
@@ -53,7 +53,7 @@ const viewOf = (run: Run): string => {
 
 /** Plays to the next stop, performing any awaited action. */
 const pressNext = (): void => {
-  story.next();
+  storyNavigation.next();
   for (let frames = 0; pageSession.store.getState().mode === 'playing'; frames++) {
     if (frames > 1_000_000) throw new Error('The player never rests.');
     pageSession.frame(FRAME_MILLIS);
@@ -76,7 +76,12 @@ export const walkStory = (protocol: Protocol, { id, scenario }: LibraryScenario)
     if (at.isAtStop) {
       const { index } = at;
       const text = at.stops[index]?.text ?? '';
-      forward.push({ index, text, claims: claimsOf(theRun(), text), picture: pictureOf(theRun()) });
+      forward.push({
+        index,
+        text,
+        claims: checkClaimsInText(theRun(), text),
+        picture: pictureOf(theRun()),
+      });
     }
     pressNext();
     views.push(viewOf(theRun()));
@@ -87,7 +92,7 @@ export const walkStory = (protocol: Protocol, { id, scenario }: LibraryScenario)
       !storyPositionOf(theRun())?.isAtStop &&
       theRun().broken.some(({ atMicros }) => atMicros === theRun().nowMicros);
     do {
-      story.back();
+      storyNavigation.back();
       views.push(viewOf(theRun()));
     } while (isAtViolation() && views.at(-1) !== views.at(-2));
     return storyPositionOf(theRun())?.index ?? -1;

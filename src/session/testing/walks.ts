@@ -12,26 +12,26 @@ import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { isPlaced } from '../../sim/scenario/regions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { sendOperation } from '../actions/commands.ts';
-import { readNow, writeNow } from '../actions/instant-requests.ts';
-import { startExperiment, takeTurn } from '../free-play/actions.ts';
-import { type FreePlay, openFreePlay, type StopListener } from './open-free-play.ts';
+import { sendDefaultRead, sendDefaultWrite } from '../actions/instant-requests.ts';
+import { performExperimentTurn, startExperiment } from '../free-play/actions.ts';
+import { openFreePlay, type StopListener, type TestFreePlaySession } from './open-free-play.ts';
 
 const ACTIONS_PER_WALK = 6;
 /** A walk's cluster has at most this many servers more or fewer than usual. */
 const MAX_SIZE_CHANGE = 2;
 
 /** Takes an experiment's remaining turns, and follows each to its ending. */
-const finishExperiment = ({ follow, look, session, stop }: FreePlay): void => {
+const finishExperiment = ({ follow, look, session, stop }: TestFreePlaySession): void => {
   if (stop()?.turn === undefined) follow();
   for (let turn = stop()?.turn; turn !== undefined; turn = stop()?.turn) {
-    takeTurn(session, turn);
+    performExperimentTurn(session, turn);
     if (session.store.getState().actionError !== null) return;
     look();
     follow();
   }
 };
 
-const begin = (play: FreePlay, experiment: FreePlayExperiment): void => {
+const begin = (play: TestFreePlaySession, experiment: FreePlayExperiment): void => {
   startExperiment(play.session, experiment, true);
   play.settle();
   play.look();
@@ -43,7 +43,7 @@ export const walkExperiment = async (
   experiment: FreePlayExperiment,
   onStop: StopListener,
   setup: Partial<Scenario> = {},
-): Promise<FreePlay> => {
+): Promise<TestFreePlaySession> => {
   const play = await openFreePlay(protocol, onStop, setup);
   begin(play, experiment);
   finishExperiment(play);
@@ -51,13 +51,16 @@ export const walkExperiment = async (
 };
 
 /** Follows a write, a read, a crash, a partition and their repairs, each to its ending. */
-export const walkToolbar = async (protocol: Protocol, onStop: StopListener): Promise<FreePlay> => {
+export const walkToolbar = async (
+  protocol: Protocol,
+  onStop: StopListener,
+): Promise<TestFreePlaySession> => {
   const play = await openFreePlay(protocol, onStop);
   const { follow, look, run, session } = play;
   follow();
   const steps: readonly (() => unknown)[] = [
-    () => writeNow(undefined, session),
-    () => readNow(undefined, session),
+    () => sendDefaultWrite(undefined, session),
+    () => sendDefaultRead(undefined, session),
     () => session.intervene({ kind: 'kill', node: 'n1' }),
     () => session.intervene({ kind: 'restart', node: 'n1' }),
     () =>
@@ -65,8 +68,8 @@ export const walkToolbar = async (protocol: Protocol, onStop: StopListener): Pro
         kind: 'partition',
         groups: [run().scenario.clients.length > 0 ? ['n1', 'c1'] : ['n1']],
       }),
-    () => writeNow({ client: null, server: 'n1' }, session),
-    () => writeNow({ client: null, server: 'n2' }, session),
+    () => sendDefaultWrite({ client: null, server: 'n1' }, session),
+    () => sendDefaultWrite({ client: null, server: 'n2' }, session),
     () => session.intervene({ kind: 'heal' }),
   ];
   for (const step of steps) {
@@ -78,9 +81,9 @@ export const walkToolbar = async (protocol: Protocol, onStop: StopListener): Pro
   return play;
 };
 
-export type Pick = <Item>(items: readonly Item[]) => Item;
+export type RandomPicker = <Item>(items: readonly Item[]) => Item;
 
-export const createPick = (seed: number): Pick => {
+export const createRandomPicker = (seed: number): RandomPicker => {
   let state = Math.imul(seed, 0x9e3779b1);
   return <Item>(items: readonly Item[]): Item => {
     state = (Math.imul(state ^ (state >>> 15), 1_664_525) + 1_013_904_223) >>> 0;
@@ -88,7 +91,7 @@ export const createPick = (seed: number): Pick => {
   };
 };
 
-export const actAtRandom = ({ run, session }: FreePlay, pick: Pick): void => {
+export const actAtRandom = ({ run, session }: TestFreePlaySession, pick: RandomPicker): void => {
   const { protocol, world } = run();
   const servers = world.nodeIds.filter(isServerId);
   const up = servers.filter((id) => world.node(id).status === 'up');
@@ -118,7 +121,7 @@ export const actAtRandom = ({ run, session }: FreePlay, pick: Pick): void => {
 };
 
 /** Draws a mode and a size, each of which may be the usual one. */
-export const drawSetup = (protocol: Protocol, pick: Pick): Scenario => {
+export const generateRandomSetup = (protocol: Protocol, pick: RandomPicker): Scenario => {
   const { scenario: usual } = freePlayOf(protocol);
   const variant = pick([undefined, ...setupVariantsOf(protocol, usual)]);
   const scenario = changeSetup(protocol, usual, variant?.changes ?? {});
@@ -131,7 +134,7 @@ export const drawSetup = (protocol: Protocol, pick: Pick): Scenario => {
   return changeSetup(protocol, scenario, { nodes: pick(sizes) });
 };
 
-const takeActions = (play: FreePlay, pick: Pick, count: number): void => {
+const takeActions = (play: TestFreePlaySession, pick: RandomPicker, count: number): void => {
   for (let taken = 0; taken < count; taken++) {
     const presses = pick([0, 1, 2, 3, null, null]);
     if (presses === null) play.follow();
@@ -142,7 +145,7 @@ const takeActions = (play: FreePlay, pick: Pick, count: number): void => {
   }
 };
 
-const repairFaults = ({ follow, look, run, session }: FreePlay): void => {
+const repairFaults = ({ follow, look, run, session }: TestFreePlaySession): void => {
   follow();
   for (
     let repair = nextFaultRepair(run().world);
@@ -165,14 +168,14 @@ export const walkAtRandom = async (
   onStop: StopListener,
   drawsSetup = true,
   setup: Partial<Scenario> = {},
-): Promise<FreePlay> => {
+): Promise<TestFreePlaySession> => {
   // Without this, protocols of one size would all take the same actions.
-  const pick = createPick(drawsSetup ? streamKey(seed, protocol.id) : seed);
+  const pick = createRandomPicker(drawsSetup ? streamKey(seed, protocol.id) : seed);
   const rules = protocol.rules.map(({ id }) => id);
   const isExperiment = seed % 3 === 0;
   const play = await openFreePlay(protocol, onStop, {
     ...setup,
-    ...(drawsSetup && drawSetup(protocol, pick)),
+    ...(drawsSetup && generateRandomSetup(protocol, pick)),
     ...(seed % 3 === 2 && rules.length > 0 && { rulesOff: [pick(rules)] }),
   });
   if (isExperiment) {

@@ -18,7 +18,7 @@ const hasGivenRequest = ({ openedAtMicros, run, sharedRun }: SessionState): bool
  * Adapts a stop's caption to its viewer. The prompt to take an action is removed in a lecture, and if the run already
  * contains later actions. A write that the viewer did not send is not called “your write”.
  */
-export const addressViewer = (
+export const rewordCaptionForViewer = (
   text: string,
   stop: NarrationStop | null,
   state: SessionState,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Rule } from '../../sim/protocol/paper.ts';
-import { modifiedText, rulesSwitchedOff } from './disabled-rules.ts';
+import { describeModifications, rulesSwitchedOff } from './disabled-rules.ts';
 
 const rule = (id: string, title: string): Rule => ({
   id,
@@ -16,8 +16,8 @@ it('disabled rules are distinguished from enabled ones', () => {
 });
 
 it('a protocol without one of its rules is called modified', () => {
-  expect(modifiedText({ title: 'Raft', rules }, { rulesOff: ['b', 'a'] })).toBe(
+  expect(describeModifications({ title: 'Raft', rules }, { rulesOff: ['b', 'a'] })).toBe(
     'modified Raft: Rule A, Rule B off',
   );
-  expect(modifiedText({ title: 'Raft', rules }, { rulesOff: [] })).toBeNull();
+  expect(describeModifications({ title: 'Raft', rules }, { rulesOff: [] })).toBeNull();
 });

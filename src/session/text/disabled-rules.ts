@@ -14,7 +14,7 @@ export const rulesSwitchedOff = (
  * Names a scenario's disabled rules and changed formulas, so that the run is not mistaken for the real protocol. Null
  * if there are none.
  */
-export const modifiedText = (
+export const describeModifications = (
   protocol: Pick<Protocol, 'machine' | 'rules' | 'title'>,
   scenario: Pick<Scenario, 'changes' | 'rulesOff' | 'rulesOffFromMicros'>,
 ): string | null => {

@@ -15,10 +15,10 @@ import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { MAX_REPLAYED_EVENTS } from '../actions/add-client.ts';
-import { rewritten } from '../actions/scenario-edits.ts';
-import { currentBranch, secondClusterOf, singleBranch } from '../branches/branches.ts';
+import { withCurrentBranchRestarted } from '../actions/scenario-edits.ts';
+import { createSingleBranchTree, currentBranch, secondClusterOf } from '../branches/branches.ts';
 import { withSecondClusterIn } from '../branches/rebuild-tree.ts';
-import { loadForRun } from '../playback/for-run.ts';
+import { loadAndApplyForCurrentRun } from '../playback/for-run.ts';
 import type { Session } from '../store.ts';
 import { waitTab } from '../view/wait-tab.ts';
 
@@ -27,7 +27,7 @@ const withProtocol = (
   { protocol: id, title }: ComparableDesign,
   apply: (protocol: Protocol) => void,
 ): Promise<void> =>
-  loadForRun(
+  loadAndApplyForCurrentRun(
     session.store,
     async () => {
       const { protocol: shown } = session.playback.theRun();
@@ -69,12 +69,12 @@ const pairWith = (kept: Run, protocol: Protocol, design: ComparableDesign) => {
 };
 
 /** Adds or replaces the second cluster, which repeats the actions so far. */
-export const compareWith = (session: Session, design: ComparableDesign): Promise<void> =>
+export const setSecondCluster = (session: Session, design: ComparableDesign): Promise<void> =>
   withProtocol(session, design, (protocol) => {
     const shown = session.playback.theRun();
     const { notice, secondCluster, replay } = pairWith(shown, protocol, design);
     const { authored, off } = currentBranch(session.treeNow());
-    const tree = rewritten(
+    const tree = withCurrentBranchRestarted(
       session.treeNow(),
       secondCluster.basis,
       replay ? [] : off,
@@ -85,7 +85,7 @@ export const compareWith = (session: Session, design: ComparableDesign): Promise
   });
 
 /** Replaces the first cluster's protocol, and keeps the second cluster. */
-export const replaceFirst = (session: Session, design: ComparableDesign): Promise<void> =>
+export const replaceFirstCluster = (session: Session, design: ComparableDesign): Promise<void> =>
   withProtocol(session, design, (protocol) => {
     const kept = session.playback.clockLink().secondRun();
     if (kept === undefined) return;
@@ -98,7 +98,7 @@ export const replaceFirst = (session: Session, design: ComparableDesign): Promis
     };
     session.replaceTree(
       protocol,
-      withSecondClusterIn(singleBranch(first.scenario), secondCluster),
+      withSecondClusterIn(createSingleBranchTree(first.scenario), secondCluster),
       replay?.atMicros,
     );
     if (notice) session.announce(notice);
@@ -115,12 +115,12 @@ export const closeSecondCluster = (session: Session): void =>
  * Opens one cluster of a pair alone in the simulator, as an undoable edit. If a cell of the pair's table is given, it
  * opens at that request's result.
  */
-export const openAlone = (session: Session, side: number, cell?: PairResultCell): void => {
+export const openClusterAlone = (session: Session, side: number, cell?: PairResultCell): void => {
   const secondCluster = secondClusterOf(session.treeNow());
   if (secondCluster === undefined) return;
   if (cell) session.pause();
   if (side === 0) closeSecondCluster(session);
-  else session.replaceTree(secondCluster.protocol, singleBranch(secondCluster.scenario));
+  else session.replaceTree(secondCluster.protocol, createSingleBranchTree(secondCluster.scenario));
   if (!cell?.request) return;
   const { atMicros, changedAtMicros = atMicros, inDoubt, request, tone, wait } = cell;
   // If the result went wrong later, seek to that later time. A write may be lost long after its reply, and "Why?" is

@@ -19,7 +19,7 @@ const correspondingMoment = (first: Run, second: Run): RunMoment => {
 };
 
 /** Brings the second session to the position and the play state of the first. */
-export const followClock = (first: Session, { playback, store }: Session): void => {
+export const syncSecondSessionClock = (first: Session, { playback, store }: Session): void => {
   const [lead, run] = [first.playback.theRun(), playback.theRun()];
   const { player } = playback;
   const { pendingSeek, speed } = first.store.getState();
@@ -57,7 +57,7 @@ export const followClock = (first: Session, { playback, store }: Session): void 
 };
 
 /** Returns the runs that set a pair's pace: those that have a stop ahead or may have one, or both if neither does. */
-export const findPacesetters = (runs: readonly Run[]): readonly Run[] => {
+export const findRunsThatSetPace = (runs: readonly Run[]): readonly Run[] => {
   const busy = runs.filter((run) => isLookaheadPending(run) || nextStopTimeMicros(run) !== null);
   return busy.length > 0 ? busy : runs;
 };

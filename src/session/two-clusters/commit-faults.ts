@@ -9,7 +9,7 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Intervention, ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { rewritten } from '../actions/scenario-edits.ts';
+import { withCurrentBranchRestarted } from '../actions/scenario-edits.ts';
 import { currentBranch, secondClusterOf } from '../branches/branches.ts';
 import { withSecondClusterIn } from '../branches/rebuild-tree.ts';
 import type { Session } from '../store.ts';
@@ -88,7 +88,7 @@ const interruptTransaction = (
   const { authored, off } = currentBranch(tree);
   session.replaceTree(
     run.protocol,
-    withSecondClusterIn(rewritten(tree, basis, off, authored), {
+    withSecondClusterIn(withCurrentBranchRestarted(tree, basis, off, authored), {
       ...secondCluster,
       basis,
       scenario: extend(secondCluster.scenario, entry),

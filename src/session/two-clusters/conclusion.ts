@@ -1,5 +1,5 @@
 import type { Micros } from '../../sim/data/time.ts';
-import { pageLayout, usePageLayout, type VisibleViews } from '../page/layout.ts';
+import { pageLayoutActions, usePageLayout, type VisibleViews } from '../page/layout.ts';
 import { type Session, type SessionState, useSession } from '../store.ts';
 import { isWaitTab } from '../view/wait-tab.ts';
 
@@ -11,18 +11,18 @@ const keyOf = ({ loadCount, run }: SessionState, atMicros = run?.nowMicros): str
   `${loadCount} ${run?.scenario.script.length} ${atMicros}`;
 
 /** Shows a pair's conclusion, which is its whole table of results, by default at the moment shown. */
-export const showConclusion = ({ store }: Session, atMicros?: Micros): void =>
+export const showPairConclusion = ({ store }: Session, atMicros?: Micros): void =>
   usePageLayout.setState({ pairConclusion: keyOf(store.getState(), atMicros) });
 
 /** Returns from a pair's conclusion to its clusters. */
-export const hideConclusion = (): void => usePageLayout.setState({ pairConclusion: null });
+export const hidePairConclusion = (): void => usePageLayout.setState({ pairConclusion: null });
 
 /** Returns whether a pair shows its conclusion. */
-export const isConcluded = ({ store }: Session): boolean =>
+export const isPairConclusionShown = ({ store }: Session): boolean =>
   usePageLayout.getState().pairConclusion === keyOf(store.getState());
 
-/** Returns `isConcluded` as a React hook. */
-export const useIsConcluded = (): boolean => {
+/** Returns `isPairConclusionShown` as a React hook. */
+export const useIsPairConclusionShown = (): boolean => {
   const key = usePageLayout(({ pairConclusion }) => pairConclusion);
   return useSession((state) => key === keyOf(state));
 };
@@ -34,7 +34,7 @@ export const useIsConcluded = (): boolean => {
 export const usePairVisibleViews = (): VisibleViews => {
   const chosen = usePageLayout(({ pairPictures }) => pairPictures);
   const hasWait = useSession(({ sideView }) => isWaitTab(sideView));
-  if (useIsConcluded()) return 'side';
+  if (useIsPairConclusionShown()) return 'side';
   return hasWait && chosen === 'stage' ? 'both' : chosen;
 };
 
@@ -44,5 +44,5 @@ export const choosePairVisibleViews = (
   pictures: VisibleViews,
 ): void => {
   if (pictures === 'stage') for (const each of sessions) each.chooseSideView('figure');
-  pageLayout.showPairPictures(pictures);
+  pageLayoutActions.showPairPictures(pictures);
 };

@@ -3,17 +3,21 @@ import { currentLeader } from '../../narration/cluster.ts';
 import { comparePairVerdicts } from '../../narration/pairs.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { restartLastCrashed, toggleCrash } from '../actions/commands.ts';
-import { readNow, writeNow } from '../actions/instant-requests.ts';
+import { sendDefaultRead, sendDefaultWrite } from '../actions/instant-requests.ts';
 import { secondClusterOf } from '../branches/branches.ts';
-import { clearActions } from '../free-play/actions.ts';
+import { restartWithoutActions } from '../free-play/actions.ts';
 import { applySetup } from '../setup/apply-setup.ts';
-import { closeSecondCluster, openAlone, replaceFirst } from './choose-second-cluster.ts';
+import {
+  closeSecondCluster,
+  openClusterAlone,
+  replaceFirstCluster,
+} from './choose-second-cluster.ts';
 import { stepPair } from './steps.ts';
-import { openForPair } from './testing/open-pair.ts';
+import { openFreePlayForPair } from './testing/open-pair.ts';
 
 const openWritten = async (other = 'primary-backup') => {
-  const pair = await openForPair('raft');
-  writeNow(undefined, pair.first);
+  const pair = await openFreePlayForPair('raft');
+  sendDefaultWrite(undefined, pair.first);
   pair.wait(200);
   await pair.compare(other);
   return pair;
@@ -41,7 +45,7 @@ test.each([
 });
 
 test('a run with a fault keeps its leader, and a restart names no role', async () => {
-  const { compare, first, rows, wait } = await openForPair('raft');
+  const { compare, first, rows, wait } = await openFreePlayForPair('raft');
   toggleCrash(first);
   await compare('primary-backup');
   wait(500);
@@ -53,13 +57,13 @@ test('a run with a fault keeps its leader, and a restart names no role', async (
 });
 
 test('a counter is read only in the cluster that took its updates', async () => {
-  const { compare, first, rows, wait } = await openForPair('crdt');
-  for (const send of [writeNow, readNow]) {
+  const { compare, first, rows, wait } = await openFreePlayForPair('crdt');
+  for (const send of [sendDefaultWrite, sendDefaultRead]) {
     send(undefined, first);
     wait(100);
   }
   await compare('raft');
-  writeNow(undefined, first);
+  sendDefaultWrite(undefined, first);
   expect(rows().map(({ cells }) => cells[1] !== null)).toEqual([false, false, true]);
 });
 
@@ -67,7 +71,7 @@ test('after an election in each, a write goes to each new leader', async () => {
   const { first, runs, wait } = await openWritten();
   toggleCrash(first);
   wait(1_000);
-  writeNow(undefined, first);
+  sendDefaultWrite(undefined, first);
   for (const run of runs())
     expect(run.scenario.script.at(-1)?.intervention).toMatchObject({ to: currentLeader(run)?.id });
 });
@@ -81,7 +85,7 @@ test('a request that must queue in one cluster says so', async () => {
       ['n2', 'n3', 'n4', 'n5', 'c1'],
     ],
   });
-  for (const send of [writeNow, readNow]) {
+  for (const send of [sendDefaultWrite, sendDefaultRead]) {
     send({ client: 'c2', server: 'n1' }, first);
     wait(100);
   }
@@ -95,9 +99,9 @@ test.each([0, 1] as const)(
   'a message dropped in cluster %i is in that one only, and is one undo step',
   async (side) => {
     const { first, second, rows, runs, wait } = await openWritten();
-    writeNow(undefined, first);
+    sendDefaultWrite(undefined, first);
     wait(100);
-    readNow(undefined, first);
+    sendDefaultRead(undefined, first);
     wait(-99);
     const [message] = runs()[side].world.messages();
     (side === 0 ? first : second).intervene({ kind: 'drop', message: messageIdOf(message) });
@@ -123,12 +127,12 @@ test('a mode belongs to its cluster, while the size and the network change in bo
   ]);
   for (const { scenario } of runs())
     expect(scenario).toMatchObject({ nodes: 3, network: { loss: 0.1 }, script: [{}] });
-  clearActions(first);
+  restartWithoutActions(first);
   expect(runs().map(({ scenario }) => scenario.script)).toEqual([[], []]);
 });
 
 test('the size is one that both protocols allow', async () => {
-  const { compare, first, runs } = await openForPair('raft', { nodes: 3 });
+  const { compare, first, runs } = await openFreePlayForPair('raft', { nodes: 3 });
   await compare('pbft');
   expect(applySetup(first, { nodes: 3 })).toBe(false);
   expect(runs().map(({ scenario }) => scenario.nodes)).toEqual([4, 4]);
@@ -136,7 +140,7 @@ test('the size is one that both protocols allow', async () => {
 
 test('the first protocol can be replaced, and Undo brings it back', async () => {
   const { caption, first, runs } = await openWritten();
-  await replaceFirst(first, { protocol: 'dynamo', title: 'Dynamo' });
+  await replaceFirstCluster(first, { protocol: 'dynamo', title: 'Dynamo' });
   expect(runs().map(({ protocol }) => protocol.id)).toEqual(['dynamo', 'primary-backup']);
   expect(caption()).toMatch(/^Each cluster has saved/);
   first.undo();
@@ -146,7 +150,7 @@ test('the first protocol can be replaced, and Undo brings it back', async () => 
 test('Play keeps one clock, which a pause in either cluster stops', async () => {
   const { first, second, runs } = await openWritten();
   first.play();
-  writeNow(undefined, second);
+  sendDefaultWrite(undefined, second);
   for (let frame = 0; frame < 60; frame++) {
     first.frame(40);
     expect(second.shownMicros()).toBe(first.shownMicros());
@@ -158,7 +162,7 @@ test('Play keeps one clock, which a pause in either cluster stops', async () => 
 
 test('Back retraces the stops of Next', async () => {
   const { first, runs, settle } = await openWritten();
-  writeNow(undefined, first);
+  sendDefaultWrite(undefined, first);
   const times: number[] = [];
   while (stepPair(first, runs()[1], 'next')) {
     settle();
@@ -177,7 +181,7 @@ test('a wait that one cluster shows is shown in both, and its cell opens that cl
   const cell = rows()[0]?.cells[1] ?? expect.unreachable();
   second.chooseSideView('wait:c1-1');
   expect(first.store.getState().sideView).toBe('wait:c1-1');
-  openAlone(first, 1, cell);
+  openClusterAlone(first, 1, cell);
   settle();
   expect(first.store.getState()).toMatchObject({ companion: null, sideView: 'wait:c1-1' });
   expect([runs()[0].protocol.id, runs()[0].nowMicros]).toEqual([
@@ -187,7 +191,7 @@ test('a wait that one cluster shows is shown in both, and its cell opens that cl
 });
 
 test('the suggestions block two-phase commit, and then make three-phase commit decide both ways', async () => {
-  const { caption, compare, follow, runs } = await openForPair('two-phase-commit');
+  const { caption, compare, follow, runs } = await openFreePlayForPair('two-phase-commit');
   await compare('three-phase-commit');
   follow();
   expect(follow()).toBe('Crash after the votes');

@@ -4,12 +4,12 @@ import type { LinkProblem } from '../../scenario/links/link-problem.ts';
 import type { SecondCluster } from '../../scenario/links/second-cluster-link.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
-import { singleBranch, withScenario } from '../branches/branches.ts';
-import { fromSharedTree, withSecondClusterIn } from '../branches/rebuild-tree.ts';
+import { createSingleBranchTree, withScenario } from '../branches/branches.ts';
+import { branchTreeFromLinkFormat, withSecondClusterIn } from '../branches/rebuild-tree.ts';
 import { useCourseContext } from '../course/context.ts';
-import type { enterItem } from '../lecture/enter-item.ts';
+import type { enterLectureItem } from '../lecture/enter-item.ts';
 import { shownSlide } from '../lecture/slides.ts';
-import { shownSpan } from '../lecture/span.ts';
+import { shownLectureItemSpan } from '../lecture/span.ts';
 import { prefersReducedMotion } from '../page/reduced-motion.ts';
 import { beginRun } from '../playback/begin-run.ts';
 import type { RouterOptions } from '../routing/open-home.ts';
@@ -18,18 +18,20 @@ import { showSharedView } from '../routing/show-shared-view.ts';
 import { viewOfLink } from '../routing/shown-view.ts';
 import type { RunMoment } from '../state.ts';
 import { pageSession } from '../store.ts';
-import { showConclusion } from './conclusion.ts';
-import { hasConclusion, nextPairMicros } from './steps.ts';
+import { showPairConclusion } from './conclusion.ts';
+import { hasConclusion, nextPairStopMicros } from './steps.ts';
 
 /** Advances both runs of a pair as repeated presses of Next would, and returns every stop after `from`. */
-export const playStops = (
+export const advancePairThroughStops = (
   secondCluster: SecondCluster,
   runs: readonly [Run, Run],
   from: RunMoment,
 ): readonly RunMoment[] => {
   for (const run of runs) run.seekTo(from.atMicros);
-  const next = { atMicros: nextPairMicros(secondCluster, runs) ?? 0, eventCount: null };
-  return next.atMicros > from.atMicros ? [next, ...playStops(secondCluster, runs, next)] : [];
+  const next = { atMicros: nextPairStopMicros(secondCluster, runs) ?? 0, eventCount: null };
+  return next.atMicros > from.atMicros
+    ? [next, ...advancePairThroughStops(secondCluster, runs, next)]
+    : [];
 };
 
 /**
@@ -39,7 +41,7 @@ export const playStops = (
 export const openPairLink = async (
   hash: string,
   { loadProtocol }: RouterOptions,
-  entryOf: typeof enterItem,
+  entryOf: typeof enterLectureItem,
   signal: AbortSignal,
 ): Promise<LinkProblem | null> => {
   const loaded = await loadPair(hash, loadProtocol);
@@ -48,7 +50,7 @@ export const openPairLink = async (
   try {
     const entry = await entryOf(protocol, { ...position, scenario: loaded.scenario }, hash, signal);
     const isReturning = shownSlide() !== undefined && useCourseContext.getState().isReturning;
-    const opensAtEnding = isReturning && !shownSpan(loaded.scenario)?.end;
+    const opensAtEnding = isReturning && !shownLectureItemSpan(loaded.scenario)?.end;
     const secondCluster = opensAtEnding
       ? withTourRepair(loaded.secondCluster)
       : loaded.secondCluster;
@@ -62,9 +64,9 @@ export const openPairLink = async (
     ]);
     if (signal.aborted) return null;
     const { atMicros, eventCount } = opensAtEnding
-      ? (playStops(secondCluster, [run, second], start).at(-1) ?? start)
+      ? (advancePairThroughStops(secondCluster, [run, second], start).at(-1) ?? start)
       : start;
-    const branches = tree ? fromSharedTree(tree) : singleBranch(scenario);
+    const branches = tree ? branchTreeFromLinkFormat(tree) : createSingleBranchTree(scenario);
     const view = viewOfLink(hash);
     const hasMoment = /[?&]t=/.test(hash);
     pageSession.open(protocol, scenario, atMicros, {
@@ -81,7 +83,7 @@ export const openPairLink = async (
       greeting: 'none',
       remember: false,
     });
-    if (isReturning && hasConclusion(secondCluster, run)) showConclusion(pageSession, atMicros);
+    if (isReturning && hasConclusion(secondCluster, run)) showPairConclusion(pageSession, atMicros);
     if (hasMoment) rememberSharedRun(pageSession, { atMicros, eventCount });
     showSharedView(pageSession, { atMicros, eventCount }, view);
     return null;

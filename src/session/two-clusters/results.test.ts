@@ -7,10 +7,10 @@ import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
 import { healAll } from '../actions/commands.ts';
-import { readNow, writeNow } from '../actions/instant-requests.ts';
+import { sendDefaultRead, sendDefaultWrite } from '../actions/instant-requests.ts';
 import { partitionServers } from '../network/create-partition.ts';
-import { requestSides } from '../network/sides.ts';
-import { openForPair, type TestPair } from './testing/open-pair.ts';
+import { sidesWithRunningServer } from '../network/sides.ts';
+import { openFreePlayForPair, type TestPair } from './testing/open-pair.ts';
 
 const valuesRead = ({ operation, result }: OperationRecord): readonly (string | null)[] =>
   operation.kind === 'get' && result?.kind === 'value' ? (result.elements ?? [result.value]) : [];
@@ -66,7 +66,7 @@ test.each(STORES.map((id, seed) => [id, seed] as const))(
     let count = 0;
     const choose = <Item>(items: readonly Item[]): Item =>
       pick(draw(streamKey(seed, id), count++), items);
-    const pair = await openForPair(id);
+    const pair = await openFreePlayForPair(id);
     const { caption, compare, first, runs, wait } = pair;
     const [other, parameters] = choose([
       ['primary-backup', { acknowledge: 'none' }],
@@ -78,12 +78,12 @@ test.each(STORES.map((id, seed) => [id, seed] as const))(
       wait(choose(millis));
       check(pair);
     };
-    writeNow(undefined, first);
+    sendDefaultWrite(undefined, first);
     pass(400);
     partitionServers(choose([['n1'], ['n1', 'n2'], ['n3']]), first);
     pass(10, 700);
-    for (const send of [writeNow, readNow])
-      for (const { target } of requestSides(runs()[0])) {
+    for (const send of [sendDefaultWrite, sendDefaultRead])
+      for (const { target } of sidesWithRunningServer(runs()[0])) {
         send({ client: null, server: target }, first);
         pass(60, 200);
       }
@@ -93,7 +93,7 @@ test.each(STORES.map((id, seed) => [id, seed] as const))(
     pass(3_500);
     const healed = caption() ?? '';
     for (const value of ['2', '3']) expect(healed).toContain(`=${value}`);
-    readNow(undefined, first);
+    sendDefaultRead(undefined, first);
     pass(600);
     const kept = /Each cluster has kept \S+ write \w+=(\d)/.exec(healed)?.[1];
     for (const read of runs().flatMap(({ operations }) => operations.slice(-1)))

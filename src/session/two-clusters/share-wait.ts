@@ -5,18 +5,18 @@ import {
 } from '../../narration/pairs.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { secondClusterOf } from '../branches/branches.ts';
-import type { SideView } from '../state.ts';
+import type { SideViewTab } from '../state.ts';
 import type { Session } from '../store.ts';
-import { isWaitTab, requestOfTab, waitTab } from '../view/wait-tab.ts';
+import { isWaitTab, requestOfWaitTab, waitTab } from '../view/wait-tab.ts';
 
 /** Returns the table row of the request whose wait is shown in one cluster's side view. */
-export const findWaitRow = (
+export const findRowOfShownWait = (
   rows: readonly PairActionRow[],
   run: Run,
   side: number,
-  view: SideView,
+  view: SideViewTab,
 ): PairActionRow | undefined => {
-  const id = requestOfTab(run, view);
+  const id = requestOfWaitTab(run, view);
   return id === undefined ? undefined : rows.find(({ cells }) => cells[side]?.request?.id === id);
 };
 
@@ -24,7 +24,7 @@ export const findWaitRow = (
  * Returns the side view's tab that shows a cluster's wait for a row's request, or the figure if the cluster has no such
  * request.
  */
-export const viewOfRow = (row: PairActionRow | undefined, side: number): SideView => {
+export const waitSideViewOfRow = (row: PairActionRow | undefined, side: number): SideViewTab => {
   const request = row?.cells[side]?.request;
   return request ? waitTab(request.id) : 'figure';
 };
@@ -33,7 +33,7 @@ export const viewOfRow = (row: PairActionRow | undefined, side: number): SideVie
  * When one cluster of a pair shows a request's wait, makes the other show its wait for the same request. Returns a
  * function that stops doing so.
  */
-export const shareWait = (first: Session, second: Session): (() => void) => {
+export const syncShownWaitAcrossPair = (first: Session, second: Session): (() => void) => {
   const sessions = [first, second];
   let isCopying = false;
   const copy = (source: Session, target: Session): void => {
@@ -48,14 +48,14 @@ export const shareWait = (first: Session, second: Session): (() => void) => {
       !secondClusterOf(first.treeNow())
     )
       return;
-    const row = findWaitRow(
+    const row = findRowOfShownWait(
       buildPairActionTable(runs.map((each) => listActionsWithResults(each))),
       run,
       sessions.indexOf(source),
       sideView,
     );
     isCopying = true;
-    target.store.setState({ sideView: viewOfRow(row, sessions.indexOf(target)) });
+    target.store.setState({ sideView: waitSideViewOfRow(row, sessions.indexOf(target)) });
     isCopying = false;
   };
   copy(first, second);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { type ComparableDesign, listComparableDesigns } from '../../narration/pairs.ts';
 import { STORES } from '../../scenario/pairable.ts';
 import { secondClusterOf } from '../branches/branches.ts';
-import { openForPair, type TestPair } from './testing/open-pair.ts';
+import { openFreePlayForPair, type TestPair } from './testing/open-pair.ts';
 
 const SUGGESTIONS_PER_ROUND = 7;
 
@@ -11,7 +11,7 @@ const open = async (
   other: string,
   parameters?: ComparableDesign['parameters'],
 ): Promise<TestPair> => {
-  const pair = await openForPair(id);
+  const pair = await openFreePlayForPair(id);
   const { stores, suggested } = listComparableDesigns(pair.first.playback.theRun());
   await pair.compare(
     other,
@@ -24,7 +24,7 @@ test.each([...STORES, 'two-phase-commit', 'three-phase-commit', 'paxos-commit'])
   'the suggested actions tell %s from each suggested partner',
   async (id) => {
     const { stores, suggested } = listComparableDesigns(
-      (await openForPair(id)).first.playback.theRun(),
+      (await openFreePlayForPair(id)).first.playback.theRun(),
     );
     const titles = [...suggested, ...stores].map(({ title }) => title);
     expect(new Set(titles).size).toBe(titles.length);

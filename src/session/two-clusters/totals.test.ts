@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { comparePairTotals } from '../../narration/pairs/totals.ts';
-import { openForPair } from './testing/open-pair.ts';
+import { openFreePlayForPair } from './testing/open-pair.ts';
 
 const lostWritesOf = ({ runs }) =>
   comparePairTotals(runs())
@@ -17,7 +17,7 @@ it.each([
 ])(
   'counts no loss in %s when a client replaces its own write at another server',
   async (id, parameters) => {
-    const pair = await openForPair(id, { parameters });
+    const pair = await openFreePlayForPair(id, { parameters });
     await pair.compare(id);
     const write = (value, to) =>
       pair.first.intervene({
@@ -47,7 +47,7 @@ it.each([
 ])(
   'names the register of a CRDT that loses a write, and offers one that merges (%s, %s)',
   async (id, other, lost) => {
-    const pair = await openForPair(id);
+    const pair = await openFreePlayForPair(id);
     await pair.compare(other, other === 'crdt' ? {} : { masters: 'all' });
     const captions = Array.from({ length: 7 }, () => pair.follow() && pair.caption());
     expect(lostWritesOf(pair)).toEqual(['1 of 3', '1 of 3']);
@@ -59,7 +59,7 @@ it.each([
 );
 
 it('leaves the totals on data out of an election’s pair', async () => {
-  const pair = await openForPair('leader-election');
+  const pair = await openFreePlayForPair('leader-election');
   await pair.compare('leader-election');
   pair.follow();
   expect(comparePairTotals(pair.runs()).map(({ title }) => title)).toEqual(['Requests served']);

@@ -6,12 +6,12 @@ import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
 import { clientSettingsOf, serverIds } from '../../sim/world/nodes.ts';
 import { healAll, restartLastCrashed, toggleCrash } from '../actions/commands.ts';
-import { readNow, writeNow } from '../actions/instant-requests.ts';
+import { sendDefaultRead, sendDefaultWrite } from '../actions/instant-requests.ts';
 import { secondClusterOf } from '../branches/branches.ts';
-import { partitionNodes, withTheirClients } from '../network/create-partition.ts';
-import { linkTo } from '../routing/address.ts';
+import { partitionNodes, withAdjacentClients } from '../network/create-partition.ts';
+import { linkToLocation } from '../routing/address.ts';
 import { fakeBrowser } from '../testing/fake-browser.ts';
-import { openForPair, type TestPair } from './testing/open-pair.ts';
+import { openFreePlayForPair, type TestPair } from './testing/open-pair.ts';
 
 beforeEach(() => void fakeBrowser(''));
 
@@ -56,7 +56,10 @@ const walk = async (
   seed: number,
   check: (pair: TestPair) => void,
 ): Promise<TestPair> => {
-  const pair = await openForPair(id, id === 'gossip' ? { nodes: 4, clients: [{}, {}] } : {});
+  const pair = await openFreePlayForPair(
+    id,
+    id === 'gossip' ? { nodes: 4, clients: [{}, {}] } : {},
+  );
   let count = 0;
   const choose = <Item>(items: readonly Item[]): Item =>
     pick(draw(streamKey(seed, id), count++), items);
@@ -71,10 +74,10 @@ const walk = async (
       { client: 'c1', server: null },
     ]);
     choose<() => unknown>([
-      () => writeNow(asked, session),
-      () => writeNow(asked, session),
-      () => readNow(asked, session),
-      () => partitionNodes(withTheirClients(new Set([server]), session), session),
+      () => sendDefaultWrite(asked, session),
+      () => sendDefaultWrite(asked, session),
+      () => sendDefaultRead(asked, session),
+      () => partitionNodes(withAdjacentClients(new Set([server]), session), session),
       () => choose([toggleCrash, restartLastCrashed, healAll])(session),
       () => {
         session.undo();
@@ -101,7 +104,7 @@ test.each(
       return attempts * timeoutMicros;
     });
     expect(other).toBeCloseTo(own, -1);
-    const link = await linkTo(first.currentPlace() ?? expect.unreachable());
+    const link = await linkToLocation(first.currentPlace() ?? expect.unreachable());
     const loaded = link.kind === 'link' ? await loadPair(link.hash, loadProtocol) : link;
     if (loaded.kind === 'problem') throw new Error(loaded.problem.sentence);
     expect(loaded.notices).toEqual([]);

@@ -7,7 +7,7 @@ export interface CodeProblem {
 }
 
 /** Describes an error of loading or running the code. */
-export const problemOf = (error: unknown): CodeProblem => ({
+export const codeProblemOf = (error: unknown): CodeProblem => ({
   sentence: (error instanceof ScenarioError ? error.what : String(Object(error).message)).replace(
     / \(your code:\d+\)/,
     '',

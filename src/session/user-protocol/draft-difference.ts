@@ -2,7 +2,7 @@ import { maxBy } from 'es-toolkit/array';
 import { codeFileNameOf } from './file-name.ts';
 
 /** A line of code that distinguishes a draft from the other drafts with the same file name. */
-export interface DraftDifference {
+export interface DistinguishingDraftLine {
   /** Such as "Line 12" or "Without". */
   readonly label: string;
   readonly code: string;
@@ -12,10 +12,10 @@ const linesOf = (source: string): readonly string[] =>
   source.split('\n').map((line) => line.trim());
 
 /** Returns a line that a draft has and other drafts of the same name lack, or else one that it lacks. */
-export const findDifference = (
+export const findDistinguishingLine = (
   source: string,
   drafts: readonly string[],
-): DraftDifference | null => {
+): DistinguishingDraftLine | null => {
   const name = codeFileNameOf(source);
   const others = drafts
     .filter((each) => each !== source && codeFileNameOf(each) === name)

@@ -1,9 +1,9 @@
 /* The code that a user has written in the page. A draft's key is the hash of its text, so two tabs never overwrite each other. */
 import * as v from 'valibot';
 import { hashOf } from '../../sim/run/fingerprint.ts';
-import { listSaved, useDeviceStorage } from '../storage/device.ts';
-import { loadValue, saveValue } from '../storage/values.ts';
-import { isShortMachine } from './short-machine-sources.ts';
+import { listSavedNames, useUnsavedTexts } from '../storage/device.ts';
+import { loadStoredValue, saveStoredValue } from '../storage/values.ts';
+import { isUneditedExampleMachine } from './short-machine-sources.ts';
 
 const PREFIX = 'quorate.machine.';
 
@@ -16,22 +16,22 @@ const keyOf = (source: string): string => PREFIX + hashOf(source);
 
 /** Lists the drafts, newest first. */
 export const listCodeDrafts = (): readonly CodeDraft[] =>
-  listSaved(PREFIX)
-    .flatMap((hash) => loadValue(PREFIX + hash, draftSchema) ?? [])
+  listSavedNames(PREFIX)
+    .flatMap((hash) => loadStoredValue(PREFIX + hash, draftSchema) ?? [])
     .sort((a, b) => b.savedAtMillis - a.savedAtMillis);
 
 /** Stores code as the newest draft, unless it is blank or an unedited example. Returns false if it is only in memory. */
 export const saveCodeDraft = (source: string, savedAtMillis = Date.now()): boolean =>
   source.trim() === '' ||
-  isShortMachine(source) ||
-  saveValue(keyOf(source), { source, savedAtMillis });
+  isUneditedExampleMachine(source) ||
+  saveStoredValue(keyOf(source), { source, savedAtMillis });
 
 /** Returns whether a draft has exactly this code. */
 export const hasCodeDraft = (source: string): boolean =>
-  loadValue(keyOf(source), draftSchema) !== null;
+  loadStoredValue(keyOf(source), draftSchema) !== null;
 
 /** Deletes the draft that has this code. */
-export const deleteCodeDraft = (source: string): void => void saveValue(keyOf(source), null);
+export const deleteCodeDraft = (source: string): void => void saveStoredValue(keyOf(source), null);
 
 /** An edit that removes this many characters at once, as a paste over the whole file does, begins another draft. */
 const REWRITE_CHARACTERS = 200;
@@ -51,7 +51,7 @@ const countRemoved = (before: string, after: string): number => {
 export const saveCodeEdit = (before: string, after: string): void => {
   const isSaved = saveCodeDraft(after);
   // If the new draft is only in memory, do not delete an old one that is in storage.
-  const mayReplace = isSaved || keyOf(before) in useDeviceStorage.getState().unsaved;
+  const mayReplace = isSaved || keyOf(before) in useUnsavedTexts.getState().unsaved;
   const isRewrite = countRemoved(before, after) >= Math.max(REWRITE_CHARACTERS, before.length / 2);
   if (mayReplace && !isRewrite) deleteCodeDraft(before);
 };

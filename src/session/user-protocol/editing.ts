@@ -4,20 +4,20 @@ import { lazy } from '../../kit/protocol/lazy.ts';
 import { isFreePlay } from '../../protocols/free-play.ts';
 import { loadSource } from '../../sandbox/protocol/register.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import { pageLayout, usePageLayout } from '../page/layout.ts';
+import { pageLayoutActions, usePageLayout } from '../page/layout.ts';
 import { prefersReducedMotion } from '../page/reduced-motion.ts';
-import { showInColumn } from '../page/side-view.ts';
-import { runWithin } from '../playback/run-within.ts';
+import { showInSideColumn } from '../page/side-view.ts';
+import { runTaskWithinBudget } from '../playback/run-within.ts';
 import type { OpenOptions } from '../routing/navigation.ts';
 import { pageSession } from '../store.ts';
-import { problemOf } from './code-problem.ts';
+import { codeProblemOf } from './code-problem.ts';
 import { recordEditedCode } from './code-status.ts';
 import { listCodeDrafts } from './drafts.ts';
-import { createEditor, type ShowCode } from './editor.ts';
-import { type CodeReplay, replayOn, startAfresh } from './replay.ts';
-import { STARTER, shortMachineSource } from './short-machine-sources.ts';
-import { recallPane, rememberPane } from './tab-memory.ts';
-import { markWrittenHere } from './written-here.ts';
+import { createCodePaneStore, type ShowCodeOnStage } from './editor.ts';
+import { type ReplayOnNewCode, replayActionsOnNewCode, startRunWithoutActions } from './replay.ts';
+import { exampleMachineSource, STARTER_MACHINE } from './short-machine-sources.ts';
+import { loadCodePaneAfterReload, saveCodePaneForReload } from './tab-memory.ts';
+import { markAsRunFromCodePane } from './written-here.ts';
 
 const SLICE_MILLIS = 30;
 
@@ -28,8 +28,8 @@ const sourceOnStage = (): string | undefined =>
  * Returns the state of the page's code editor. From the first call on, it follows the code of the run on the stage,
  * even while the editor is closed.
  */
-export const pageEditor = lazy(() => {
-  const editor = createEditor();
+export const pageCodeEditor = lazy(() => {
+  const editor = createCodePaneStore();
   const follow = (): void => {
     const source = sourceOnStage();
     if (source !== undefined) editor.follow(source);
@@ -37,7 +37,7 @@ export const pageEditor = lazy(() => {
   const remember = (): void => {
     const { ran, text } = editor.store.getState();
     recordEditedCode(text === ran ? null : ran);
-    rememberPane({ ran, text, isOpen: usePageLayout.getState().occupant === 'code' });
+    saveCodePaneForReload({ ran, text, isOpen: usePageLayout.getState().occupant === 'code' });
   };
   follow();
   pageSession.store.subscribe(follow);
@@ -47,13 +47,16 @@ export const pageEditor = lazy(() => {
 });
 
 /** Replays the open run's actions on new code, in time slices. Starts again if the user moves the run meanwhile. */
-const replayShownRun = async (protocol: Protocol, signal: AbortSignal): Promise<CodeReplay> => {
+const replayShownRun = async (
+  protocol: Protocol,
+  signal: AbortSignal,
+): Promise<ReplayOnNewCode> => {
   pageSession.pause();
   const shown = pageSession.playback.theRun();
   const { eventCount, scenario } = shown;
-  const steps = replayOn(protocol, shown);
+  const steps = replayActionsOnNewCode(protocol, shown);
   do {
-    const step = runWithin(steps, SLICE_MILLIS);
+    const step = runTaskWithinBudget(steps, SLICE_MILLIS);
     if (step.done) return step.value;
     await delay(0, { signal });
   } while (shown.eventCount === eventCount && pageSession.playback.theRun().scenario === scenario);
@@ -66,16 +69,16 @@ const replayShownRun = async (protocol: Protocol, signal: AbortSignal): Promise<
  */
 const prepare = async (
   source: string,
-  makeRun: (protocol: Protocol) => CodeReplay | Promise<CodeReplay>,
+  makeRun: (protocol: Protocol) => ReplayOnNewCode | Promise<ReplayOnNewCode>,
   options: OpenOptions,
-): Promise<ShowCode> => {
+): Promise<ShowCodeOnStage> => {
   try {
     const {
       atMicros,
       eventCount = null,
       gaps,
       run,
-    } = await makeRun(markWrittenHere(await loadSource(source)));
+    } = await makeRun(markAsRunFromCodePane(await loadSource(source)));
     return () => {
       try {
         pageSession.open(run.protocol, run.scenario, atMicros, {
@@ -88,11 +91,11 @@ const prepare = async (
         });
         return null;
       } catch (error) {
-        return problemOf(error);
+        return codeProblemOf(error);
       }
     };
   } catch (error) {
-    return () => problemOf(error);
+    return () => codeProblemOf(error);
   }
 };
 
@@ -100,8 +103,8 @@ const prepare = async (
  * Replays the user's actions on the code in the editor, without showing the result yet. The returned function shows it
  * as an undoable step, and returns whether the code runs. If the code has an error, the old code stays on the stage.
  */
-export const prepareRun = async (signal: AbortSignal): Promise<() => boolean> => {
-  const editor = pageEditor();
+export const prepareRunOfEditedCode = async (signal: AbortSignal): Promise<() => boolean> => {
+  const editor = pageCodeEditor();
   const asked = editor.store.getState();
   const replay = (protocol: Protocol) => {
     signal.throwIfAborted();
@@ -112,37 +115,41 @@ export const prepareRun = async (signal: AbortSignal): Promise<() => boolean> =>
 };
 
 /** Loads a file and creates a fresh run for it. The returned function opens both in the editor and on the stage. */
-export const prepareOpen = async (
+export const prepareOpeningCodeFile = async (
   source: string,
   options: OpenOptions = { isUndoable: pageSession.currentPlace() !== null },
 ): Promise<() => void> => {
-  const editor = pageEditor();
-  const showCode = await prepare(source, startAfresh, options);
+  const editor = pageCodeEditor();
+  const showCode = await prepare(source, startRunWithoutActions, options);
   // The editor is shown only beside a run of a user's code. If none is open and the file has an error, the starter's
   // run is shown instead.
   const showStarter =
-    sourceOnStage() === undefined ? await prepare(STARTER, startAfresh, options) : null;
+    sourceOnStage() === undefined
+      ? await prepare(STARTER_MACHINE, startRunWithoutActions, options)
+      : null;
   return () => {
     editor.open(source, () => {
       const problem = showCode();
       if (problem !== null) showStarter?.();
       return problem;
     });
-    showInColumn('code');
+    showInSideColumn('code');
   };
 };
 
 /** Returns the editor's state from before a reload, or null if the page has already opened a run since loading. */
-const paneBeforeReload = () => (pageSession.store.getState().run === null ? recallPane() : null);
+const paneBeforeReload = () =>
+  pageSession.store.getState().run === null ? loadCodePaneAfterReload() : null;
 
 /**
  * Opens the editor beside the stage, with the example machine called `name`, or else the newest draft or the starter
  * code.
  */
-export const openEditor = async (signal: AbortSignal, name?: string): Promise<void> => {
-  const named = name === undefined ? undefined : shortMachineSource(name);
-  const source = named ?? paneBeforeReload()?.text ?? listCodeDrafts()[0]?.source ?? STARTER;
-  const open = await prepareOpen(source, {
+export const openCodePane = async (signal: AbortSignal, name?: string): Promise<void> => {
+  const named = name === undefined ? undefined : exampleMachineSource(name);
+  const source =
+    named ?? paneBeforeReload()?.text ?? listCodeDrafts()[0]?.source ?? STARTER_MACHINE;
+  const open = await prepareOpeningCodeFile(source, {
     ...(name !== undefined &&
       named === undefined && {
         notices: [`There is no machine called “${name}”. Press Open to see those that there are.`],
@@ -155,9 +162,9 @@ export const openEditor = async (signal: AbortSignal, name?: string): Promise<vo
 };
 
 /** Restores the editor and its edits after a reload, if the code on the stage is the code that they were made from. */
-export const restorePane = (): void => {
-  const pane = recallPane();
+export const restoreCodePane = (): void => {
+  const pane = loadCodePaneAfterReload();
   if (pane === null || pane.ran !== sourceOnStage()) return;
-  pageEditor().restore(pane.text);
-  if (pane.isOpen) pageLayout.occupy('code');
+  pageCodeEditor().restore(pane.text);
+  if (pane.isOpen) pageLayoutActions.occupy('code');
 };

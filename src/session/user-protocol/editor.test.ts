@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { useDeviceStorage } from '../storage/device.ts';
+import { useUnsavedTexts } from '../storage/device.ts';
 import { listCodeDrafts } from './drafts.ts';
-import { createEditor } from './editor.ts';
-import { declaredIdOf } from './file-name.ts';
-import { STARTER } from './short-machine-sources.ts';
+import { createCodePaneStore } from './editor.ts';
+import { declaredProtocolIdOf } from './file-name.ts';
+import { STARTER_MACHINE } from './short-machine-sources.ts';
 
 let isFull = false;
 
@@ -22,7 +22,7 @@ const clearDevice = () => {
       },
     }),
   );
-  useDeviceStorage.setState({ unsaved: {} });
+  useUnsavedTexts.setState({ unsaved: {} });
 };
 
 beforeEach(() => {
@@ -36,8 +36,8 @@ const drafts = () => listCodeDrafts().map(({ source }) => source);
 
 /** A tab whose stage has only code and an undo history. Code that ends in `!` has a mistake. */
 const openTab = () => {
-  let editor = createEditor();
-  let [steps, index] = [[STARTER], 0];
+  let editor = createCodePaneStore();
+  let [steps, index] = [[STARTER_MACHINE], 0];
   const goTo = (wanted: number) => {
     index = Math.max(0, Math.min(wanted, steps.length - 1));
     editor.follow(steps[index]);
@@ -68,13 +68,13 @@ const openTab = () => {
     openLink,
     reload() {
       const { ran, text } = tab.state();
-      editor = createEditor();
+      editor = createCodePaneStore();
       openLink(ran);
       editor.restore(text);
     },
   };
   goTo(0);
-  tab.open(drafts()[0] ?? STARTER);
+  tab.open(drafts()[0] ?? STARTER_MACHINE);
   return tab;
 };
 
@@ -87,7 +87,7 @@ describe('the code pane', () => {
       tab.type(letter);
       tab.run();
     }
-    expect(drafts()).toEqual([`${STARTER}abc`]);
+    expect(drafts()).toEqual([`${STARTER_MACHINE}abc`]);
   });
 
   it('keeps the code that Undo takes back, and opens the code that it brings back', () => {
@@ -97,40 +97,40 @@ describe('the code pane', () => {
       tab.run();
     }
     tab.undo();
-    expect(openTab().state().text).toBe(`${STARTER}1`);
+    expect(openTab().state().text).toBe(`${STARTER_MACHINE}1`);
     tab.type('3');
     tab.run();
-    expect(drafts()).toEqual([`${STARTER}13`, `${STARTER}12`]);
+    expect(drafts()).toEqual([`${STARTER_MACHINE}13`, `${STARTER_MACHINE}12`]);
   });
 
   it('keeps another draft whose text an edit passes through', () => {
     const tab = openTab();
-    tab.open(`${STARTER}1`);
-    tab.open(`${STARTER}12`);
-    tab.pasteOver(`${STARTER}1`);
+    tab.open(`${STARTER_MACHINE}1`);
+    tab.open(`${STARTER_MACHINE}12`);
+    tab.pasteOver(`${STARTER_MACHINE}1`);
     for (const letter of '34') tab.type(letter);
-    expect(drafts()).toEqual([`${STARTER}134`, `${STARTER}1`]);
+    expect(drafts()).toEqual([`${STARTER_MACHINE}134`, `${STARTER_MACHINE}1`]);
   });
 
   it('never shows other text while it runs code that the user goes on typing', () => {
-    const editor = createEditor();
-    editor.follow(STARTER);
-    editor.edit(`${STARTER}1`);
+    const editor = createCodePaneStore();
+    editor.follow(STARTER_MACHINE);
+    editor.edit(`${STARTER_MACHINE}1`);
     const asked = editor.store.getState();
-    editor.edit(`${STARTER}12`);
+    editor.edit(`${STARTER_MACHINE}12`);
     const shown = new Set();
     editor.store.subscribe(({ text }) => shown.add(text));
     editor.run(asked, () => editor.follow(asked.text) ?? null);
-    expect([...shown]).toEqual([`${STARTER}12`]);
+    expect([...shown]).toEqual([`${STARTER_MACHINE}12`]);
   });
 
   it('stores a link’s code only once it is edited, and then beside the user’s own', () => {
     const tab = openTab();
     tab.type('mine');
     tab.openLink(file('theirs'));
-    expect(drafts()).toEqual([`${STARTER}mine`]);
+    expect(drafts()).toEqual([`${STARTER_MACHINE}mine`]);
     tab.type('x');
-    expect(drafts()).toEqual([`${file('theirs')}x`, `${STARTER}mine`]);
+    expect(drafts()).toEqual([`${file('theirs')}x`, `${STARTER_MACHINE}mine`]);
   });
 
   it('keeps the stored draft and the last edit while the storage is full', () => {
@@ -138,7 +138,7 @@ describe('the code pane', () => {
     tab.type('a');
     isFull = true;
     for (const letter of 'bcd') tab.type(letter);
-    expect(drafts()).toEqual([`${STARTER}abcd`, `${STARTER}a`]);
+    expect(drafts()).toEqual([`${STARTER_MACHINE}abcd`, `${STARTER_MACHINE}a`]);
   });
 
   it('loses no edit in two tabs, whatever is pressed in whatever order', () => {
@@ -150,10 +150,10 @@ describe('the code pane', () => {
     const property = fc.property(presses, (list) => {
       clearDevice();
       const tabs = [openTab(), openTab()];
-      const [typed, linked] = [[] as string[], [STARTER]];
+      const [typed, linked] = [[] as string[], [STARTER_MACHINE]];
       list.forEach(([kind, which, choice], step) => {
         const tab = tabs[which];
-        const pick = (texts: readonly string[]) => texts[choice % texts.length] ?? STARTER;
+        const pick = (texts: readonly string[]) => texts[choice % texts.length] ?? STARTER_MACHINE;
         const type = (end = '') => {
           tab.type(` edit${step}${end}`);
           typed.push(tab.state().text);
@@ -179,8 +179,12 @@ describe('the code pane', () => {
           undo: tab.undo,
           redo: tab.redo,
           new() {
-            tab.open(STARTER);
-            expect(tab.state()).toEqual({ ran: STARTER, text: STARTER, refusal: null });
+            tab.open(STARTER_MACHINE);
+            expect(tab.state()).toEqual({
+              ran: STARTER_MACHINE,
+              text: STARTER_MACHINE,
+              refusal: null,
+            });
           },
           openDraft: () => tab.open(pick(drafts())),
           openFile: () => tab.open(file(`file${step}`) + (choice % 2 ? '!' : '')),
@@ -204,8 +208,10 @@ describe('the code pane', () => {
 });
 
 it.each([
-  [STARTER, 'my-primary-backup'],
+  [STARTER_MACHINE, 'my-primary-backup'],
   ['createMachine({ id: \'server\' }); defineProtocol<T>({ id: "ring" })', 'ring'],
   ["const id = 'vote'; defineProtocol({ id, rules: [{ id: 'one' }] })", 'vote'],
   ['defineProtocol({ initialState: ({ id }) => ({}) })', null],
-])('reads the ID that a file declares: %#', (source, id) => expect(declaredIdOf(source)).toBe(id));
+])('reads the ID that a file declares: %#', (source, id) =>
+  expect(declaredProtocolIdOf(source)).toBe(id),
+);

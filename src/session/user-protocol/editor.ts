@@ -17,10 +17,10 @@ export interface CodePaneState {
 /**
  * A function that puts loaded code on the stage. If the code has an error, it changes nothing and returns that error.
  */
-export type ShowCode = () => CodeProblem | null;
+export type ShowCodeOnStage = () => CodeProblem | null;
 
 /** Creates the state of one tab's code pane. */
-export const createEditor = () => {
+export const createCodePaneStore = () => {
   const store = createStore<CodePaneState>(() => ({ ran: '', text: '', refusal: null }));
   /** The edited texts that have not been run, keyed by the code that they were made from. */
   const edits = new Map<string, string>();
@@ -42,7 +42,7 @@ export const createEditor = () => {
     store.setState({ text });
   };
 
-  const show = (source: string, showCode: ShowCode): boolean => {
+  const show = (source: string, showCode: ShowCodeOnStage): boolean => {
     const problem = showCode();
     store.setState({ refusal: problem && { ...problem, source } });
     if (problem === null) written.add(source);
@@ -76,7 +76,7 @@ export const createEditor = () => {
      * Completes a press of Run for the text in `asked`, unless other code has come to the stage meanwhile. Returns
      * whether the code now runs.
      */
-    run(asked: CodePaneState, showCode: ShowCode): boolean {
+    run(asked: CodePaneState, showCode: ShowCodeOnStage): boolean {
       const { ran, text } = store.getState();
       if (ran !== asked.ran) return false;
       isRunning = true;
@@ -89,7 +89,7 @@ export const createEditor = () => {
     },
 
     /** Replaces the text with another file, and runs it if it has no mistake. Returns whether it runs. */
-    open(source: string, showCode: ShowCode): boolean {
+    open(source: string, showCode: ShowCodeOnStage): boolean {
       const isShown = show(source, showCode);
       otherDraft = null;
       saveCodeDraft(source);

@@ -1,5 +1,5 @@
 /** Returns the protocol ID that a file declares, even if the file has mistakes, or null. */
-export const declaredIdOf = (source: string): string | null => {
+export const declaredProtocolIdOf = (source: string): string | null => {
   const definition = source.slice(Math.max(0, source.search(/defineProtocol\s*[<(]/)));
   const declared =
     /\bconst id\s*=\s*['"`]([\w-]{1,60})['"`]/.exec(source) ??
@@ -9,4 +9,4 @@ export const declaredIdOf = (source: string): string | null => {
 
 /** Returns the name under which code is listed and downloaded. */
 export const codeFileNameOf = (source: string): string =>
-  `${declaredIdOf(source) ?? 'protocol'}.ts`;
+  `${declaredProtocolIdOf(source) ?? 'protocol'}.ts`;

@@ -1,14 +1,14 @@
 import { partition, uniqBy } from 'es-toolkit/array';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { SessionState } from '../state.ts';
-import { type CodeProblem, problemOf } from './code-problem.ts';
+import { type CodeProblem, codeProblemOf } from './code-problem.ts';
 import type { CodePaneState } from './editor.ts';
 
 /**
  * A problem listed under the code editor. `isAboutName` is set only on type errors, and is true if the error is about a
  * name.
  */
-export interface ListedProblem extends CodeProblem {
+export interface ListedCodeProblem extends CodeProblem {
   readonly isAboutName?: boolean;
 }
 
@@ -19,7 +19,7 @@ const withFullStop = (sentence: string): string => sentence.replace(/[^.?]$/, '$
  * the stage, and the mistakes in the protocol's definition. Once the code is edited, they keep their sentences but lose
  * their line numbers, which may have moved.
  */
-export const paneProblemsOf = (
+export const codePaneProblemsOf = (
   { ran, refusal, text }: CodePaneState,
   protocol: Protocol | undefined,
   actionError: SessionState['actionError'],
@@ -30,7 +30,7 @@ export const paneProblemsOf = (
   });
   const stop =
     actionError?.place === 'transport' &&
-    problemOf(actionError.cause ?? new Error(actionError.text));
+    codeProblemOf(actionError.cause ?? new Error(actionError.text));
   const mistakes = (refusal ? [] : (protocol?.mistakes ?? [])).map(({ location, message }) =>
     foundIn(ran, { line: location?.line ?? null, sentence: message }),
   );
@@ -47,8 +47,8 @@ export const paneProblemsOf = (
  */
 export const withTypeErrors = (
   problems: readonly CodeProblem[],
-  typeErrors: readonly ListedProblem[],
-): readonly ListedProblem[] => {
+  typeErrors: readonly ListedCodeProblem[],
+): readonly ListedCodeProblem[] => {
   const [names, others] = partition(typeErrors, ({ isAboutName }) => isAboutName === true);
   const listed = [...problems, ...uniqBy(names, ({ line, sentence }) => `${line} ${sentence}`)];
   const rest = others.filter(({ line }) => !listed.some((each) => each.line === line));

@@ -4,7 +4,7 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadSource } from '../../sandbox/protocol/register.ts';
 import { FAILOVER } from '../../sandbox/protocol/testing/failover.ts';
 import { Run } from '../../sim/run/run.ts';
-import { replayOn } from './replay.ts';
+import { replayActionsOnNewCode } from './replay.ts';
 
 const WRITE = { kind: 'operation', client: 'c1', operation: { kind: 'put', key: 'x', value: '1' } };
 const CRASH = { kind: 'kill', node: 'n3' };
@@ -24,7 +24,7 @@ const play = async (source: string, setup = {}) => {
 };
 
 const replay = async (shown: Run, source: string) =>
-  runToCompletion(replayOn(await loadSource(source), shown));
+  runToCompletion(replayActionsOnNewCode(await loadSource(source), shown));
 const kindsOf = ({ scenario }: Run) => scenario.script.map(({ intervention }) => intervention.kind);
 
 it('replays the actions and the user’s setup on new code', async () => {

@@ -14,17 +14,20 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { findStaleInSteps, switchedOffText } from '../branches/stale-interventions.ts';
+import {
+  describeDisabledEntries,
+  findStaleInterventionsIncrementally,
+} from '../branches/stale-interventions.ts';
 import { MAX_REPLAYED_EVENTS } from '../setup/last-ending.ts';
 
 /** A run of new code, and the moment at which to show it. */
-export type CodeReplay = Omit<ReplayInOtherSetup, 'authored'>;
+export type ReplayOnNewCode = Omit<ReplayInOtherSetup, 'authored'>;
 
 /** Starts a run without actions, by default of free play. */
-export const startAfresh = (
+export const startRunWithoutActions = (
   protocol: Protocol,
   scenario: Scenario = freePlayOf(protocol).scenario,
-): CodeReplay => ({ run: Run.start(protocol, scenario, runOptions), atMicros: 0, gaps: [] });
+): ReplayOnNewCode => ({ run: Run.start(protocol, scenario, runOptions), atMicros: 0, gaps: [] });
 
 /**
  * Returns the setup for new code. A setup that the user has changed is kept if the new code accepts it, and otherwise
@@ -48,22 +51,27 @@ function* replayByTime(
   protocol: Protocol,
   shown: Run,
   setup: Scenario,
-): InterruptibleTask<CodeReplay> {
+): InterruptibleTask<ReplayOnNewCode> {
   const actions = shown.scenario.script.filter((entry) => !isSetupScriptEntry(entry));
   const wanted = { ...setup, script: [...setup.script, ...actions] };
-  const stale = yield* findStaleInSteps(protocol, wanted);
+  const stale = yield* findStaleInterventionsIncrementally(protocol, wanted);
   const script = wanted.script.filter((entry) => !stale.includes(entry));
   const run = Run.start(protocol, { ...wanted, script }, runOptions);
   yield* advanceIncrementally(run, Math.min(shown.nowMicros, script.at(-1)?.atMicros ?? 0));
-  return { run, atMicros: run.nowMicros, gaps: stale.length > 0 ? [switchedOffText(stale)] : [] };
+  return {
+    run,
+    atMicros: run.nowMicros,
+    gaps: stale.length > 0 ? [describeDisabledEntries(stale)] : [],
+  };
 }
 
 function* replayActions(
   protocol: Protocol,
   shown: Run,
   setup: Scenario,
-): InterruptibleTask<CodeReplay> {
-  if (shown.scenario.script.every(isSetupScriptEntry)) return startAfresh(protocol, setup);
+): InterruptibleTask<ReplayOnNewCode> {
+  if (shown.scenario.script.every(isSetupScriptEntry))
+    return startRunWithoutActions(protocol, setup);
   try {
     if (isFreePlay(shown.scenario) && shown.records.length <= MAX_REPLAYED_EVENTS)
       return yield* replayInOtherSetupIncrementally(shown, setup, protocol);
@@ -79,10 +87,16 @@ function* replayActions(
  * Replays the user's actions on new code, which may have another ID. A story opens again from its new text.
  * @throws ScenarioError if the new code fails before the last action
  */
-export function* replayOn(protocol: Protocol, shown: Run): InterruptibleTask<CodeReplay> {
+export function* replayActionsOnNewCode(
+  protocol: Protocol,
+  shown: Run,
+): InterruptibleTask<ReplayOnNewCode> {
   const storyId = !isFreePlay(shown.scenario) && libraryIdOf(shown.protocol, shown.scenario);
   if (storyId)
-    return startAfresh(protocol, protocol.scenarios.find(({ id }) => id === storyId)?.scenario);
+    return startRunWithoutActions(
+      protocol,
+      protocol.scenarios.find(({ id }) => id === storyId)?.scenario,
+    );
   const { gaps, setup } = carrySetup(protocol, shown);
   const replay = yield* replayActions(protocol, shown, setup);
   return { ...replay, gaps: [...gaps, ...replay.gaps] };

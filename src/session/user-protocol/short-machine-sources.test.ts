@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { isBuiltIn } from '../../protocols/index.ts';
 import { SHORT_MACHINES } from '../../protocols/short-machines.ts';
-import { isShortMachine, shortMachineSource } from './short-machine-sources.ts';
+import { exampleMachineSource, isUneditedExampleMachine } from './short-machine-sources.ts';
 
 it('lists every short machine, beside a built-in protocol that exists', () => {
   expect(SHORT_MACHINES.map(({ name }) => `${name}.ts`).sort()).toEqual(
@@ -12,7 +12,7 @@ it('lists every short machine, beside a built-in protocol that exists', () => {
 });
 
 it('recognises a short machine until it is edited', () => {
-  expect(isShortMachine(shortMachineSource('paxos'))).toBe(true);
-  expect(isShortMachine(`${shortMachineSource('paxos')} `)).toBe(false);
-  expect(shortMachineSource('constructor')).toBeUndefined();
+  expect(isUneditedExampleMachine(exampleMachineSource('paxos'))).toBe(true);
+  expect(isUneditedExampleMachine(`${exampleMachineSource('paxos')} `)).toBe(false);
+  expect(exampleMachineSource('constructor')).toBeUndefined();
 });

@@ -1,8 +1,8 @@
 /* What the code pane showed in this tab, so that a reload brings back its own edit and not another tab's. */
 import * as v from 'valibot';
 import { wasReloaded } from '../routing/opening.ts';
-import { readTabText, writeTabText } from '../storage/local.ts';
-import { parseValue } from '../storage/values.ts';
+import { readSessionStorage, writeSessionStorage } from '../storage/local.ts';
+import { parseStoredValue } from '../storage/values.ts';
 
 const STORAGE_KEY = 'quorate.code-pane';
 
@@ -11,8 +11,9 @@ const paneSchema = v.object({ ran: v.string(), text: v.string(), isOpen: v.boole
 type Pane = v.InferOutput<typeof paneSchema>;
 
 /** Records the pane's content for a reload. */
-export const rememberPane = (pane: Pane): void => writeTabText(STORAGE_KEY, JSON.stringify(pane));
+export const saveCodePaneForReload = (pane: Pane): void =>
+  writeSessionStorage(STORAGE_KEY, JSON.stringify(pane));
 
 /** Returns the pane as it was before this page was reloaded, or null. */
-export const recallPane = (): Pane | null =>
-  wasReloaded() ? parseValue(readTabText(STORAGE_KEY), paneSchema) : null;
+export const loadCodePaneAfterReload = (): Pane | null =>
+  wasReloaded() ? parseStoredValue(readSessionStorage(STORAGE_KEY), paneSchema) : null;

@@ -1,14 +1,14 @@
 import { useSession } from '../store.ts';
-import { type NameError, nameErrorOf, useCodeStatus } from './code-status.ts';
+import { type UnknownNameError, unknownNameErrorOf, useUserCodeStatus } from './code-status.ts';
 
 /** Returns the first unknown name in the code on the stage. */
-export const useNameError = (): NameError | undefined => {
+export const useUnknownNameError = (): UnknownNameError | undefined => {
   const id = useSession(({ run }) => run?.protocol.id ?? '');
-  return useCodeStatus((status) => nameErrorOf(id, status));
+  return useUserCodeStatus((status) => unknownNameErrorOf(id, status));
 };
 
 /** Returns whether the code pane has edits that the stage does not show. */
 export const useHasUnrunEdits = (): boolean => {
   const source = useSession(({ run }) => run?.protocol.code?.source);
-  return useCodeStatus(({ editedCode }) => editedCode === source);
+  return useUserCodeStatus(({ editedCode }) => editedCode === source);
 };

@@ -1,7 +1,7 @@
 import { copyToDisplayPieces, type VariableRow } from '../../narration/variables.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import { formatField, isRecord } from '../messages/format-field.ts';
+import { formatMessageField, isRecordWithNamedFields } from '../messages/format-field.ts';
 
 interface Field {
   readonly name: string;
@@ -33,15 +33,15 @@ const MAX_FIELDS_IN_ROW = 2;
  * Replaces each larger record with a field for each of its members, such as `w.key` and `w.value`. A field whose name
  * is only a letter gets its full name in parentheses.
  */
-export const spreadRecords = (
+export const flattenRecordFields = (
   fields: readonly (Field & { readonly gloss?: string })[],
 ): readonly Field[] =>
   fields.flatMap(({ gloss, name, source = name, value }) => {
-    const inner = isRecord(source, value)
+    const inner = isRecordWithNamedFields(source, value)
       ? Object.entries(value).filter(([, item]) => item !== undefined)
       : [];
     return inner.length > MAX_FIELDS_IN_ROW || inner.some(([, item]) => item instanceof Object)
-      ? spreadRecords(
+      ? flattenRecordFields(
           inner.map(([key, item]) => ({ name: `${name}.${key}`, source: key, value: item })),
         )
       : { name: gloss ? `${name} (${gloss})` : name, source, value };
@@ -63,7 +63,7 @@ export const fieldRows = (
       return copies.find((copy) => copy.value === value);
     // Match only objects. A bare 1 may be a term, even if the message also carries the value 1.
     return value instanceof Object
-      ? copies.find(({ id }) => id === formatField(source, value))
+      ? copies.find(({ id }) => id === formatMessageField(source, value))
       : undefined;
   };
   return fields.map(({ name, source = name, value }): VariableRow => {
@@ -83,7 +83,7 @@ export const fieldRows = (
     const copy = copyOf(source, value);
     const item = copy
       ? itemOf(copy)
-      : { pieces: [formatField(source, value)], isBlank: value === null };
+      : { pieces: [formatMessageField(source, value)], isBlank: value === null };
     return { name, kind: 'single', items: [item] };
   });
 };

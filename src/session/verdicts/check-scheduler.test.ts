@@ -1,15 +1,15 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
-import { CheckScheduler, MIN_CHECK_INTERVAL_MILLIS } from './check-scheduler.ts';
-import type { Judged, JudgeRequest } from './messages.ts';
+import { ConsistencyCheckScheduler, MIN_CHECK_INTERVAL_MILLIS } from './check-scheduler.ts';
+import type { HistoryCheckReply, HistoryCheckRequest } from './messages.ts';
 
 const operations: OperationRecord[] = [];
 let run = { operations, eventCount: 0, nowMicros: 0 };
-let posted: JudgeRequest[] = [];
+let posted: HistoryCheckRequest[] = [];
 let told: number[] = [];
 let millis = 0;
 let timers: { readonly at: number; readonly call: () => void }[] = [];
-let follower: CheckScheduler;
+let follower: ConsistencyCheckScheduler;
 
 beforeEach(() => {
   run = { operations, eventCount: 10, nowMicros: 1_000 };
@@ -17,7 +17,7 @@ beforeEach(() => {
   told = [];
   millis = 1_000;
   timers = [];
-  follower = new CheckScheduler(7, run, {
+  follower = new ConsistencyCheckScheduler(7, run, {
     post: (message) => posted.push(message),
     onVerdicts: ({ eventCount }) => told.push(eventCount),
     now: () => millis,
@@ -43,7 +43,7 @@ const questions = () => posted.flatMap((message) => (message.kind === 'judge' ? 
 const answerLast = (): void => {
   const last = questions().at(-1);
   if (last === undefined) throw new Error('Nothing was asked.');
-  const judged: Judged = {
+  const judged: HistoryCheckReply = {
     kind: 'judged',
     run: last.run,
     question: last.question,

@@ -1,18 +1,18 @@
 import type { Run } from '../../sim/run/run.ts';
-import { Increments } from './increments.ts';
-import type { Judged, JudgeRequest, RunNumber } from './messages.ts';
+import { OperationUpdateTracker } from './increments.ts';
+import type { HistoryCheckReply, HistoryCheckRequest, RunId } from './messages.ts';
 
 /** The minimum interval between checks during playback. */
 export const MIN_CHECK_INTERVAL_MILLIS = 250;
 
 /** The run members that the checker reads. */
-export type CheckedRun = Pick<Run, 'operations' | 'eventCount' | 'nowMicros'>;
+export type RunDataForChecks = Pick<Run, 'operations' | 'eventCount' | 'nowMicros'>;
 
 /** The page services that the scheduler uses. */
-export interface SchedulerHost {
-  readonly post: (message: JudgeRequest) => void;
+export interface CheckSchedulerHost {
+  readonly post: (message: HistoryCheckRequest) => void;
   /** Receives verdicts on the run, up to the current time or shortly before. */
-  readonly onVerdicts: (judged: Judged) => void;
+  readonly onVerdicts: (judged: HistoryCheckReply) => void;
   /** Returns the wall-clock time in milliseconds. */
   readonly now: () => number;
   /** Schedules a callback after a delay in milliseconds. Returns a function that cancels it. */
@@ -23,11 +23,11 @@ export interface SchedulerHost {
  * Schedules consistency checks of one run: immediately when paused and a few times per second during
  * playback. At most one check is pending, so a hard history delays only its own verdicts.
  */
-export class CheckScheduler {
-  readonly #number: RunNumber;
-  readonly #run: CheckedRun;
-  readonly #page: SchedulerHost;
-  #increments: Increments;
+export class ConsistencyCheckScheduler {
+  readonly #number: RunId;
+  readonly #run: RunDataForChecks;
+  readonly #page: CheckSchedulerHost;
+  #increments: OperationUpdateTracker;
   #question = 0;
   /** The number of the request that the worker has not answered yet, or null. */
   #open: number | null = null;
@@ -38,9 +38,9 @@ export class CheckScheduler {
   #cancel: (() => void) | null = null;
 
   /** `number` must be unique among the schedulers that share a worker. */
-  constructor(number: RunNumber, run: CheckedRun, page: SchedulerHost) {
+  constructor(number: RunId, run: RunDataForChecks, page: CheckSchedulerHost) {
     this.#number = number;
-    this.#increments = new Increments(number);
+    this.#increments = new OperationUpdateTracker(number);
     this.#run = run;
     this.#page = page;
   }
@@ -70,7 +70,7 @@ export class CheckScheduler {
    * Accepts the worker's reply. The reply is dropped if the run has since been rewound to before the events that it
    * covers.
    */
-  answer(judged: Judged): void {
+  answer(judged: HistoryCheckReply): void {
     if (judged.run !== this.#number || judged.question !== this.#open) return;
     this.#open = null;
     if (judged.eventCount <= this.#run.eventCount) this.#page.onVerdicts(judged);
@@ -79,7 +79,7 @@ export class CheckScheduler {
 
   /** Starts again with a new worker, which knows nothing of the run. */
   restart(): void {
-    this.#increments = new Increments(this.#number);
+    this.#increments = new OperationUpdateTracker(this.#number);
     this.#open = null;
     this.#askedEventCount = -1;
     if (!this.#isSuspended) this.checkIfDue(this.#isPlaying);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Operation } from '../../sim/clients/operation.ts';
-import { RunJudge } from './history-judge.ts';
-import type { Judged, JudgedOperation } from './messages.ts';
+import { IncrementalHistoryChecker } from './history-judge.ts';
+import type { HistoryCheckReply, OperationWithEvents } from './messages.ts';
 
 const put = (key: string, value: string): Operation => ({ kind: 'put', key, value });
 const get = (key: string): Operation => ({ kind: 'get', key });
@@ -13,7 +13,7 @@ const answered = (
   invokedAtMicros: number,
   completedAtMicros: number,
   read: string | null = null,
-): JudgedOperation => {
+): OperationWithEvents => {
   if (operation.kind !== 'put' && operation.kind !== 'get') throw new Error('Not in these tests.');
   return {
     operation: {
@@ -32,8 +32,10 @@ const answered = (
   };
 };
 
-const deskThatKnows = (...operations: readonly JudgedOperation[]): RunJudge => {
-  const judge = new RunJudge();
+const deskThatKnows = (
+  ...operations: readonly OperationWithEvents[]
+): IncrementalHistoryChecker => {
+  const judge = new IncrementalHistoryChecker();
   judge.take({
     kind: 'learn',
     run: 1,
@@ -43,13 +45,17 @@ const deskThatKnows = (...operations: readonly JudgedOperation[]): RunJudge => {
   return judge;
 };
 
-const ask = (judge: RunJudge, eventCount: number, nowMicros = eventCount - 1): Judged => {
+const ask = (
+  judge: IncrementalHistoryChecker,
+  eventCount: number,
+  nowMicros = eventCount - 1,
+): HistoryCheckReply => {
   const judged = judge.take({ kind: 'judge', run: 1, question: 7, eventCount, nowMicros });
   if (judged === null) throw new Error('A question was not answered.');
   return judged;
 };
 
-const linearizable = (judged: Judged) =>
+const linearizable = (judged: HistoryCheckReply) =>
   judged.verdicts.find(({ criterion }) => criterion === 'linearizable');
 
 const staleRead = [
@@ -117,9 +123,9 @@ describe('the history checker', () => {
   });
 
   it('rejects an incomplete increment', () => {
-    expect(() => new RunJudge().take({ kind: 'learn', run: 1, length: 2, changes: [] })).toThrow(
-      'missing an operation',
-    );
+    expect(() =>
+      new IncrementalHistoryChecker().take({ kind: 'learn', run: 1, length: 2, changes: [] }),
+    ).toThrow('missing an operation');
   });
 
   it('keeps runs apart', () => {
@@ -129,7 +135,7 @@ describe('the history checker', () => {
   });
 
   it('checks nothing once an operation without a single key has been invoked', () => {
-    const propose: JudgedOperation = {
+    const propose: OperationWithEvents = {
       operation: null,
       invokedAtMicros: 50,
       completedAtMicros: null,

@@ -7,32 +7,32 @@ import { isDataOperation, NO_SINGLE_KEY } from '../../check/run/run-history.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { invariant } from '../../sim/scenario/errors.ts';
 import type {
+  HistoryCheckReply,
+  HistoryCheckRequest,
   HistoryVerdict,
-  Judged,
-  JudgedOperation,
-  JudgeRequest,
-  RunNumber,
+  OperationWithEvents,
+  RunId,
 } from './messages.ts';
 
 /** The search budget of a live verdict, in steps. Beyond it the verdict is undecided. */
 const BUDGET_STEPS = 300_000;
 
-type Question = Extract<JudgeRequest, { kind: 'judge' }>;
+type Question = Extract<HistoryCheckRequest, { kind: 'judge' }>;
 
 /** The checker's state for one run. */
 interface Case {
-  operations: JudgedOperation[];
+  operations: OperationWithEvents[];
   /** The operations in the checker's format. Null after a change, until they are rebuilt. */
   history: readonly HistoryOperation[] | null;
   readonly judge: HistoryJudge;
 }
 
 /** Checks the histories of several runs from incremental updates. Runs in the worker. */
-export class RunJudge {
-  readonly #cases = new Map<RunNumber, Case>();
+export class IncrementalHistoryChecker {
+  readonly #cases = new Map<RunId, Case>();
 
   /** Handles a message, and returns the verdicts if it asks for them. */
-  take(message: JudgeRequest): Judged | null {
+  take(message: HistoryCheckRequest): HistoryCheckReply | null {
     switch (message.kind) {
       case 'learn':
         this.#learn(message);
@@ -45,7 +45,7 @@ export class RunJudge {
     }
   }
 
-  #case(run: RunNumber): Case {
+  #case(run: RunId): Case {
     const known = this.#cases.get(run);
     if (known !== undefined) return known;
     const opened: Case = {
@@ -57,7 +57,7 @@ export class RunJudge {
     return opened;
   }
 
-  #learn({ run, length, changes }: Extract<JudgeRequest, { kind: 'learn' }>): void {
+  #learn({ run, length, changes }: Extract<HistoryCheckRequest, { kind: 'learn' }>): void {
     const known = this.#case(run);
     known.operations.length = Math.min(known.operations.length, length);
     for (const { place, operation } of changes) known.operations[place] = operation;
@@ -65,14 +65,14 @@ export class RunJudge {
     known.history = null;
   }
 
-  #judge(question: Question): Judged {
+  #judge(question: Question): HistoryCheckReply {
     const known = this.#case(question.run);
     const { operations } = known;
     const answer = (
       verdicts: readonly HistoryVerdict[],
       lostWrites = 0,
       effects: ReadonlyMap<string, Micros> = new Map(),
-    ): Judged => {
+    ): HistoryCheckReply => {
       const places = operations.flatMap(({ operation }, place) =>
         operation !== null && effects.has(operation.id) ? [place] : [],
       );
@@ -139,7 +139,7 @@ const historyFor = (
     completedAtMicros,
     invokedByEvent,
     completedByEvent,
-  }: JudgedOperation): boolean =>
+  }: OperationWithEvents): boolean =>
     (invokedAtMicros <= nowMicros && invokedByEvent >= eventCount) ||
     (completedAtMicros !== null &&
       completedAtMicros <= nowMicros &&

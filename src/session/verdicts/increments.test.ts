@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
-import { Increments } from './increments.ts';
+import { OperationUpdateTracker } from './increments.ts';
 
 const operation = (id: string, completedByEvent: number | null = null): OperationRecord => ({
   id,
@@ -16,10 +16,11 @@ const operation = (id: string, completedByEvent: number | null = null): Operatio
   completedByEvent,
 });
 
-const placesOf = (told: ReturnType<Increments['next']>) => told?.changes.map(({ place }) => place);
+const placesOf = (told: ReturnType<OperationUpdateTracker['next']>) =>
+  told?.changes.map(({ place }) => place);
 
 it('each change is sent once', () => {
-  const increments = new Increments(3);
+  const increments = new OperationUpdateTracker(3);
   const first = operation('c1#1');
   const second = operation('c2#1');
   expect(placesOf(increments.next([first, second]))).toEqual([0, 1]);
@@ -29,12 +30,12 @@ it('each change is sent once', () => {
 });
 
 it('a truncation is sent as the new length', () => {
-  const increments = new Increments(3);
+  const increments = new OperationUpdateTracker(3);
   const first = operation('c1#1');
   increments.next([first, operation('c2#1')]);
   expect(increments.next([first])).toEqual({ kind: 'learn', run: 3, length: 1, changes: [] });
 });
 
 it('nothing is sent for a run without operations', () => {
-  expect(new Increments(1).next([])).toBeNull();
+  expect(new OperationUpdateTracker(1).next([])).toBeNull();
 });

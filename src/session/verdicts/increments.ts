@@ -1,13 +1,13 @@
 import { historyOperationOf } from '../../check/run/run-history.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
-import type { JudgedOperation, JudgeRequest, RunNumber } from './messages.ts';
+import type { HistoryCheckRequest, OperationWithEvents, RunId } from './messages.ts';
 
 /** Computes incremental updates of one run's operations for the worker. */
-export class Increments {
-  readonly #run: RunNumber;
+export class OperationUpdateTracker {
+  readonly #run: RunId;
   #told: OperationRecord[] = [];
 
-  constructor(run: RunNumber) {
+  constructor(run: RunId) {
     this.#run = run;
   }
 
@@ -15,8 +15,10 @@ export class Increments {
    * Returns the changes since the last call, or null. Records are immutable, so they are compared
    * by identity.
    */
-  next(operations: readonly OperationRecord[]): Extract<JudgeRequest, { kind: 'learn' }> | null {
-    const changes: { readonly place: number; readonly operation: JudgedOperation }[] = [];
+  next(
+    operations: readonly OperationRecord[],
+  ): Extract<HistoryCheckRequest, { kind: 'learn' }> | null {
+    const changes: { readonly place: number; readonly operation: OperationWithEvents }[] = [];
     for (const [place, record] of operations.entries()) {
       if (record !== this.#told[place]) changes.push({ place, operation: toTell(record) });
     }
@@ -26,7 +28,7 @@ export class Increments {
   }
 }
 
-const toTell = (record: OperationRecord): JudgedOperation => {
+const toTell = (record: OperationRecord): OperationWithEvents => {
   const { invokedAtMicros, completedAtMicros, invokedByEvent, completedByEvent } = record;
   return {
     id: record.id,

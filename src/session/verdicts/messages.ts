@@ -8,10 +8,10 @@ import type { Micros } from '../../sim/data/time.ts';
    suitable for structured cloning. */
 
 /** Identifies a run for the lifetime of the page. */
-export type RunNumber = number;
+export type RunId = number;
 
 /** An operation with the events that began and ended it. */
-export interface JudgedOperation {
+export interface OperationWithEvents {
   readonly id: OperationId;
   /** Null if the operation is not on a single key. No criterion can then check the history. */
   readonly operation: HistoryOperation | null;
@@ -22,37 +22,37 @@ export interface JudgedOperation {
 }
 
 /** A message from the page to the checker worker. */
-export type JudgeRequest =
+export type HistoryCheckRequest =
   /**
    * Updates the worker's copy of a run's operations. `changes` has the new or changed operations with their indices,
    * and `length` is the new total.
    */
   | {
       readonly kind: 'learn';
-      readonly run: RunNumber;
+      readonly run: RunId;
       readonly length: number;
       readonly changes: readonly {
         readonly place: number;
-        readonly operation: JudgedOperation;
+        readonly operation: OperationWithEvents;
       }[];
     }
   /** Requests verdicts on the run as of `eventCount` events, at `nowMicros`. */
   | {
       readonly kind: 'judge';
-      readonly run: RunNumber;
+      readonly run: RunId;
       readonly question: number;
       readonly eventCount: number;
       readonly nowMicros: Micros;
     }
-  | { readonly kind: 'forget'; readonly run: RunNumber };
+  | { readonly kind: 'forget'; readonly run: RunId };
 
 /** The result of checking a history against one criterion. */
 export type HistoryVerdict = { readonly criterion: Criterion } & CheckResult;
 
 /** The worker's reply to a `judge` request. */
-export interface Judged {
+export interface HistoryCheckReply {
   readonly kind: 'judged';
-  readonly run: RunNumber;
+  readonly run: RunId;
   readonly question: number;
   readonly eventCount: number;
   /** One verdict per criterion, from strongest to weakest. */

@@ -12,9 +12,9 @@ import type { Records } from '../../sim/run/records.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { RunReader, readerOf } from '../history/run-reader.ts';
+import { eventDispatcherOf, RunEventDispatcher } from '../history/run-reader.ts';
 import { feedEvents } from '../testing/records.ts';
-import { replicasOf } from './replicas-of.ts';
+import { replicaHistoryOf } from './replicas-of.ts';
 
 const scenario: Scenario = {
   protocol: 'raft',
@@ -150,7 +150,7 @@ describe('after a change in the past', () => {
         (seed, changes) => {
           const run = Run.start(raft, { ...eventful, seed });
           const records = new WatchedRecords(run.records);
-          const reader = new RunReader({
+          const reader = new RunEventDispatcher({
             records,
             eventCount: 0,
             protocol: raft,
@@ -193,13 +193,13 @@ describe('after a change in the past', () => {
 
   it('reports that data was discarded', () => {
     const run = runUntil(2_000_000);
-    const history = replicasOf(run);
-    while (!readerOf(run).read(100));
+    const history = replicaHistoryOf(run);
+    while (!eventDispatcherOf(run).read(100));
     expect(history.version).toBe(0);
     run.seekTo(500_000);
     run.intervene({ kind: 'kill', node: 'n2' });
     run.advanceTo(2_000_000);
-    while (!readerOf(run).read(100));
+    while (!eventDispatcherOf(run).read(100));
     expect(history.version).toBe(1);
     expect(history.divergences.at(-1)?.live).toBe(2);
   });
@@ -242,8 +242,8 @@ describe('convergence', () => {
     ],
   };
   const judge = (run: Run) => {
-    const history = replicasOf(run);
-    while (!readerOf(run).read(1_000));
+    const history = replicaHistoryOf(run);
+    while (!eventDispatcherOf(run).read(1_000));
     return convergenceOf(run, history);
   };
 

@@ -2,12 +2,13 @@ import { ReplicaHistory } from '../../check/replicas/replica-history.ts';
 import { cachedTopologyLinks } from '../../narration/cluster.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
-import { type IndexContext, readerOf } from '../history/run-reader.ts';
+import { type EventIndexContext, eventDispatcherOf } from '../history/run-reader.ts';
 
-const begin = ({ protocol, scenario }: IndexContext): ReplicaHistory =>
+const begin = ({ protocol, scenario }: EventIndexContext): ReplicaHistory =>
   new ReplicaHistory(protocol, serverIds(scenario), (servers) =>
     cachedTopologyLinks({ protocol, scenario }, servers),
   );
 
 /** Returns the history of replica states, as far as the run has been indexed. */
-export const replicasOf = (run: Run): ReplicaHistory => readerOf(run).eventIndex(begin);
+export const replicaHistoryOf = (run: Run): ReplicaHistory =>
+  eventDispatcherOf(run).eventIndex(begin);

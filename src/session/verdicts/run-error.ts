@@ -3,7 +3,7 @@ import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
 import type { SessionState } from '../state.ts';
 
 /** Returns the error in a user's code that has just refused an action, or that stops the run at the moment shown. */
-export const runErrorOf = ({
+export const userCodeErrorOf = ({
   actionError,
   failedAt,
   run,

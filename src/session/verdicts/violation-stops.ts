@@ -1,6 +1,6 @@
 import { causeOf } from '../../check/run/violation-cause.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { allowsAddedStop, selectsViolations } from '../story/added-stops.ts';
+import { allowsComputedStop, showsOnlyChosenViolations } from '../story/added-stops.ts';
 import { isStory } from '../story/story-state.ts';
 
 /** A violated property and the event that violated it. */
@@ -13,7 +13,7 @@ export interface PropertyViolation {
 }
 
 /** Remembers the violations at which playback has paused, so that it pauses once at each. */
-export class ViolationStops {
+export class ViolationPauseTracker {
   readonly #known = new WeakMap<object, Set<string>>();
 
   /**
@@ -43,7 +43,7 @@ export class ViolationStops {
 }
 
 /** Returns the violations that a run's monitors have found so far. */
-export const monitorViolations = (run: Pick<Run, 'broken'>): readonly PropertyViolation[] =>
+export const violationsFoundByMonitors = (run: Pick<Run, 'broken'>): readonly PropertyViolation[] =>
   run.broken.map(({ monitor, atEvent, violation }) => ({
     id: monitor.id,
     title: monitor.title,
@@ -55,12 +55,12 @@ export const monitorViolations = (run: Pick<Run, 'broken'>): readonly PropertyVi
  * Returns whether Play pauses at a violation. In free play it pauses at a safety violation, unless the protocol allows
  * that anomaly. A story or a lab pauses at any violation.
  */
-export const pausesPlay = (run: Run, { atEvent, id }: PropertyViolation): boolean => {
+export const shouldViolationPausePlay = (run: Run, { atEvent, id }: PropertyViolation): boolean => {
   // A counterexample story has its own stops for violations, and a run from the table of failures plays on to its
   // concluding caption.
-  if (selectsViolations(run) || run.scenario.freePlay?.claim !== undefined) return false;
+  if (showsOnlyChosenViolations(run) || run.scenario.freePlay?.claim !== undefined) return false;
   if (isStory(run.scenario))
-    return allowsAddedStop(run, run.events.atMicrosOf(atEvent) ?? run.nowMicros);
+    return allowsComputedStop(run, run.events.atMicrosOf(atEvent) ?? run.nowMicros);
   if ('submission' in run.protocol) return true;
   const monitor = run.broken.find((each) => each.monitor.id === id)?.monitor;
   const isSafety = monitor === undefined || (monitor.kind === 'always' && !monitor.isAboutTime);

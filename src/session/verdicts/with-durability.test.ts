@@ -6,7 +6,7 @@ import { draw, randomBelow, streamKey } from '../../sim/data/random.ts';
 import { milliseconds, seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
-import { durabilityReader } from './with-durability.ts';
+import { createDurabilityReader } from './with-durability.ts';
 
 const SERVERS = ['n1', 'n2', 'n3'];
 const WIPE_ALL: readonly Intervention[] = (['kill', 'wipeDisk', 'restart'] as const).flatMap(
@@ -40,7 +40,7 @@ const caughtUp = (read: () => DurabilityWatch | null): DurabilityWatch => {
 describe.each(['raft', 'primary-backup'])('the durability of a long run of %s', (id) => {
   it('is judged at any moment as by a replay from the first event', async () => {
     const run = await startRun(id);
-    const read = durabilityReader(run);
+    const read = createDurabilityReader(run);
     const kinds = new Set<string>();
     for (let count = 0; count < 10; count++) {
       run.seekTo(randomBelow(draw(streamKey(1, 'seek'), count), seconds(40)));
@@ -53,7 +53,7 @@ describe.each(['raft', 'primary-backup'])('the durability of a long run of %s', 
 
   it('is judged afresh after an intervention in the past', async () => {
     const run = await startRun(id);
-    const read = durabilityReader(run);
+    const read = createDurabilityReader(run);
     caughtUp(read);
     run.seekTo(seconds(20));
     for (const intervention of WIPE_ALL) run.intervene(intervention);
@@ -65,7 +65,7 @@ describe.each(['raft', 'primary-backup'])('the durability of a long run of %s', 
 
   it('reads only the events since a checkpoint after a step back', async () => {
     const run = await startRun(id);
-    const read = durabilityReader(run);
+    const read = createDurabilityReader(run);
     caughtUp(read);
     run.stepBack();
     const observe = vi.spyOn(DurabilityWatch.prototype, 'observe');

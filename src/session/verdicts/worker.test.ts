@@ -2,9 +2,9 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import { Run } from '../../sim/run/run.ts';
-import { CheckScheduler } from './check-scheduler.ts';
-import { RunJudge } from './history-judge.ts';
-import { createJudge } from './worker.ts';
+import { ConsistencyCheckScheduler } from './check-scheduler.ts';
+import { IncrementalHistoryChecker } from './history-judge.ts';
+import { createHistoryCheckWorker } from './worker.ts';
 
 const deaths = {
   'goes silent': () => new Promise(() => {}),
@@ -17,8 +17,8 @@ const { scenario } = protocol.scenarios.find(({ id }) => id === 'first-visit');
 /** Checks a run in workers that die while `control.death` is set. */
 const watch = () => {
   const control = { death: null, starts: 0, failure: null, judged: null };
-  const judge = createJudge(() => {
-    const inside = new RunJudge();
+  const judge = createHistoryCheckWorker(() => {
+    const inside = new IncrementalHistoryChecker();
     control.starts += 1;
     let death = null;
     return {
@@ -30,7 +30,7 @@ const watch = () => {
     };
   });
   const run = Run.start(protocol, scenario, runOptions);
-  const scheduler = new CheckScheduler(judge.nextRun(), run, {
+  const scheduler = new ConsistencyCheckScheduler(judge.nextRun(), run, {
     post: judge.tell,
     now: () => 0,
     later: () => () => {},

@@ -1,13 +1,15 @@
 import type { PoolWorker } from '../../workers/pool.ts';
 import { startWebWorker } from '../../workers/web-workers.ts';
-import type { Judged, JudgeRequest, RunNumber } from './messages.ts';
+import type { HistoryCheckReply, HistoryCheckRequest, RunId } from './messages.ts';
 
 /** The worker handler that checks a run's client history. */
-export type JudgeApi = { readonly judge: (request: JudgeRequest) => Promise<Judged | null> };
+export type HistoryCheckWorkerApi = {
+  readonly judge: (request: HistoryCheckRequest) => Promise<HistoryCheckReply | null>;
+};
 
 /** A subscriber to the worker's results. */
 interface Listener {
-  readonly onJudged: (judged: Judged) => void;
+  readonly onJudged: (judged: HistoryCheckReply) => void;
   /**
    * Called when the worker has died, losing everything that was sent to it. `failure` is null if a new worker will
    * replace it, and otherwise an error message.
@@ -28,7 +30,9 @@ const MAX_DEATHS = 3;
 const FAILURE = 'The consistency checker has stopped. Reload the page.';
 
 /** Starts a worker. If the browser refuses, returns a stand-in whose calls all fail, like those of a dead worker. */
-const startOrRefuse = (start: () => PoolWorker<JudgeApi>): PoolWorker<JudgeApi> => {
+const startOrRefuse = (
+  start: () => PoolWorker<HistoryCheckWorkerApi>,
+): PoolWorker<HistoryCheckWorkerApi> => {
   try {
     return start();
   } catch (error) {
@@ -37,10 +41,12 @@ const startOrRefuse = (start: () => PoolWorker<JudgeApi>): PoolWorker<JudgeApi> 
 };
 
 /** Creates the shared worker that checks client histories. It starts on first use, and again if it dies. */
-export const createJudge = (start: () => PoolWorker<JudgeApi> = startWebWorker<JudgeApi>) => {
+export const createHistoryCheckWorker = (
+  start: () => PoolWorker<HistoryCheckWorkerApi> = startWebWorker<HistoryCheckWorkerApi>,
+) => {
   const listeners = new Set<Listener>();
-  let worker: PoolWorker<JudgeApi> | null = null;
-  let runs: RunNumber = 0;
+  let worker: PoolWorker<HistoryCheckWorkerApi> | null = null;
+  let runs: RunId = 0;
   let deaths = 0;
   let unanswered = 0;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -67,7 +73,7 @@ export const createJudge = (start: () => PoolWorker<JudgeApi> = startWebWorker<J
     }, timeoutMillis);
   };
 
-  const publish = (judged: Judged | null): void => {
+  const publish = (judged: HistoryCheckReply | null): void => {
     unanswered -= 1;
     awaitReply();
     if (judged === null) return;
@@ -77,14 +83,14 @@ export const createJudge = (start: () => PoolWorker<JudgeApi> = startWebWorker<J
 
   return {
     /** Returns a new number that identifies a run to the worker. */
-    nextRun: (): RunNumber => {
+    nextRun: (): RunId => {
       if (deaths >= MAX_DEATHS) {
         deaths = 0;
         for (const { onDeath } of listeners) onDeath(null);
       }
       return ++runs;
     },
-    tell: (message: JudgeRequest): void => {
+    tell: (message: HistoryCheckRequest): void => {
       if (deaths >= MAX_DEATHS || (worker === null && message.kind === 'forget')) return;
       worker ??= startOrRefuse(start);
       const asked = worker;

@@ -5,8 +5,8 @@ import { regressionSeedsOf } from '../../protocols/testing/every-folder/conforma
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import { examineViews } from '../testing/disagreements.ts';
-import { playHastily } from '../testing/hasty-run.ts';
+import { findViewDisagreements } from '../testing/disagreements.ts';
+import { actWithoutWaiting } from '../testing/hasty-run.ts';
 
 export const appliesTo = (protocol: Protocol): boolean =>
   protocol.operations.some((kind) => kind === 'put' || kind === 'transaction') &&
@@ -24,7 +24,7 @@ export const tests: SharedTests = (protocol) => {
     async (seeds) => {
       const { phases } = await loadNarrator(protocol);
       for (const seed of seeds)
-        expect(examineViews(playHastily(protocol, seed), phases).faults).toEqual([]);
+        expect(findViewDisagreements(actWithoutWaiting(protocol, seed), phases).faults).toEqual([]);
     },
   );
 };

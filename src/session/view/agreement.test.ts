@@ -18,7 +18,7 @@ import { judgeCaseRun } from '../../narration/what-if/plots/judge.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { Run } from '../../sim/run/run.ts';
-import { examineViews } from '../testing/disagreements.ts';
+import { findViewDisagreements } from '../testing/disagreements.ts';
 
 const ask = (client, to, operation) => ({ kind: 'operation', client, to, operation });
 const put = (client, value, to, key = 'x') => ask(client, to, { kind: 'put', key, value });
@@ -44,7 +44,7 @@ const play = async (source, actions, settings = {}): Promise<Run> => {
 
 /** Requires that the views agree, and returns one request's row before and after the repair. */
 const agreedRowsOf = (run: Run, name: string): readonly string[] => {
-  const { faults, rows } = examineViews(run, loadedPhasesOf(run.protocol));
+  const { faults, rows } = findViewDisagreements(run, loadedPhasesOf(run.protocol));
   expect(faults).toEqual([]);
   return rows.flatMap((row) => (row.name === name ? `${row.label}, ${row.tone}` : []));
 };

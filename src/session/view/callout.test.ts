@@ -4,7 +4,7 @@ import { parseSubject } from '../../scenario/stories/subject.ts';
 import { parseStory } from '../../story/parse-story.ts';
 import { printStory } from '../../story/print-story.ts';
 import { vocabularyOf } from '../../story/vocabulary.ts';
-import { notedCallout, statedCallout } from './callout.ts';
+import { calloutFromNotes, calloutFromStory } from './callout.ts';
 
 const step = (node: string, millis: number, note: object | null) => ({
   kind: 'deliver',
@@ -13,7 +13,7 @@ const step = (node: string, millis: number, note: object | null) => ({
   effects: note === null ? [] : [{ kind: 'note', text: 'acts', ...note }],
 });
 const calloutAt = (records, millis: number, caption: string) =>
-  notedCallout(
+  calloutFromNotes(
     { records, eventCount: records.length, nowMicros: millis * 1_000 },
     parseSubject(caption).nodes,
   )?.text;
@@ -38,7 +38,7 @@ it('reads a callout from a story’s highlight, and prints it again', () => {
   const vocabulary = vocabularyOf(raft);
   const text = '# Callout (ends 1 s)\n100 ms "Look."\nhighlight n1, n2<>n3 "Slow, but working"\n';
   const { story } = parseStory(text, vocabulary);
-  expect(statedCallout(story.scenario.captions[0].points)).toEqual({
+  expect(calloutFromStory(story.scenario.captions[0].points)).toEqual({
     text: 'Slow, but working',
     node: 'n2',
     peer: 'n3',

@@ -4,7 +4,7 @@ import {
   type Camera,
   clampCamera,
   DEFAULT_CAMERA,
-  MAX_SCALE,
+  MAX_CAMERA_ZOOM,
   panCamera,
   screenToStage,
   stageToScreen,
@@ -17,7 +17,7 @@ const share = fc.record({
 });
 const camera = fc
   .record({
-    scale: fc.double({ min: 1, max: MAX_SCALE, noNaN: true }),
+    scale: fc.double({ min: 1, max: MAX_CAMERA_ZOOM, noNaN: true }),
     x: fc.double({ min: 0, max: 1, noNaN: true }),
     y: fc.double({ min: 0, max: 1, noNaN: true }),
   })
@@ -73,7 +73,7 @@ describe('the camera', () => {
       fc.property(camera, factor, share, share, (start, times, about, by) => {
         const next = panCamera(zoomCamera(start, times, about), by);
         expect(next.scale).toBeGreaterThanOrEqual(1);
-        expect(next.scale).toBeLessThanOrEqual(MAX_SCALE);
+        expect(next.scale).toBeLessThanOrEqual(MAX_CAMERA_ZOOM);
         for (const place of [next.x, next.y]) {
           expect(place).toBeGreaterThanOrEqual(0);
           expect(place).toBeLessThanOrEqual(1);

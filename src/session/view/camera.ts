@@ -16,7 +16,7 @@ export interface FractionalPoint {
 /** Shows the whole stage. */
 export const DEFAULT_CAMERA: Camera = { scale: 1, x: 0.5, y: 0.5 };
 
-export const MAX_SCALE = 8;
+export const MAX_CAMERA_ZOOM = 8;
 
 /** How far the view may extend past the stage's edge, as a fraction of the view. */
 const BEYOND = 0.12;
@@ -26,7 +26,7 @@ const clamped = (value: number, least: number, most: number): number =>
 
 /** Clamps zoom and pan to the stage. */
 export const clampCamera = ({ scale, x, y }: Camera): Camera => {
-  const next = clamped(scale, 1, MAX_SCALE);
+  const next = clamped(scale, 1, MAX_CAMERA_ZOOM);
   if (next <= 1) return DEFAULT_CAMERA;
   const half = (0.5 - BEYOND * Math.min(1, next - 1)) / next;
   return { scale: next, x: clamped(x, half, 1 - half), y: clamped(y, half, 1 - half) };
@@ -54,7 +54,7 @@ export const zoomCamera = (
   about: FractionalPoint,
   to: FractionalPoint = about,
 ): Camera => {
-  const scale = clamped(camera.scale * factor, 1, MAX_SCALE);
+  const scale = clamped(camera.scale * factor, 1, MAX_CAMERA_ZOOM);
   const held = screenToStage(camera, about);
   return clampCamera({
     scale,

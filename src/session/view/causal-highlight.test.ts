@@ -3,7 +3,7 @@ import { raft } from '../../protocols/raft/index.ts';
 import { milliseconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { causalFuture, causalPast } from '../history/causality.ts';
-import { CausalWatcher, highlightText, selectedEventOf } from './causal-highlight.ts';
+import { CausalHighlightTracker, highlightText, selectedEventOf } from './causal-highlight.ts';
 
 const start = (): Run =>
   Run.start(raft, {
@@ -28,7 +28,7 @@ describe('the highlighted events', () => {
     const run = start();
     run.advanceTo(milliseconds(600));
     const event = run.eventCount - 1;
-    const lit = new CausalWatcher().highlightFor(run, event, 'past');
+    const lit = new CausalHighlightTracker().highlightFor(run, event, 'past');
     expect([...(lit?.events ?? [])]).toEqual([...causalPast(run.events, event)]);
   });
 
@@ -36,7 +36,7 @@ describe('the highlighted events', () => {
     const run = start();
     run.advanceTo(milliseconds(300));
     const event = firstSending(run);
-    const watcher = new CausalWatcher();
+    const watcher = new CausalHighlightTracker();
     const early = watcher.highlightFor(run, event, 'future')?.events.size ?? 0;
     run.advanceTo(milliseconds(600));
     const late = watcher.highlightFor(run, event, 'future');
@@ -47,7 +47,7 @@ describe('the highlighted events', () => {
   it('keep their identity until they change', () => {
     const run = start();
     run.advanceTo(milliseconds(600));
-    const watcher = new CausalWatcher();
+    const watcher = new CausalHighlightTracker();
     const event = firstSending(run);
     const past = watcher.highlightFor(run, event, 'past');
     run.advanceTo(milliseconds(900));
@@ -60,7 +60,7 @@ describe('the highlighted events', () => {
   it('drop events invalidated by a change in the past', () => {
     const run = start();
     run.advanceTo(milliseconds(900));
-    const watcher = new CausalWatcher();
+    const watcher = new CausalHighlightTracker();
     const event = firstSending(run);
     const last = run.eventCount - 1;
     watcher.highlightFor(run, event, 'future');

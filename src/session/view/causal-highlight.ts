@@ -4,7 +4,7 @@ import {
   type CausalDirection,
   causalFuture,
   causalPast,
-  growFuture,
+  extendCausalFuture,
 } from '../history/causality.ts';
 import type { SessionState } from '../state.ts';
 
@@ -20,9 +20,9 @@ export interface CausalHighlight {
 }
 
 /** The run members needed to follow causes. */
-export type CausalRun = Pick<Run, 'world' | 'events' | 'records'>;
+export type RunDataForCauses = Pick<Run, 'world' | 'events' | 'records'>;
 
-const sendingOf = ({ world }: CausalRun, id: MessageId): number | null =>
+const sendingOf = ({ world }: RunDataForCauses, id: MessageId): number | null =>
   world.message(id)?.cause ?? null;
 
 /** Returns the selected event, or the event of the selected message, or null. */
@@ -45,8 +45,8 @@ export const selectedEventOf = ({
 };
 
 /** Computes causal highlights incrementally. */
-export class CausalWatcher {
-  #run: CausalRun | null = null;
+export class CausalHighlightTracker {
+  #run: RunDataForCauses | null = null;
   #revision = 0;
   /** The number of events examined. */
   #length = 0;
@@ -54,7 +54,11 @@ export class CausalWatcher {
   #lit: CausalHighlight | null = null;
 
   /** Returns the highlight for an event, or null if the event is not known yet. */
-  highlightFor(run: CausalRun, event: number, direction: CausalDirection): CausalHighlight | null {
+  highlightFor(
+    run: RunDataForCauses,
+    event: number,
+    direction: CausalDirection,
+  ): CausalHighlight | null {
     if (event < 0 || event >= run.events.length) return null;
     const before = this.#isStillGood(run, event, direction) ? this.#lit : null;
     const { size } = this.#events;
@@ -62,7 +66,7 @@ export class CausalWatcher {
       const related = direction === 'past' ? causalPast : causalFuture;
       this.#events = new Set(related(run.events, event));
     } else if (direction === 'future') {
-      growFuture(this.#events, run.events, this.#length);
+      extendCausalFuture(this.#events, run.events, this.#length);
     }
     this.#run = run;
     this.#revision = run.records.revision;
@@ -74,7 +78,7 @@ export class CausalWatcher {
     return this.#lit;
   }
 
-  #isStillGood(run: CausalRun, event: number, direction: CausalDirection): boolean {
+  #isStillGood(run: RunDataForCauses, event: number, direction: CausalDirection): boolean {
     if (this.#run !== run || this.#lit?.event !== event || this.#lit.direction !== direction) {
       return false;
     }
@@ -83,10 +87,10 @@ export class CausalWatcher {
   }
 }
 
-const watchers = new WeakMap<CausalRun, CausalWatcher>();
+const watchers = new WeakMap<RunDataForCauses, CausalHighlightTracker>();
 
-const watcherOf = (run: CausalRun): CausalWatcher => {
-  const watcher = watchers.get(run) ?? new CausalWatcher();
+const watcherOf = (run: RunDataForCauses): CausalHighlightTracker => {
+  const watcher = watchers.get(run) ?? new CausalHighlightTracker();
   watchers.set(run, watcher);
   return watcher;
 };

@@ -4,7 +4,7 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { OPEN_SUBJECT } from '../../scenario/stories/subject.ts';
 import { Run } from '../../sim/run/run.ts';
-import { readerOf } from '../history/run-reader.ts';
+import { eventDispatcherOf } from '../history/run-reader.ts';
 import { performExperiment } from '../testing/standard-experiments.ts';
 import { clusterSummaryOf } from './cluster-summary.ts';
 
@@ -16,7 +16,7 @@ it('makes no forecast at a moment that a seek only passes', () => {
   run.intervene({ kind: 'kill', node: 'n3' });
   const fork = vi.spyOn(run, 'fork');
   const forked = [true, false].map((isSeeking, revision) => {
-    readerOf(run).isSuspended = isSeeking;
+    eventDispatcherOf(run).isSuspended = isSeeking;
     clusterSummaryOf({ run, revision, subject: OPEN_SUBJECT });
     return fork.mock.calls.length > 0;
   });

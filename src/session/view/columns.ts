@@ -8,7 +8,7 @@ import type { EvidencePlace } from '../../sim/protocol/monitor.ts';
 export { copiesAtLocation, serverLogOf, storageLocationName };
 
 /** A server's stored data (`holdings`), and the values that it has discarded in the current step. */
-export interface Holder {
+export interface ServerStoredData {
   readonly id: NodeId;
   readonly holdings: Holdings;
   readonly discarded: readonly Copy[];
@@ -46,7 +46,7 @@ export interface StorageColumn {
 }
 
 /** The facts about the current moment that decide which columns are shown. */
-export interface Priorities {
+export interface ColumnPriorities {
   /** The keys that the current caption is about. */
   readonly named: readonly string[];
   /** The vector timestamps that the current caption quotes. */
@@ -62,14 +62,14 @@ export interface Priorities {
 }
 
 /** The maximum number of columns that a server's row shows. */
-export const MAX_SLOTS = 4;
+export const MAX_SLOTS_PER_ROW = 4;
 /** A log with fewer entries than this also shows an empty slot for its next entry. */
 const PADDED_LENGTH = 3;
 /** The maximum number of log indices to search backwards for the start of a conflict. */
 const MAX_CONFLICT_LENGTH = 64;
 
 /** Returns whether a copy is, or contains, the write with this ID. */
-export const hasWrite = ({ id, contains }: Copy, write: string): boolean =>
+export const copyContainsWrite = ({ id, contains }: Copy, write: string): boolean =>
   id === write || contains?.includes(write) === true;
 
 /**
@@ -87,7 +87,7 @@ export const isSameWrite = (one: Copy, other: Copy): boolean => {
       place.kind === 'key' && state === 'applied' && version && !request,
   );
   if (areVersions && one.id === other.id) return one.version === other.version;
-  return hasWrite(one, other.id) || hasWrite(other, one.id);
+  return copyContainsWrite(one, other.id) || copyContainsWrite(other, one.id);
 };
 
 const isAmong = (copy: Copy, writes: readonly Copy[]): boolean =>
@@ -103,7 +103,7 @@ const contentOf = (copies: readonly Copy[]): string =>
 const isConflict = (contents: readonly string[]): boolean =>
   new Set(contents.filter((content) => content !== '' && content !== SNAPSHOT)).size > 1;
 
-const cellsAt = (holders: readonly Holder[], place: Place): StorageColumn['cells'] => {
+const cellsAt = (holders: readonly ServerStoredData[], place: Place): StorageColumn['cells'] => {
   const name = storageLocationName(place);
   // A server with nothing in a slot that other servers have filled gets an empty cell, so that the rows stay aligned.
   const isShared =
@@ -134,9 +134,9 @@ interface Candidate {
  * at which the servers differ.
  */
 const logCandidates = (
-  holders: readonly Holder[],
+  holders: readonly ServerStoredData[],
   name: string,
-  { evidence = [], headline = [], pointed }: Priorities,
+  { evidence = [], headline = [], pointed }: ColumnPriorities,
 ): readonly Candidate[] => {
   const indicesOf = (copies: readonly { readonly place?: Place }[]): readonly number[] =>
     copies.flatMap(({ place }) =>
@@ -164,7 +164,7 @@ const logCandidates = (
     ? holders.flatMap(({ holdings }) => serverLogOf(holdings, name)?.length ?? [])
     : [];
   const indices = new Set([
-    ...Array.from({ length: MAX_SLOTS }, (_, age) => last - age),
+    ...Array.from({ length: MAX_SLOTS_PER_ROW }, (_, age) => last - age),
     ...(last < PADDED_LENGTH ? [last + 1, 2] : []),
     ...differing,
     ...ends,
@@ -187,7 +187,10 @@ const logCandidates = (
 };
 
 /** Lists the places that might be shown, from left to right. */
-const candidatesOf = (holders: readonly Holder[], priorities: Priorities): readonly Candidate[] => {
+const candidatesOf = (
+  holders: readonly ServerStoredData[],
+  priorities: ColumnPriorities,
+): readonly Candidate[] => {
   const logs = new Set<string>();
   const keys = new Set(priorities.keys);
   const slotOrder = holders[0]?.holdings.slotOrder;
@@ -202,7 +205,8 @@ const candidatesOf = (holders: readonly Holder[], priorities: Priorities): reado
     }
   }
   for (const { place } of priorities.evidence ?? []) if (place?.kind === 'key') keys.add(place.key);
-  const isUnused = ({ holdings }: Holder): boolean => holdings.copies.every((it) => it.isVariable);
+  const isUnused = ({ holdings }: ServerStoredData): boolean =>
+    holdings.copies.every((it) => it.isVariable);
   if (
     holders.every(isUnused) &&
     holders.some(({ holdings }) => holdings.ownsEverySlot && holdings.places.length === 0)
@@ -224,7 +228,10 @@ const candidatesOf = (holders: readonly Holder[], priorities: Priorities): reado
  * Returns true if a column has different content at two servers that otherwise appear the same, that is, for which
  * `look` returns the same string.
  */
-export const separates = ({ cells }: StorageColumn, look: (id: NodeId) => string): boolean => {
+export const columnDistinguishesServers = (
+  { cells }: StorageColumn,
+  look: (id: NodeId) => string,
+): boolean => {
   const seen = new Map<string, string>();
   for (const [id, { content }] of cells) {
     if (content === SNAPSHOT) continue;
@@ -240,9 +247,9 @@ export const separates = ({ cells }: StorageColumn, look: (id: NodeId) => string
  * the start of a conflict, the places in which servers differ, and then the most recently written. A server's row shows
  * as many of them as fit.
  */
-export const rankColumns = (
-  holders: readonly Holder[],
-  priorities: Priorities,
+export const rankStorageColumns = (
+  holders: readonly ServerStoredData[],
+  priorities: ColumnPriorities,
 ): readonly StorageColumn[] => {
   const { evidence = [], headline = [], named, pointed, keys, vectors = [] } = priorities;
   const waiting = candidatesOf(holders, priorities)
@@ -271,7 +278,7 @@ export const rankColumns = (
         startsConflict ?? isConflict(cells.map(({ content }) => content)),
         cells.some(({ discarded }) => discarded.length > 0),
         isLastWrite || (isNewest && copies.some(({ key }) => key === keys[0])),
-        separates(column, () => ''),
+        columnDistinguishesServers(column, () => ''),
         isNewest,
         copies.some(({ isVariable }) => isVariable),
         copies.length > 0,
@@ -285,10 +292,10 @@ export const rankColumns = (
   const lengths = new Map(holders.map(({ id, holdings }) => [id, serverLogOf(holdings)?.length]));
   const look = (id: NodeId): string =>
     [lengths.get(id), ...chosen.map(({ column }) => column.cells.get(id)?.content)].join('\t');
-  while (chosen.length < MAX_SLOTS && waiting.length > 0) {
+  while (chosen.length < MAX_SLOTS_PER_ROW && waiting.length > 0) {
     const index = waiting[0]?.isFixed
       ? 0
-      : waiting.findIndex(({ column }) => separates(column, look));
+      : waiting.findIndex(({ column }) => columnDistinguishesServers(column, look));
     chosen.push(...waiting.splice(Math.max(0, index), 1));
   }
   return [...chosen, ...waiting].map(({ column }) => column);

@@ -6,7 +6,7 @@ import type { Copy, Holdings } from '../../sim/protocol/copies.ts';
 import type { EvidencePlace } from '../../sim/protocol/monitor.ts';
 import type { NodeState } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { copiesAtLocation, type Holder, hasWrite } from './columns.ts';
+import { copiesAtLocation, copyContainsWrite, type ServerStoredData } from './columns.ts';
 
 /** The maximum number of events that are read back to find what changed in the current step. */
 const MAX_STEP_EVENTS = 200;
@@ -41,7 +41,7 @@ export const discardedCopies = (
 ): readonly Copy[] =>
   before.copies.filter((copy) => {
     const { id, place } = copy;
-    const isSame = (other: Copy): boolean => hasWrite(other, id);
+    const isSame = (other: Copy): boolean => copyContainsWrite(other, id);
     if (copy.isVariable || id === SNAPSHOT) return false;
     const successors = copiesAtLocation(now, place) ?? [];
     if (successors.some((other) => isSame(other) || other.id === SNAPSHOT)) return false;
@@ -59,15 +59,17 @@ export const discardedCopies = (
   });
 
 /** If a violation's only evidence is one key of this server, returns the values that it last replaced there since a time. */
-export const replacedEvidence = (
+export const overwrittenEvidenceValues = (
   { eventCount, protocol, records }: Pick<Run, 'protocol' | 'records' | 'eventCount'>,
-  { holdings, id }: Holder,
+  { holdings, id }: ServerStoredData,
   [only, second]: readonly EvidencePlace[],
   sinceMicros: Micros,
 ): readonly Copy[] => {
   if (only?.node !== id || only.place?.kind !== 'key' || second) return [];
   const isGone = (copy: Copy): boolean =>
-    isApplied(copy) && !copy.isVariable && !holdings.copies.some((it) => hasWrite(it, copy.id));
+    isApplied(copy) &&
+    !copy.isVariable &&
+    !holdings.copies.some((it) => copyContainsWrite(it, copy.id));
   for (let index = eventCount - 1; index >= Math.max(0, eventCount - MAX_STEP_EVENTS); index--) {
     const record = records.at(index);
     if (record === undefined || record.atMicros < sinceMicros) break;

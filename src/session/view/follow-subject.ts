@@ -4,17 +4,17 @@ import { isSameValue } from '../../sim/data/same-value.ts';
 import type { SessionState } from '../state.ts';
 
 /** Returns the subject of the caption that a page shows for a state. */
-export type SubjectSource = (state: SessionState) => StopSubject | undefined;
+export type CaptionSubjectSource = (state: SessionState) => StopSubject | undefined;
 
 /**
  * Creates the action that keeps the session's `subject` (what the caption is about) derived from a source, until the
  * function that it returns is called. It subscribes to the store before any view does, so no view is built for a new
  * moment with the old subject.
  */
-export const createSubjectFollower = (
+export const createCaptionSubjectUpdater = (
   store: StoreApi<SessionState>,
-): ((source: SubjectSource) => () => void) => {
-  let sources: readonly SubjectSource[] = [];
+): ((source: CaptionSubjectSource) => () => void) => {
+  let sources: readonly CaptionSubjectSource[] = [];
   const derive = (state: SessionState): StopSubject => {
     try {
       return sources.at(-1)?.(state) ?? OPEN_SUBJECT;

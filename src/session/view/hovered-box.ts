@@ -1,12 +1,12 @@
 import { indexPlace } from '../../kit/copies/copy.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
-import { copiesAtLocation, type Holder, isSameWrite } from './columns.ts';
-import type { FigureSubject } from './hovered-copy.ts';
+import { copiesAtLocation, isSameWrite, type ServerStoredData } from './columns.ts';
+import type { FigureBoxReference } from './hovered-copy.ts';
 
 /** Returns the copies that a box of a figure shows. */
-export const copiesInBox = (
-  { entry, nodes, text }: FigureSubject,
-  servers: readonly Holder[],
+export const copiesInFigureBox = (
+  { entry, nodes, text }: FigureBoxReference,
+  servers: readonly ServerStoredData[],
 ): readonly Copy[] =>
   servers
     .filter(({ id }) => nodes.includes(id))
@@ -20,12 +20,12 @@ export const copiesInBox = (
  * Returns whether a box of a figure shows the hovered write. A box that shows no server's stored value is matched by
  * its text alone.
  */
-export const isBoxHovered = (
+export const isFigureBoxHovered = (
   hoveredCopy: Copy,
-  box: FigureSubject,
-  servers: readonly Holder[],
+  box: FigureBoxReference,
+  servers: readonly ServerStoredData[],
 ): boolean => {
-  const copies = copiesInBox(box, servers);
+  const copies = copiesInFigureBox(box, servers);
   return copies.length > 0
     ? copies.some((copy) => isSameWrite(copy, hoveredCopy))
     : box.text === hoveredCopy.label && !hoveredCopy.isNoOp;

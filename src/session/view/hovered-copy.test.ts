@@ -5,7 +5,7 @@ import { scenarioOf } from '../../protocols/testing/scenario-runs.ts';
 import { Run } from '../../sim/run/run.ts';
 import { summariseCluster } from './cluster-summary.ts';
 import { isSameWrite } from './columns.ts';
-import { copiesInBox, isBoxHovered } from './hovered-box.ts';
+import { copiesInFigureBox, isFigureBoxHovered } from './hovered-box.ts';
 import { isCopyHovered } from './hovered-copy.ts';
 
 const raft = await loadProtocol('raft');
@@ -31,11 +31,11 @@ it('lights up only the no-op that is pointed at, on the stage and in a figure', 
   );
   expect(new Set(noOps.map(({ copy }) => copy.epoch)).size).toBeGreaterThan(1);
   for (const pointed of noOps) {
-    const [hoveredCopy] = copiesInBox(pointed.box, servers);
+    const [hoveredCopy] = copiesInFigureBox(pointed.box, servers);
     for (const { box, copy } of noOps) {
       const isSameTerm = copy.epoch === pointed.copy.epoch;
       expect(isCopyHovered({ hoveredCopy, hoveredText: 'no-op' }, copy)).toBe(isSameTerm);
-      expect(isBoxHovered(hoveredCopy, box, servers)).toBe(isSameTerm);
+      expect(isFigureBoxHovered(hoveredCopy, box, servers)).toBe(isSameTerm);
     }
   }
 });

@@ -1,6 +1,6 @@
 import type { Copy } from '../../sim/protocol/copies.ts';
 import type { SessionState } from '../state.ts';
-import { hasWrite, isSameWrite } from './columns.ts';
+import { copyContainsWrite, isSameWrite } from './columns.ts';
 
 /** Returns whether a copy belongs to the write that the user points at, anywhere on the page. */
 export const isCopyHovered = (
@@ -12,12 +12,12 @@ export const isCopyHovered = (
   return (
     hoveredText !== null &&
     !copy.isNoOp &&
-    (copy.label === hoveredText || hasWrite(copy, hoveredText))
+    (copy.label === hoveredText || copyContainsWrite(copy, hoveredText))
   );
 };
 
 /** A box of a figure: its servers, its text and, in a log, its index. */
-export interface FigureSubject {
+export interface FigureBoxReference {
   readonly nodes: readonly string[];
   readonly text?: string | undefined;
   readonly entry?: number | undefined;

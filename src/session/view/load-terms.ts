@@ -12,7 +12,7 @@ const loadGlossary = async (protocol: string): Promise<Glossary | undefined> => 
 };
 
 /** Loads a protocol's own and inherited terms, without the whole catalogue. An exported page holds only its own. */
-export const loadTerms = async (protocol: string): Promise<readonly GlossaryTerm[]> => {
+export const loadGlossaryTerms = async (protocol: string): Promise<readonly GlossaryTerm[]> => {
   const own = await loadGlossary(protocol);
   const inherited = await Promise.all((standalone ? [] : (own?.buildsOn ?? [])).map(loadGlossary));
   return [own, ...inherited].flatMap((glossary) => glossary?.terms ?? []);

@@ -4,7 +4,7 @@ import { isAmbiguous, TOKEN } from '../../text/name-tokens.ts';
 import { segmentsOf } from '../../text/prose.ts';
 
 /** A node, value or epoch that a caption names. `start` is an index into the caption. */
-export type Mention = { readonly start: number; readonly text: string } & (
+export type CaptionMention = { readonly start: number; readonly text: string } & (
   | { readonly kind: 'node' }
   /** A value. `chip` is the value's text on the stage, if the caption writes it differently. */
   | { readonly kind: 'value'; readonly chip?: string }
@@ -17,7 +17,7 @@ export type Mention = { readonly start: number; readonly text: string } & (
 );
 
 /** The names that a caption can link to something on the stage. */
-export interface KnownNames {
+export interface MentionableNames {
   readonly nodes: readonly NodeId[];
   /** Values that are written without a key: `attack`, `B1`. */
   readonly values: readonly string[];
@@ -26,8 +26,8 @@ export interface KnownNames {
   readonly writes?: readonly Written[];
 }
 
-const findTokens = (caption: string, known: KnownNames): readonly Mention[] =>
-  [...caption.matchAll(TOKEN)].flatMap(({ 0: text, index: start }): Mention[] => {
+const findTokens = (caption: string, known: MentionableNames): readonly CaptionMention[] =>
+  [...caption.matchAll(TOKEN)].flatMap(({ 0: text, index: start }): CaptionMention[] => {
     // If the user has also written a node's name, such as `n2`, as a value, the word could mean either, so it links to
     // neither.
     if (known.nodes.includes(text))
@@ -50,7 +50,10 @@ const findTokens = (caption: string, known: KnownNames): readonly Mention[] =>
 /** Matches a written number as a checker's verdict spells it: `x = 1` or `the write of 1`. */
 const SPELLED_NUMBER = /(?:(?<=\bwrite of )|\b(\w+) = )(\d+)(?![.,]?\w)/g;
 
-const findSpelledWrites = (caption: string, { writes = [] }: KnownNames): readonly Mention[] =>
+const findSpelledWrites = (
+  caption: string,
+  { writes = [] }: MentionableNames,
+): readonly CaptionMention[] =>
   [...caption.matchAll(SPELLED_NUMBER)].flatMap(({ 0: text, 1: key, 2: value, index: start }) => {
     const matching = writes.filter(
       (each) => each.value === value && (key ?? each.key) === each.key,
@@ -61,20 +64,23 @@ const findSpelledWrites = (caption: string, { writes = [] }: KnownNames): readon
       : { kind: 'value' as const, start, text, chip };
   });
 
-const overlaps = (one: Mention, other: Mention): boolean =>
+const overlaps = (one: CaptionMention, other: CaptionMention): boolean =>
   one.start < other.start + other.text.length && other.start < one.start + one.text.length;
 
-const isBare = (text: string, { values, writes = [] }: KnownNames): boolean =>
+const isBare = (text: string, { values, writes = [] }: MentionableNames): boolean =>
   !values.includes(text) &&
   writes.some(({ key, value }) => value === text && (key !== '' || /^\w+$/.test(text)));
 
-const endOf = ({ start, text }: Mention): number => start + text.length;
+const endOf = ({ start, text }: CaptionMention): number => start + text.length;
 
 /** Finds the nodes, values and epochs in a caption, in order. */
-export const findMentions = (caption: string, known: KnownNames): readonly Mention[] => {
+export const findMentions = (
+  caption: string,
+  known: MentionableNames,
+): readonly CaptionMention[] => {
   const tokens = findTokens(caption, known);
   const written = segmentsOf(caption, known.writes ?? []).flatMap(
-    ({ isValue, start, text }): Mention | [] =>
+    ({ isValue, start, text }): CaptionMention | [] =>
       isValue ? { kind: isBare(text, known) ? 'verbatim' : 'value', start, text } : [],
   );
   // Keep a token that fully contains written values, as `x=1,2` does. Drop a token that only partly overlaps one.

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
-import { mergeLosers } from './merge-losers.ts';
+import { valuesLostInMerge } from './merge-losers.ts';
 
 const losersIn = async (id: string, settings: string, fault: string) => {
   const run = storyRun(
@@ -11,7 +11,7 @@ const losersIn = async (id: string, settings: string, fault: string) => {
   run.advanceTo(6_000_000);
   return [...run.records.between(0, run.eventCount)].flatMap(({ after, before, node }) =>
     before && after && node.startsWith('n')
-      ? mergeLosers(run, before, after).map(({ label }) => `${node} ${label}`)
+      ? valuesLostInMerge(run, before, after).map(({ label }) => `${node} ${label}`)
       : [],
   );
 };

@@ -37,7 +37,11 @@ const stateOfWriter = (
 };
 
 /** Returns the values that a server has replaced with a concurrent write, as under last-writer-wins. */
-export const mergeLosers = (run: MergedRun, before: NodeState, now: NodeState): readonly Copy[] =>
+export const valuesLostInMerge = (
+  run: MergedRun,
+  before: NodeState,
+  now: NodeState,
+): readonly Copy[] =>
   storedCopiesOf(run.protocol, before).copies.filter(({ id, isVariable, place, state }) => {
     if (place.kind !== 'key' || state !== 'applied' || isVariable) return false;
     const [winner, ...others] =

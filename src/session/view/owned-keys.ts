@@ -6,7 +6,7 @@ const LETTERS = [...'abcdefghijklmnopqrstuvwxyz'];
  * Returns `keys`, followed by an example key for each server that owns none of them and stores no other. The example is
  * the next letter that the server owns.
  */
-export const withOwnedKeys = (
+export const withKeyForEachServer = (
   keys: readonly string[],
   cluster: readonly Holdings[],
 ): readonly string[] => {

@@ -11,9 +11,9 @@ import { scriptedWrites } from '../../scenario/scripted-writes.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { streamKey } from '../../sim/data/random.ts';
 import { sendOperation } from '../actions/commands.ts';
-import { readNow } from '../actions/instant-requests.ts';
+import { sendDefaultRead } from '../actions/instant-requests.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { createPick, drawSetup } from '../testing/walks.ts';
+import { createRandomPicker, generateRandomSetup } from '../testing/walks.ts';
 import { historyEntriesOf } from './request-rows.ts';
 
 const REGRESSION_SEEDS = { 'causal-broadcast': [591_946_199], 'chain-reaction': [591_946_199] };
@@ -65,7 +65,7 @@ const describeRows = (run) =>
 
 /** Writes on both sides of a partition, heals it and crashes servers. A third of the runs repeat a value and destroy the servers. Returns all that the user is told. */
 const tell = async (protocol, seed, values) => {
-  const pick = createPick(streamKey(seed, protocol.id));
+  const pick = createRandomPicker(streamKey(seed, protocol.id));
   const lines = [];
   const onStop = (stop, run) => {
     lines.push(`Stop: ${stop.text}`);
@@ -85,7 +85,7 @@ const tell = async (protocol, seed, values) => {
   const { follow, look, run, session } = await openFreePlay(
     protocol,
     onStop,
-    seed % 2 === 0 ? drawSetup(protocol, pick) : {},
+    seed % 2 === 0 ? generateRandomSetup(protocol, pick) : {},
   );
   const servers = run().world.nodeIds.filter(isServerId);
   const alone = pick(servers);
@@ -101,7 +101,7 @@ const tell = async (protocol, seed, values) => {
     const operation = withValue(operationForButton(run(), named, server), value);
     sendOperation(run(), operation, { client: null, server }, 'stage', session);
   };
-  const read = (server) => () => readNow({ client: null, server }, session);
+  const read = (server) => () => sendDefaultRead({ client: null, server }, session);
   const act = (kind, nodes) => () =>
     session.interveneAll(nodes.map((node) => ({ kind, node, ...(isHarsh && { destroys: true }) })));
   for (const step of [

@@ -9,10 +9,10 @@ export type StageSelection =
   | { readonly kind: 'event'; readonly index: number };
 
 /** Where the page shows the selection's panel: in the column beside the stage, or in a sheet over it. */
-export type InspectorPlace = 'column' | 'sheet';
+export type InspectorLocation = 'column' | 'sheet';
 
 /** Returns the selection if its panel has been opened. */
-export const inspectedOf = (state: {
+export const inspectedSelectionOf = (state: {
   readonly selection: StageSelection | null;
   readonly isInspecting: boolean;
 }): StageSelection | null => (state.isInspecting ? state.selection : null);

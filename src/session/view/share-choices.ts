@@ -3,7 +3,7 @@ import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Session } from '../store.ts';
 
 /** Selects, in another cluster's session, the node that corresponds to the node selected in `source`. */
-export const shareSelection = (
+export const mirrorSelectionToOtherCluster = (
   source: Session,
   { store }: Session,
   counterpartOf: (id: NodeId) => NodeId,
@@ -22,7 +22,7 @@ export const shareSelection = (
  * Keeps copying the typed request, the chosen data type, the partition tool's state and the selected node from one
  * cluster's session to another. Returns a function that stops copying.
  */
-export const shareChoices = (
+export const mirrorChoicesToOtherCluster = (
   source: Session,
   target: Session,
   counterpartOf: (id: NodeId) => NodeId,
@@ -41,5 +41,5 @@ export const shareChoices = (
     )
       store.setState({ chosenObject: { ...now.chosenObject, loadCount } });
     if (now.selection !== before.selection || now.isInspecting !== before.isInspecting)
-      shareSelection(source, target, counterpartOf);
+      mirrorSelectionToOtherCluster(source, target, counterpartOf);
   });

@@ -3,7 +3,7 @@ import { type RequestWaitBreakdown, traceRequestWait } from '../../narration/wai
 import type { FigureColour } from '../../sim/protocol/figure.ts';
 import type { SessionState } from '../state.ts';
 import { clusterSummaryOf, colourOfValue } from './cluster-summary.ts';
-import { requestOfTab } from './wait-tab.ts';
+import { requestOfWaitTab } from './wait-tab.ts';
 
 /**
  * Returns the request's wait that the side view shows, if any. It is null during a seek, which tracing the wait would
@@ -14,7 +14,7 @@ export const shownWaitOf = ({
   run,
   sideView,
 }: SessionState): RequestWaitBreakdown | null => {
-  const request = run && pendingSeek === null && requestOfTab(run, sideView);
+  const request = run && pendingSeek === null && requestOfWaitTab(run, sideView);
   return request ? traceRequestWait(run, request) : null;
 };
 

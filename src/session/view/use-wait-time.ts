@@ -3,7 +3,7 @@ import { formatWaitDuration, waitMicrosOf } from '../../narration/results.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { findStandstill } from '../../sim/run/by-hand.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { useContextSession, useFeed } from '../store.ts';
+import { useContextSession, useDeferredStoreView } from '../store.ts';
 import { useIsNearQuestion } from '../story/use-is-near-question.ts';
 
 /**
@@ -27,7 +27,7 @@ const isTimedByHand = (run: Run, { completedByEvent, invokedByEvent }: Operation
  */
 export const useWaitTime = (request: OperationRecord): string | null => {
   const session = useContextSession();
-  const feed = useFeed();
+  const feed = useDeferredStoreView();
   const isOpen = request.outcome === 'open';
   const subscribe = useCallback(
     (update: () => void) => {

@@ -2,7 +2,11 @@ import { copiesInFlight, copiesWrittenByRequest, storedCopiesOf } from '../../na
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
-import { type ClusterSummary, colouredValue, type SummaryRun } from './cluster-summary.ts';
+import {
+  type ClusterSummary,
+  type RunDataForSummary,
+  valueThatColoursCopy,
+} from './cluster-summary.ts';
 
 /** Chooses a value's hue. The later a hue is in `taken`, the more it is avoided. */
 type HueChooser = (value: string, taken: readonly number[]) => number;
@@ -34,10 +38,10 @@ class ValueHues {
   #events = 0;
   #requests = 0;
   #revision: number;
-  readonly #run: SummaryRun;
+  readonly #run: RunDataForSummary;
   readonly #chooseHue: HueChooser;
 
-  constructor(run: SummaryRun, chooseHue: HueChooser) {
+  constructor(run: RunDataForSummary, chooseHue: HueChooser) {
     this.#run = run;
     this.#revision = run.records.revision;
     this.#chooseHue = chooseHue;
@@ -78,7 +82,7 @@ class ValueHues {
       const { copies } = storedCopiesOf(protocol, after);
       this.#held.set(node, copies.slice(-MAX_HELD));
       for (const copy of [...copies, ...sent.flatMap((each) => copiesInFlight(this.#run, each))]) {
-        const value = colouredValue(copy);
+        const value = valueThatColoursCopy(copy);
         if (typeof value !== 'string' || this.assigned.has(value)) continue;
         const newest = this.newestIn(copy);
         if (newest) this.assigned.set(value, { ...newest, event: index });
@@ -95,14 +99,14 @@ class ValueHues {
    */
   #takenFor({ place }: Copy): readonly number[] {
     const huesOf = (copies: readonly Copy[]): readonly number[] =>
-      copies.flatMap(colouredValue).flatMap((value) => this.assigned.get(value)?.hue ?? []);
+      copies.flatMap(valueThatColoursCopy).flatMap((value) => this.assigned.get(value)?.hue ?? []);
     const held = [...this.#held.values()].flat();
     const rivals = held.filter((copy) => isSameValue(copy.place, place));
     return [...this.#used, ...huesOf(held), ...this.#latest.values(), ...huesOf(rivals)];
   }
 
   #assign(copy: Copy, event: number, owners: readonly string[]): void {
-    const value = colouredValue(copy);
+    const value = valueThatColoursCopy(copy);
     if (typeof value !== 'string') return;
     const assignment = this.assigned.get(value) ?? {
       hue: this.#chooseHue(value, this.#takenFor(copy)),
@@ -121,12 +125,12 @@ class ValueHues {
   }
 }
 
-const huesByRun = new WeakMap<SummaryRun, ValueHues>();
+const huesByRun = new WeakMap<RunDataForSummary, ValueHues>();
 
 /** Returns a lookup of the hues of the values that have appeared by the moment shown. */
 export const valueHues =
   (
-    run: SummaryRun,
+    run: RunDataForSummary,
     { colouredValues, isColouredByValue, servers }: ClusterSummary,
     chooseHue: HueChooser,
   ) =>
@@ -141,6 +145,7 @@ export const valueHues =
     // A value that appeared after the searched events gets a hue that depends only on the value itself.
     for (const { discarded, holdings } of servers)
       for (const copy of [...holdings.copies, ...discarded])
-        if (colouredValue(copy) === value) return hues.newestIn(copy)?.hue ?? chooseHue(value, []);
+        if (valueThatColoursCopy(copy) === value)
+          return hues.newestIn(copy)?.hue ?? chooseHue(value, []);
     return undefined;
   };

@@ -1,6 +1,6 @@
 import { copiesInFlight, linkKey } from '../../narration/cluster.ts';
 import { isLargeCluster } from '../../session/view/cluster-summary.ts';
-import { hasWrite } from '../../session/view/columns.ts';
+import { copyContainsWrite } from '../../session/view/columns.ts';
 import type { MessageId, NodeId } from '../../sim/data/identifiers.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
@@ -46,7 +46,7 @@ const newsIn = (
   if (clients.get(to)?.waitingSinceMicros === null) return [];
   const held = summary.servers.find(({ id }) => id === to)?.holdings.copies ?? [];
   return cargoes.filter(
-    ({ copy }) => !copy.isVariable && !held.some((it) => hasWrite(it, copy.id)),
+    ({ copy }) => !copy.isVariable && !held.some((it) => copyContainsWrite(it, copy.id)),
   );
 };
 

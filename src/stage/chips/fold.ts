@@ -1,6 +1,6 @@
 import { LISTED_COPIES } from '../../kit/copies/holdings.ts';
 import {
-  type Holder,
+  type ServerStoredData,
   type StorageColumn,
   serverLogOf,
   storageLocationName,
@@ -18,7 +18,10 @@ export interface Folded {
 }
 
 /** Counts a server's values and log entries outside the columns shown. Its variables are not counted. */
-export const foldCopies = ({ id, holdings }: Holder, shown: readonly StorageColumn[]): Folded => {
+export const foldCopies = (
+  { id, holdings }: ServerStoredData,
+  shown: readonly StorageColumn[],
+): Folded => {
   const isInLog = ({ place }: Copy): boolean =>
     place.kind === 'index' && place.index <= (serverLogOf(holdings, place.log)?.length ?? 0);
   const names = shown.map(({ place }) => storageLocationName(place));

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { indexPlace, keyCopy, valueCopy } from '../../kit/copies/copy.ts';
 import { listedVariables } from '../../kit/copies/described.ts';
 import { logHoldings, snapshotCopy } from '../../kit/copies/holdings.ts';
-import { rankColumns } from '../../session/view/columns.ts';
+import { rankStorageColumns } from '../../session/view/columns.ts';
 import { discardedCopies } from '../../session/view/discards.ts';
 import type { Copy, Holdings } from '../../sim/protocol/copies.ts';
 import { nodeMetrics } from '../layout/node-metrics.ts';
@@ -29,7 +29,7 @@ const stageFor = (all: Holdings[], priorities = {}, discarded: Copy[] = [], pitc
     holdings,
     discarded: index === 0 ? discarded : [],
   }));
-  const columns = rankColumns(holders, { named: [], pointed: [], keys: [], ...priorities });
+  const columns = rankStorageColumns(holders, { named: [], pointed: [], keys: [], ...priorities });
   const points = new Map(holders.map(({ id }, index) => [id, { x: 110 + pitch * index, y: 80 }]));
   const layout = {
     size: { width: 900, height: 300 },

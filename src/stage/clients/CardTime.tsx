@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { canShowWait, showWait } from '../../session/page/side-view.ts';
+import { canShowWaitDiagram, showWaitDiagram } from '../../session/page/side-view.ts';
 import { useContextSession } from '../../session/store.ts';
 import { useWaitTime } from '../../session/view/use-wait-time.ts';
 import { SMALL_TYPE } from '../labels/text-fit.ts';
@@ -28,11 +28,11 @@ export const CardTime = ({ children, icon, line, screen: { card, last } }: CardT
     <g
       className={styles['status']}
       data-tool={`${last.client} wait`}
-      data-plain={!canShowWait()}
+      data-plain={!canShowWaitDiagram()}
       data-tip={`What ${last.client} waited for`}
       onClick={(event) => {
         event.stopPropagation();
-        showWait(session, last.id);
+        showWaitDiagram(session, last.id);
       }}
     >
       <rect x={line.x} y={y - 12} width={x + width - line.x} height={24} />

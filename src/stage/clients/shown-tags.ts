@@ -1,6 +1,6 @@
 import { loadedReplyTags } from '../../narration/index.ts';
 import type { MisleadingReplyTag } from '../../narration/results.ts';
-import type { ShownHarm } from '../../session/state.ts';
+import type { ShownViolationMark } from '../../session/state.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { StageView } from '../stage-view.ts';
@@ -26,7 +26,7 @@ export const shownTags = (run: Run, view: StageView): ReturnType<typeof loadedRe
 export const tagBesideHarm = (
   tag: MisleadingReplyTag | undefined,
   client: NodeId,
-  harm: ShownHarm | null,
+  harm: ShownViolationMark | null,
 ): MisleadingReplyTag | undefined => {
   if (!tag || !harm?.evidence?.some(({ node }) => node === client)) return tag;
   if (harm.id === 'no-lost-writes' && (tag.kind === 'lost' || tag.kind === 'discarded'))

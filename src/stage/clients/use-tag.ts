@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from 'react';
 import type { MisleadingReplyTag } from '../../narration/results.ts';
-import { useFeed, useSession } from '../../session/store.ts';
+import { useDeferredStoreView, useSession } from '../../session/store.ts';
 import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
 import type { NodeId, OperationId } from '../../sim/data/identifiers.ts';
 import { stageViewOf } from '../use-stage.ts';
@@ -17,7 +17,7 @@ export const useTag = (
   client: NodeId,
   request: OperationId | null,
 ): MisleadingReplyTag | undefined => {
-  const store = useFeed();
+  const store = useDeferredStoreView();
   const [tag, setTag] = useState<MisleadingReplyTag>();
   useLayoutEffect(() => {
     if (request === null) return;

@@ -2,10 +2,10 @@ import { formatCount } from '../../kit/presentation/words.ts';
 import { compareReplicasForTags, linkKey } from '../../narration/cluster.ts';
 import { formatClientCard } from '../../narration/results.ts';
 import { describeDegradation } from '../../narration/text.ts';
-import { bridgingClients } from '../../session/network/change-side.ts';
+import { clientsReachingAllSides } from '../../session/network/change-side.ts';
 import { networkConditionOf } from '../../session/network/link-faults.ts';
 import { formatNames, summariseReplicas } from '../../session/text/replica-summary.ts';
-import { MAX_SLOTS } from '../../session/view/columns.ts';
+import { MAX_SLOTS_PER_ROW } from '../../session/view/columns.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
@@ -113,7 +113,7 @@ const describeNetwork = (view: StageView, hidesConclusions: boolean): readonly s
     part.servers.length > 0 ? [] : part.clients,
   );
   const parts = sides.map(({ part }) => part);
-  const bridging = sides.length > 1 ? bridgingClients(view.members, view.cuts, parts) : [];
+  const bridging = sides.length > 1 ? clientsReachingAllSides(view.members, view.cuts, parts) : [];
   const eachSide = sides.map(({ part, sentence }, index) => {
     const members = `Side ${index + 1} has ${formatNames([...part.servers, ...part.clients])}`;
     return hidesConclusions ? `${members}.` : `${members} (${sentence}).`;
@@ -144,7 +144,7 @@ const describeValues = ({ labels, summary }: StageView): readonly string[] => {
   const held = [...labels].map(([id, { data }]) => [id, data && `Holding ${data}`] as const);
   const dropped = summary.servers.map(({ id, discarded }) => {
     const text = discarded
-      .slice(0, MAX_SLOTS)
+      .slice(0, MAX_SLOTS_PER_ROW)
       .map(({ label }) => label)
       .join(', ');
     return [id, text && `Just discarded ${text}`] as const;

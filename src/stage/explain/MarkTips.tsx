@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useMemo, useState } from 'react';
 import { useContextSession } from '../../session/store.ts';
 import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
-import { loadTerms } from '../../session/view/load-terms.ts';
+import { loadGlossaryTerms } from '../../session/view/load-terms.ts';
 import type { GlossaryTerm } from '../../sim/protocol/glossary.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
 import { provideTips } from '../../ui/provided-tips.ts';
@@ -26,7 +26,7 @@ const useDefinitions = (): Definitions => {
   const id = useStageView(({ protocol }) => protocol.id) ?? '';
   const [loaded, setLoaded] = useState<ReadonlyMap<string, readonly GlossaryTerm[]>>();
   useEffect(() => {
-    void loadTerms(id)
+    void loadGlossaryTerms(id)
       .catch(() => [])
       .then((terms) => setLoaded((before) => new Map(before).set(id, terms)));
   }, [id]);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
-import { loadTerms } from '../../session/view/load-terms.ts';
+import { loadGlossaryTerms } from '../../session/view/load-terms.ts';
 import { StageViewBuilder } from '../stage-view.ts';
 import { define, indexDefinitions } from './definitions.ts';
 import { explainMark } from './explain-mark.ts';
@@ -10,7 +10,7 @@ export const appliesTo = isRegistered;
 
 export const tests: SharedTests = (protocol, runs) => {
   it('defines every role and epoch of its stories, and explains each mark in one sentence', async () => {
-    const definitions = indexDefinitions(protocol.id, await loadTerms(protocol.id));
+    const definitions = indexDefinitions(protocol.id, await loadGlossaryTerms(protocol.id));
     const words = new Set<string>();
     const sentences = new Set<string>();
     for (const { scenario } of protocol.scenarios.filter((each) => each.scenario.captions)) {

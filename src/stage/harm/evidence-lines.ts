@@ -1,4 +1,4 @@
-import type { ShownHarm } from '../../session/state.ts';
+import type { ShownViolationMark } from '../../session/state.ts';
 import { type Box, boxesAlong } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { lineBetween, pointOn } from '../links/lanes.ts';
@@ -11,7 +11,10 @@ const CLEARANCE = 4;
  * Returns boxes along the lines from clients with violating reads to the servers that answered them. No label should
  * cover these.
  */
-export const evidenceLineBoxes = (reads: ShownHarm['reads'], layout: StageLayout): readonly Box[] =>
+export const evidenceLineBoxes = (
+  reads: ShownViolationMark['reads'],
+  layout: StageLayout,
+): readonly Box[] =>
   (reads ?? [])
     .filter(({ client, server }) => layout.points.has(client) && layout.points.has(server))
     .flatMap(({ client, server }) => {

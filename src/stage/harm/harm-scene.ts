@@ -1,5 +1,5 @@
 import { linkKey } from '../../narration/cluster.ts';
-import type { SessionState, ShownHarm } from '../../session/state.ts';
+import type { SessionState, ShownViolationMark } from '../../session/state.ts';
 import { isLargeCluster } from '../../session/view/cluster-summary.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { placeTag } from '../clients/place-tag.ts';
@@ -71,7 +71,7 @@ const roleBoxesOf = ({ labels }: StageView, layout: StageLayout): readonly Box[]
 
 const tagBoxesOf = (
   run: Run,
-  harm: ShownHarm,
+  harm: ShownViolationMark,
   view: StageView,
   layout: StageLayout,
 ): readonly Box[] =>

@@ -51,7 +51,7 @@ export const useHarmCode = (): HarmCode | null => {
     if (isSuspect) onLoad(loadHarmCode());
   }, [isSuspect, onLoad]);
   useLayoutEffect(
-    () => (run && isShown ? code?.followHarm(store, run) : undefined),
+    () => (run && isShown ? code?.keepMarkedViolationUpdated(store, run) : undefined),
     [code, store, run, isShown],
   );
   return isShown ? code : null;

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useSession } from '../../session/store.ts';
-import { pointersAt } from '../../session/story/pointers.ts';
+import { storyHighlightsAt } from '../../session/story/pointers.ts';
 import { type Box, boxesAlong } from '../layout/geometry.ts';
 import type { QuorumSurroundings } from '../quorums/place-quorums.ts';
 import type { HarmScene } from './harm-scene.ts';
@@ -25,7 +25,7 @@ export const usePlacedHarm = (
     (state) =>
       state.harm?.isStop === true &&
       state.selection?.kind !== 'message' &&
-      !pointersAt(state).some(({ kind }) => kind === 'message'),
+      !storyHighlightsAt(state).some(({ kind }) => kind === 'message'),
   );
   // Serialised, so that the label is placed again only when its surroundings change.
   const json = useSession((state) => JSON.stringify(code?.harmSceneOf(state, layout) ?? null));

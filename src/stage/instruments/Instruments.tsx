@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { type SessionState, useSession } from '../../session/store.ts';
-import { useIsAsking } from '../../session/story/use-is-asking.ts';
+import { useIsQuestionOpen } from '../../session/story/use-is-question-open.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { type Box, ORIGIN, type Point, pathThrough, type Segment } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
@@ -87,7 +87,7 @@ export const Instruments = ({ boxes }: { readonly boxes: ReadonlyMap<NodeId, Ins
   const readings: readonly Reading[] = JSON.parse(
     useSession((state) => JSON.stringify(readingsOf(state))),
   );
-  const isAsking = useIsAsking();
+  const isAsking = useIsQuestionOpen();
   return readings.map((reading) => {
     const box = boxes.get(reading.id);
     if (box === undefined) return null;

@@ -1,5 +1,5 @@
 import type { ClusterMembers } from '../../narration/cluster.ts';
-import type { HomeServers } from '../../session/network/home-servers.ts';
+import type { ClientHomeServers } from '../../session/network/home-servers.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { MAX_ON_CIRCLE } from './circle.ts';
@@ -14,7 +14,7 @@ import type { CardRoom, StagePlan } from './stage-plan.ts';
 /** The nodes that a scenario opens with, and their stored positions. */
 interface StoredNodes {
   readonly planned: ClusterMembers;
-  readonly homes: HomeServers;
+  readonly homes: ClientHomeServers;
   readonly positions: NonNullable<Scenario['positions']>;
 }
 

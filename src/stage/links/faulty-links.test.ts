@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { actionsToSetDial } from '../../narration/dial.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { networkTagOf } from '../../session/network/network-tags.ts';
+import { networkFaultLabelOf } from '../../session/network/network-tags.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { listFaultyLinks } from './faulty-links.ts';
 
@@ -26,7 +26,7 @@ it.each([
     expect(run().world.linkSettings('n3', 'n1').latencyMicros).toEqual(
       range.map((each) => each + 200_000),
     );
-    expect(networkTagOf(run(), true).tip).toContain('n1 – n3: 200 ms slower');
+    expect(networkFaultLabelOf(run(), true).tip).toContain('n1 – n3: 200 ms slower');
   },
 );
 

@@ -1,6 +1,6 @@
 import { isFreePlay } from '../../protocols/free-play.ts';
-import { arrangeTools } from '../../session/actions/arrange-tools.ts';
-import { isLeftToClient, routeRequest } from '../../session/actions/request-routing.ts';
+import { arrangeToolbar } from '../../session/actions/arrange-tools.ts';
+import { isServerLeftToClient, routeRequest } from '../../session/actions/request-routing.ts';
 import type { SessionState } from '../../session/state.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { StageView } from '../stage-view.ts';
@@ -25,12 +25,12 @@ const findContact = ({ mode, run, selection }: SessionState, view: StageView): C
   if (!run || !isFreePlay(run.scenario) || view.nodes.size > MAX_SERVERS[mode]) return NOBODY;
   const waiting = [...view.clients.values()].find((it) => it.waitingSinceMicros !== null);
   if (waiting) return { client: null, server: waiting.server };
-  const [named] = arrangeTools(run).buttons;
+  const [named] = arrangeToolbar(run).buttons;
   const id = selection?.kind === 'node' ? selection.id : '';
   const isRunning = (view.nodes.get(id)?.status ?? 'down') !== 'down';
   const asked = { client: view.clients.has(id) ? id : null, server: isRunning ? id : null };
   const route = named && routeRequest(run, asked, named.kind);
-  if (named && isLeftToClient(run, asked, named.kind)) return NOBODY;
+  if (named && isServerLeftToClient(run, asked, named.kind)) return NOBODY;
   return route?.kind === 'asks' ? { client: route.client, server: route.to } : NOBODY;
 };
 

@@ -2,11 +2,11 @@ import { useEffect, useMemo, useState } from 'react';
 import type { Listing } from '../../kit/algorithm/listing.ts';
 import { loadListing } from '../../kit/algorithm/parse.ts';
 import { formatCount, formatTime } from '../../kit/presentation/words.ts';
-import { type CardField, explainMessage } from '../../session/messages/explain-message.ts';
+import { explainMessage, type MessageCardField } from '../../session/messages/explain-message.ts';
 import { messageActions } from '../../session/messages/message-actions.ts';
-import { showLine } from '../../session/page/side-view.ts';
+import { showPseudocodeLine } from '../../session/page/side-view.ts';
 import { pageSession, useContextSession, useSession } from '../../session/store.ts';
-import { useIsAsking } from '../../session/story/use-is-asking.ts';
+import { useIsQuestionOpen } from '../../session/story/use-is-question-open.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -28,7 +28,7 @@ const useListing = (protocol: Protocol): Listing | undefined => {
   return loaded?.[0] === protocol ? loaded[1] : undefined;
 };
 
-const Fields = ({ fields }: { readonly fields: readonly CardField[] }) => (
+const Fields = ({ fields }: { readonly fields: readonly MessageCardField[] }) => (
   <dl className={styles['fields']} translate="no">
     {fields.map(({ gloss, name, text }) => (
       <div key={name}>
@@ -52,7 +52,7 @@ export const MessageDetails = ({ message, protocol }: MessageDetailsProps) => {
   const session = useContextSession();
   const run = useSession((state) => state.run);
   const scenario = useSession((state) => state.run?.scenario);
-  const isAsking = useIsAsking();
+  const isAsking = useIsQuestionOpen();
   const listing = useListing(protocol);
   const refusal = useRefusal(message);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the run changes in place, with every action and question
@@ -86,7 +86,7 @@ export const MessageDetails = ({ message, protocol }: MessageDetailsProps) => {
           <p className={styles['handler']}>
             <code translate="no">{handler.text}</code>
             {session === pageSession && (
-              <Button variant="link" onClick={() => showLine(handler.id)}>
+              <Button variant="link" onClick={() => showPseudocodeLine(handler.id)}>
                 Show in Algorithm
               </Button>
             )}

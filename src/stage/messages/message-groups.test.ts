@@ -1,12 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { message } from '../../session/testing/records.ts';
+import { createTestMessage } from '../../session/testing/records.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import { groupMessages, MAX_INDIVIDUAL_MESSAGES, MAX_PER_LINK } from './message-groups.ts';
 
 /** Returns `count` messages on one link, sent at nearly the same time. */
 const burst = (count: number, from = 'n1', to = 'n2', atMicros = 0): MessageInFlight[] =>
-  Array.from({ length: count }, (_, place) => message(from, to, place + 1, atMicros + place));
+  Array.from({ length: count }, (_, place) =>
+    createTestMessage(from, to, place + 1, atMicros + place),
+  );
 
 describe('groups', () => {
   it('leave a few messages alone, even on one link', () => {
@@ -43,8 +45,8 @@ describe('groups', () => {
 
   it('exclude selected and delayed messages, and those about to be lost', () => {
     const many = burst(20);
-    many[4] = message('n1', 'n2', 5, 4, { diesAtMicros: 5_000, lossReason: 'loss' });
-    many[5] = message('n1', 'n2', 6, 5, { delayed: { atMicros: 6, share: 0 } });
+    many[4] = createTestMessage('n1', 'n2', 5, 4, { diesAtMicros: 5_000, lossReason: 'loss' });
+    many[5] = createTestMessage('n1', 'n2', 6, 5, { delayed: { atMicros: 6, share: 0 } });
     const { singles, groups } = groupMessages(many, 'n1>n2#2');
     expect(singles.map(messageIdOf).sort()).toEqual(['n1>n2#2', 'n1>n2#5', 'n1>n2#6']);
     expect(groups[0]?.members).toHaveLength(17);
@@ -62,7 +64,7 @@ describe('groups', () => {
     fc.assert(
       fc.property(any, (sent) => {
         const messages = sent.map(({ from, to, sentAtMicros }, place) =>
-          message(from, to, place, sentAtMicros),
+          createTestMessage(from, to, place, sentAtMicros),
         );
         const { singles, groups } = groupMessages(messages, null);
         const drawn = [...singles, ...groups.flatMap(({ members }) => members)];

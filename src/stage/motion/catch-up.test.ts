@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { scenarioOf } from '../../protocols/testing/scenario-runs.ts';
-import { writeNow } from '../../session/actions/instant-requests.ts';
-import { openCard } from '../../session/messages/open-card.ts';
+import { sendDefaultWrite } from '../../session/actions/instant-requests.ts';
+import { openMessageCard } from '../../session/messages/open-card.ts';
 import { createSession } from '../../session/store.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
-import { openForPair } from '../../session/two-clusters/testing/open-pair.ts';
+import { openFreePlayForPair } from '../../session/two-clusters/testing/open-pair.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { nameOf, watchStage } from '../testing/watched-stage.ts';
 
@@ -16,7 +16,7 @@ const playWrite = async () => {
   const { run, session } = await openFreePlay(await loadProtocol('raft'), undefined, {}, 1_000_000);
   const stage = await watchStage(session);
   session.play();
-  writeNow(undefined, session);
+  sendDefaultWrite(undefined, session);
   const playLateUntil = async (isThere) => {
     for (let frame = 0; !isThere(session.store.getState()); frame++) {
       expect(frame).toBeLessThan(300);
@@ -103,7 +103,7 @@ describe('on a slow device', () => {
     await playLateUntil(() => message.arrivesAtMicros - session.shownMicros() < 2_500);
     stage.wait(1_000);
     expect(stage.look().length).toBeGreaterThan(0);
-    openCard(session, id);
+    openMessageCard(session, id);
     await stage.frame();
     expect(run().world.messages().map(messageIdOf)).toContain(id);
     expect(session.store.getState()).toMatchObject({ mode: 'paused', selection: { id } });
@@ -112,11 +112,11 @@ describe('on a slow device', () => {
   it.each(['first', 'second'])(
     'an action in a pair’s %s cluster lands in both at once',
     async (side) => {
-      const pair = await openForPair('raft');
+      const pair = await openFreePlayForPair('raft');
       await pair.compare('primary-backup');
       const stage = await watchStage(pair.first);
       pair.first.play();
-      writeNow(undefined, pair.first);
+      sendDefaultWrite(undefined, pair.first);
       await stage.frame();
       stage.wait(LATE_MILLIS);
       const shownMicros = Math.max(...stage.look());

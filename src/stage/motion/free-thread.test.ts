@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { isLookaheadPending } from '../../narration/stops/narrator.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { writeNow } from '../../session/actions/instant-requests.ts';
+import { sendDefaultWrite } from '../../session/actions/instant-requests.ts';
 import { partitionServers } from '../../session/network/create-partition.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { watchStage } from '../testing/watched-stage.ts';
@@ -20,7 +20,7 @@ it.each([
   ['a fast device advances in every frame during a press', 0, true, 20],
 ])('%s', async (_, scriptMillis, isPressed, expected) => {
   const { session, stage } = await startPlaying();
-  writeNow(undefined, session);
+  sendDefaultWrite(undefined, session);
   for (let frame = 0; frame < 5; frame++) await stage.frame(scriptMillis);
   await stage.frame();
   vi.stubGlobal('document', { documentElement: { matches: () => isPressed } });
@@ -46,7 +46,7 @@ it.each([
 ])('the panels follow the end of a forecast in their own tasks %s', async (_, plays, count) => {
   const { run, session, stage } = await startPlaying('two-phase-commit');
   const beginFollowing = vi.spyOn(session.relay, 'beginFollowing');
-  writeNow(undefined, session);
+  sendDefaultWrite(undefined, session);
   if (!plays) session.pause();
   while (isLookaheadPending(run())) await stage.frame();
   expect(beginFollowing).toHaveBeenCalledTimes(count);

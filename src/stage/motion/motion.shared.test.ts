@@ -2,8 +2,8 @@ import { expect } from 'vitest';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
-import { openHastyWalk } from '../../session/testing/hasty-walk.ts';
-import { actAtRandom, createPick } from '../../session/testing/walks.ts';
+import { openFreePlayForImpatientWalk } from '../../session/testing/hasty-walk.ts';
+import { actAtRandom, createRandomPicker } from '../../session/testing/walks.ts';
 import { streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
 import { nameOf, watchStage } from '../testing/watched-stage.ts';
@@ -34,9 +34,9 @@ export const tests: SharedTests = (protocol) => {
     { count: 2, cost: 10, regressions },
     async (seeds) => {
       for (const seed of seeds) {
-        const play = await openHastyWalk(protocol, seed);
+        const play = await openFreePlayForImpatientWalk(protocol, seed);
         const { run, session } = play;
-        const pick = createPick(streamKey(seed, protocol.id));
+        const pick = createRandomPicker(streamKey(seed, protocol.id));
         const stage = await watchStage(session);
         session.play();
         actAtRandom(play, pick);

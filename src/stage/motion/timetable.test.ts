@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { microsOn, type Trajectory } from '../../session/playback/trajectory.ts';
+import { type ClockTrajectory, microsOnTrajectory } from '../../session/playback/trajectory.ts';
 import { between, join, shownAt, type Timetable } from './timetable.ts';
 
 const END_MICROS = 10_000;
-const trajectoryOf = (atMillis: number, micros: number, rate: number): Trajectory => ({
+const trajectoryOf = (atMillis: number, micros: number, rate: number): ClockTrajectory => ({
   atMillis,
   micros,
   rate,
@@ -29,7 +29,9 @@ test.each([1, 5, 10, 30])('a change of rate to %i moves no mark back, and none j
   expect(Math.min(...steps)).toBeGreaterThanOrEqual(0);
   expect(Math.max(...steps)).toBeLessThanOrEqual(4 * 2 * Math.max(10, rate));
   expect(shownAt(timetable, 300)).toBe(shownAt(first, 300));
-  expect(shownAt(timetable, 3_000)).toBeCloseTo(Math.min(END_MICROS, microsOn(trajectory, 3_000)));
+  expect(shownAt(timetable, 3_000)).toBeCloseTo(
+    Math.min(END_MICROS, microsOnTrajectory(trajectory, 3_000)),
+  );
 });
 
 test('a mark waits where the clock must stop', () => {

@@ -1,4 +1,4 @@
-import type { Bearing } from '../../session/playback/trajectory.ts';
+import type { ReadonlyClockTrajectory } from '../../session/playback/trajectory.ts';
 import type { TimerView } from '../../sim/protocol/world-view.ts';
 import { remainingFraction } from '../messages/progress.ts';
 import { Mover } from '../motion/mover.ts';
@@ -58,7 +58,11 @@ export class RingPainter {
   }
 
   /** Animates the ring on the compositor if it is running down quickly. Otherwise returns false and does nothing. */
-  turn({ firesAtMicros, setAtMicros }: Timer, micros: number, bearing: Bearing): boolean {
+  turn(
+    { firesAtMicros, setAtMicros }: Timer,
+    micros: number,
+    bearing: ReadonlyClockTrajectory,
+  ): boolean {
     const rate = bearing.trajectory?.rate;
     // While the clock is briefly stopped, a ring that is already turning stays animated, so that it does not jump back
     // to the clock's position.

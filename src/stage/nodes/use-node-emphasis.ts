@@ -1,6 +1,6 @@
 import type { FocusEvent } from 'react';
 import { type SessionState, useContextSession, useSession } from '../../session/store.ts';
-import { pointersAt } from '../../session/story/pointers.ts';
+import { storyHighlightsAt } from '../../session/story/pointers.ts';
 import { endsOfMessage, type NodeId } from '../../sim/data/identifiers.ts';
 import { stageHighlightOf } from '../use-stage.ts';
 
@@ -40,7 +40,8 @@ const emphasisFlags = (state: SessionState, id: NodeId, epochText?: string): num
   let flags = 0;
   if (selection?.kind === 'node' && selection.id === id) flags |= FLAGS.selected;
   if (hoveredNodes(state).includes(id) || hoveredText === epochText) flags |= FLAGS.hovered;
-  if (pointersAt(state).some((each) => 'node' in each && each.node === id)) flags |= FLAGS.inStory;
+  if (storyHighlightsAt(state).some((each) => 'node' in each && each.node === id))
+    flags |= FLAGS.inStory;
   if (light !== null) flags |= light.nodes.has(id) ? FLAGS.lit : FLAGS.faded;
   if (light?.direction === 'future') flags |= FLAGS.future;
   return flags;

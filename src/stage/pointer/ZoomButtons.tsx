@@ -1,7 +1,7 @@
 import { cameraCommands } from '../../session/commands/camera.ts';
-import { iconButtonOf } from '../../session/commands/to-controls.ts';
+import { iconButtonPropsOf } from '../../session/commands/to-controls.ts';
 import { useContextSession, useSession } from '../../session/store.ts';
-import { MAX_SCALE } from '../../session/view/camera.ts';
+import { MAX_CAMERA_ZOOM } from '../../session/view/camera.ts';
 import { FitIcon, MinusIcon, PlusIcon } from '../../ui/control-icons.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import styles from './ZoomButtons.module.css';
@@ -28,22 +28,22 @@ export const ZoomButtons = ({ corner, hidesSomething }: ZoomButtonsProps) => {
       aria-label="Zoom"
     >
       <IconButton
-        {...iconButtonOf(cameraCommands.zoomIn, session)}
+        {...iconButtonPropsOf(cameraCommands.zoomIn, session)}
         className={styles['button'] ?? ''}
-        disabled={scale >= MAX_SCALE}
+        disabled={scale >= MAX_CAMERA_ZOOM}
       >
         <PlusIcon />
       </IconButton>
       {scale > 1 && (
         <>
           <IconButton
-            {...iconButtonOf(cameraCommands.zoomOut, session)}
+            {...iconButtonPropsOf(cameraCommands.zoomOut, session)}
             className={styles['button'] ?? ''}
           >
             <MinusIcon />
           </IconButton>
           <IconButton
-            {...iconButtonOf(cameraCommands.fit, session)}
+            {...iconButtonPropsOf(cameraCommands.fit, session)}
             className={styles['button'] ?? ''}
           >
             <FitIcon />

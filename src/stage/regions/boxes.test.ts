@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { connectedComponents } from '../../narration/cluster.ts';
 import { cutsAfterPartition } from '../../session/network/create-partition.ts';
-import { homeServers } from '../../session/network/home-servers.ts';
+import { clientHomeServers } from '../../session/network/home-servers.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { regionsFor, WORLD_REGIONS } from '../../sim/scenario/world-regions.ts';
 import { CHIP } from '../chips/chip-geometry.ts';
@@ -41,7 +41,10 @@ const layOut = (sites, users, pixels = LAPTOP, { opening = users.length, ...opti
     servers: turnWestLeft(servers, regions, false),
     clients: clients.slice(0, opening),
   };
-  const homes = homeServers({ clients: clients.map(() => ({})), regions, script: [] }, servers);
+  const homes = clientHomeServers(
+    { clients: clients.map(() => ({})), regions, script: [] },
+    servers,
+  );
   const nodes = { clients, homes, planned, positions: {} };
   const frame = frameStage(pixels, nodes, { hasOverlay: false, isPlaced: true, ...options });
   const plan = planBoxes(members, planned.clients, regions, frame);

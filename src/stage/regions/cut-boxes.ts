@@ -1,5 +1,5 @@
 import type { ClusterMembers, CutLinks } from '../../narration/cluster.ts';
-import { bridgingClients } from '../../session/network/change-side.ts';
+import { clientsReachingAllSides } from '../../session/network/change-side.ts';
 import type { Camera } from '../../session/view/camera.ts';
 import {
   boundsOf,
@@ -127,7 +127,11 @@ export const cutBoxes = (
 ): ShownBoxes | null => {
   const { layout } = plan;
   const servers = parts.flatMap((part) => part.servers);
-  const bridging = bridgingClients({ servers, clients: [...layout.clients.keys()] }, cuts, parts);
+  const bridging = clientsReachingAllSides(
+    { servers, clients: [...layout.clients.keys()] },
+    cuts,
+    parts,
+  );
   const sides = plan.regions.map((region) =>
     parts.flatMap((part, side) =>
       nodesOf(part).some((id) => nodesOf(region).includes(id)) ? side : [],

@@ -1,4 +1,4 @@
-import { changeSide } from '../../session/network/change-side.ts';
+import { interventionsToChangeSide } from '../../session/network/change-side.ts';
 import type { Session } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { trackPending } from '../../ui/pending.ts';
@@ -25,7 +25,7 @@ export const dropNode = (
   const isBetween = zones !== null && from.clients.includes(id) && distanceToBox(point, to.box) > 0;
   const changes =
     isBetween || to.side !== from.side
-      ? changeSide(run, id, isBetween ? 'both' : to.side === 0 ? 0 : 1)
+      ? interventionsToChangeSide(run, id, isBetween ? 'both' : to.side === 0 ? 0 : 1)
       : [];
   if (changes.length > 0) session.interveneAll(changes);
   else if (zones)

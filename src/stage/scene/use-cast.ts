@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import type { ClusterMembers, CutLinks } from '../../narration/cluster.ts';
-import { isIdleOnSlide } from '../../session/lecture/slides.ts';
-import { authoredScript } from '../../session/network/create-partition.ts';
-import { homeServers } from '../../session/network/home-servers.ts';
+import { isClientIdleOnSlide } from '../../session/lecture/slides.ts';
+import { originalScenarioScript } from '../../session/network/create-partition.ts';
+import { clientHomeServers } from '../../session/network/home-servers.ts';
 import {
   pageSession,
   type SessionState,
@@ -42,7 +42,8 @@ const isInHandout = (): boolean => {
  */
 export const drawnClients = (state: SessionState): readonly NodeId[] =>
   [...(stageViewOf(state)?.clients.values() ?? [])].flatMap(({ id, screen }) =>
-    screen === null && (state.viewpoint || isInCompare() || isInHandout() || isIdleOnSlide(id))
+    screen === null &&
+    (state.viewpoint || isInCompare() || isInHandout() || isClientIdleOnSlide(id))
       ? []
       : id,
   );
@@ -64,12 +65,12 @@ const usePlacing = (members: ClusterMembers) => {
   );
   const specifications = useSession(({ run }) => run?.scenario.clients) ?? NO_CLIENTS;
   const regions = useSession(({ run }) => run?.scenario.regions);
-  const script = useSession(authoredScript);
+  const script = useSession(originalScenarioScript);
   const scenario = useMemo(
     () => ({ clients: specifications, script, ...(regions && { regions }) }),
     [specifications, script, regions],
   );
-  const homes = useMemo(() => homeServers(scenario, members.servers), [scenario, members]);
+  const homes = useMemo(() => clientHomeServers(scenario, members.servers), [scenario, members]);
   return { homes, positions, scenario };
 };
 

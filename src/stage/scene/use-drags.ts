@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useMemo } from 'react';
 import { isFreePlay } from '../../protocols/free-play.ts';
-import { partitionNodes, shareClients } from '../../session/network/create-partition.ts';
+import { partitionNodes, sideWithShareOfClients } from '../../session/network/create-partition.ts';
 import type { Session } from '../../session/store.ts';
 import { useContextSession, useSession } from '../../session/store.ts';
 import type { Camera } from '../../session/view/camera.ts';
@@ -49,7 +49,7 @@ const dropNode = (
   const { camera, run } = session.store.getState();
   if (areas && zoneFunctions && run) {
     const destination = zoneFunctions.destinationAt(areas, to, whole.clients.has(id));
-    const changes = zoneFunctions.changeSide(run, id, destination);
+    const changes = zoneFunctions.interventionsToChangeSide(run, id, destination);
     if (changes.length > 0) session.interveneAll(changes);
     else session.announce(`Drag ${id} across the gap to move it to the other side.`);
     return;
@@ -76,7 +76,7 @@ const partitionAlong = (
   // Share the clients between the sides only in free play. A story or a challenge may ask for exactly the sides that
   // were drawn.
   const isFree = isFreePlay(run.scenario) && !session.limits;
-  if (partitionNodes(isFree ? shareClients(run, side) : side, session))
+  if (partitionNodes(isFree ? sideWithShareOfClients(run, side) : side, session))
     session.rememberSlice(drawn.map((point) => shareOf(camera, size, point)));
   session.setSlicing(false);
 };

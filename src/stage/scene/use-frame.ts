@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { usePageLayout } from '../../session/page/layout.ts';
 import { useContextSession, useSession } from '../../session/store.ts';
-import { useIsAsking } from '../../session/story/use-is-asking.ts';
+import { useIsQuestionOpen } from '../../session/story/use-is-question-open.ts';
 import { frameStage, type StageFrame } from '../layout/arrange-stage.ts';
 import type { Size } from '../layout/geometry.ts';
 import { withGridPositions } from '../layout/grid-positions.ts';
@@ -64,7 +64,7 @@ export const useRegionBoxes = (
     () => boxPlan && regionCode?.cutBoxes(boxPlan, parts, cuts, camera),
     [regionCode, boxPlan, parts, cuts, camera],
   );
-  const isAsking = useIsAsking();
+  const isAsking = useIsQuestionOpen();
   const marksJson = useSession((state) =>
     JSON.stringify((boxes && regionCode?.markRegions(state, boxes.regions, isAsking)) ?? null),
   );

@@ -8,7 +8,7 @@ import {
 import {
   cutsAfterPartition,
   parseServerNumbers,
-  withTheirClients,
+  withAdjacentClients,
 } from '../../session/network/create-partition.ts';
 import { type SessionState, useContextSession, useSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
@@ -70,7 +70,7 @@ const useDrawnSide = (
   const side = useMemo(() => {
     if (slice !== null) return sideOfSlice(slice, members.servers, layout.points);
     const servers = new Set(parseServerNumbers(typed, members.servers));
-    return servers.size === 0 ? null : withTheirClients(servers, session);
+    return servers.size === 0 ? null : withAdjacentClients(servers, session);
   }, [slice, typed, members, layout, session]);
   if (line && crossed) return { side, slice, stroke: { line, links: crossed } };
   if (slice === null || side === null) return { side, slice, stroke: null };

@@ -7,8 +7,11 @@ import {
   cutLinksOf,
   type NetworkComponent,
 } from '../../narration/cluster.ts';
-import { bridgingClients } from '../../session/network/change-side.ts';
-import { cutsAfterPartition, readySideOf } from '../../session/network/create-partition.ts';
+import { clientsReachingAllSides } from '../../session/network/change-side.ts';
+import {
+  cutsAfterPartition,
+  presetPartitionSideOf,
+} from '../../session/network/create-partition.ts';
 import type { Session } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { type Split, type SplitRequest, splitStage } from './split-stage.ts';
@@ -27,7 +30,7 @@ export type Splitter = (
 export const createSplitter = (request: Omit<SplitRequest, 'parts' | 'bridging'>): Splitter => {
   const cache = new Map<string, Split | null>();
   return (members, cuts, parts) => {
-    const bridging = bridgingClients(members, cuts, parts);
+    const bridging = clientsReachingAllSides(members, cuts, parts);
     const key = JSON.stringify([parts, bridging]);
     if (!cache.has(key)) cache.set(key, splitStage({ ...request, parts, bridging }));
     return cache.get(key) ?? null;
@@ -47,7 +50,7 @@ export const prepareSplits = (session: Session, split: Splitter): (() => void) =
     const cuts = cutsAfterPartition(
       members,
       cutLinksOf(run.world, members),
-      readySideOf(servers, session),
+      presetPartitionSideOf(servers, session),
     );
     split(
       members,

@@ -1,6 +1,10 @@
 import { SNAPSHOT } from '../../kit/copies/holdings.ts';
 import { isLargeCluster } from '../../session/view/cluster-summary.ts';
-import { copiesAtLocation, separates, storageLocationName } from '../../session/view/columns.ts';
+import {
+  columnDistinguishesServers,
+  copiesAtLocation,
+  storageLocationName,
+} from '../../session/view/columns.ts';
 import type { Copy, Holdings } from '../../sim/protocol/copies.ts';
 import { CHIP, MAX_ROW_WIDTH, MORE_WIDTH, TRAY_HEIGHT } from '../chips/chip-geometry.ts';
 import { type ChipRowLayout, rowsOf } from '../chips/rows.ts';
@@ -21,7 +25,9 @@ const tintFaults = ({ labels, summary: { columns, servers } }: StageView): reado
   const shown = columns.find(({ cells }) => [...cells.values()].some(({ content }) => content));
   const isUniform = new Set(servers.map(({ id }) => tintOf(id))).size === 1;
   return columns
-    .filter((column) => (isUniform || column === shown) && separates(column, tintOf))
+    .filter(
+      (column) => (isUniform || column === shown) && columnDistinguishesServers(column, tintOf),
+    )
     .map(({ place }) => `servers with one tint differ at ${storageLocationName(place)}`);
 };
 

@@ -1,5 +1,5 @@
-import { bridgingClients } from '../../session/network/change-side.ts';
-import { authoredScript } from '../../session/network/create-partition.ts';
+import { clientsReachingAllSides } from '../../session/network/change-side.ts';
+import { originalScenarioScript } from '../../session/network/create-partition.ts';
 import type { SessionState } from '../../session/state.ts';
 import { obstaclesOf } from '../layout/layout.ts';
 import { textBoxesOf, textWidthsOf } from '../layout/text-boxes.ts';
@@ -27,11 +27,11 @@ export const compose = (state: SessionState, screen: Screen) => {
   if (view === null || state.run === null) throw new Error('The session has no run.');
   const { cuts, members, sideStatuses } = view;
   // The user's partition does not change the clients' home servers.
-  const scenario = { ...state.run.scenario, script: authoredScript(state) };
+  const scenario = { ...state.run.scenario, script: originalScenarioScript(state) };
   const { frame, homes, layout: whole, planned } = layOut({ scenario }, view, screen);
   const parts = sideStatuses.map(({ part }) => part);
   const freedom = freedomOf(view, scenario);
-  const bridging = bridgingClients(members, cuts, parts);
+  const bridging = clientsReachingAllSides(members, cuts, parts);
   const request = { whole, parts, homes, bridging, planned: planned.clients, covered: [] };
   const split = freedom === 'none' ? null : splitStage({ ...request, freedom });
   const layout =

@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest';
 import { judgeRun } from '../../check/run/judge-run.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
-import { followHarm } from '../../session/harm/follow-harm.ts';
+import { keepMarkedViolationUpdated } from '../../session/harm/follow-harm.ts';
 import { createSession, type Session } from '../../session/store.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -46,7 +46,7 @@ export const openAt = (protocol: Protocol, scenario: Scenario, micros: Micros): 
 
 /** Marks a session's violations, as its stage would, until the test ends. */
 export const withHarm = (session: Session): Session => {
-  onTestFinished(followHarm(session.store, session.playback.theRun()));
+  onTestFinished(keepMarkedViolationUpdated(session.store, session.playback.theRun()));
   return session;
 };
 

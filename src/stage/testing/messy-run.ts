@@ -1,8 +1,8 @@
 import { clusterMembersOf, nextDefaultWrite } from '../../narration/cluster.ts';
 import { sendOperation } from '../../session/actions/commands.ts';
-import { partitionNodes, withTheirClients } from '../../session/network/create-partition.ts';
-import { readyPartitions, requestSides } from '../../session/network/sides.ts';
-import { type FreePlay, openFreePlay } from '../../session/testing/open-free-play.ts';
+import { partitionNodes, withAdjacentClients } from '../../session/network/create-partition.ts';
+import { presetPartitions, sidesWithRunningServer } from '../../session/network/sides.ts';
+import { openFreePlay, type TestFreePlaySession } from '../../session/testing/open-free-play.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { draw, pick, randomBelow, shuffled } from '../../sim/data/random.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -20,8 +20,8 @@ export const playMessily = async (
   protocol: Protocol,
   seed: number,
   { nodes, crashes = true, partition }: Choices = {},
-  appearance: (play: FreePlay) => void = () => {},
-): Promise<FreePlay> => {
+  appearance: (play: TestFreePlaySession) => void = () => {},
+): Promise<TestFreePlaySession> => {
   const play = await openFreePlay(protocol, undefined, nodes === undefined ? {} : { nodes });
   const { run, session, settle } = play;
   const wait = (millis: number): void => {
@@ -42,13 +42,13 @@ export const playMessily = async (
   if (crashes) session.intervene({ kind: 'kill', node: pick(draw(seed, 1), servers) });
   wait(600);
   const sides = [
-    ...readyPartitions(run(), null).map((ready) => ready.servers),
+    ...presetPartitions(run(), null).map((ready) => ready.servers),
     shuffled(draw(seed, 2), servers).slice(0, Math.floor(servers.length / 2)),
   ];
   const side = sides[partition ?? randomBelow(draw(seed, 3), sides.length)];
-  partitionNodes(withTheirClients(new Set(side), session), session);
+  partitionNodes(withAdjacentClients(new Set(side), session), session);
   wait(700);
-  for (const [index, { target }] of requestSides(run()).entries()) {
+  for (const [index, { target }] of sidesWithRunningServer(run()).entries()) {
     write(index === 0 ? 'milk' : 'cocoa', target);
     wait(40 + randomBelow(draw(seed, 4 + index), 120));
   }

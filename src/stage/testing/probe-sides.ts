@@ -7,7 +7,7 @@ import {
 } from '../../narration/cluster.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { conformanceOf } from '../../protocols/testing/every-folder/conformance-of.ts';
-import { readyPartitions } from '../../session/network/sides.ts';
+import { presetPartitions } from '../../session/network/sides.ts';
 import { keysOf, type Operation } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { draw, shuffled } from '../../sim/data/random.ts';
@@ -145,7 +145,7 @@ export const refuteHeadings = (
   const run = open(protocol, scenario);
   const { servers } = clusterMembersOf(run.world);
   const sides = [
-    ...readyPartitions(run, null).map((ready) => ready.servers),
+    ...presetPartitions(run, null).map((ready) => ready.servers),
     shuffled(draw(seed, 1), servers).slice(0, servers.length / 2),
   ].flatMap((side) =>
     [true, false].map((isIn) => servers.filter((id) => side.includes(id) === isIn)),

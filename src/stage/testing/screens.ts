@@ -1,4 +1,4 @@
-import { homeServers } from '../../session/network/home-servers.ts';
+import { clientHomeServers } from '../../session/network/home-servers.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { actingClients } from '../clients/acting-clients.ts';
@@ -61,7 +61,7 @@ export const layOut = (
   const nodes = {
     clients,
     planned: plannedMembers({ servers, clients }, scenario),
-    homes: homeServers(scenario, servers),
+    homes: clientHomeServers(scenario, servers),
     positions: withGridPositions(scenario.positions ?? {}, servers, columns),
   };
   const frame = frameStage(pixels, nodes, { hasOverlay: false, isPresenting });

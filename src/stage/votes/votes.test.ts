@@ -3,9 +3,9 @@ import { parseStoryActions } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { scenarioOf } from '../../protocols/testing/scenario-runs.ts';
-import { writeNow } from '../../session/actions/instant-requests.ts';
-import { loadPreset } from '../../session/free-play/preset.ts';
-import { type FreePlay, openFreePlay } from '../../session/testing/open-free-play.ts';
+import { sendDefaultWrite } from '../../session/actions/instant-requests.ts';
+import { loadPresetLink } from '../../session/free-play/preset.ts';
+import { openFreePlay, type TestFreePlaySession } from '../../session/testing/open-free-play.ts';
 import { describeStage } from '../description/describe-stage.ts';
 import { pillBox } from '../labels/pill-box.ts';
 import { fitLabels } from '../labels/place-labels.ts';
@@ -21,21 +21,21 @@ import { explainRefusal } from './refusals.ts';
 import { loadVoteCode } from './vote-code.ts';
 import { votesOf } from './votes.ts';
 
-const open = async (id: string, settings = {}, atMicros?: number): Promise<FreePlay> => {
+const open = async (id: string, settings = {}, atMicros?: number): Promise<TestFreePlaySession> => {
   const protocol = await loadProtocol(id);
   await loadVoteCode(protocol);
   return openFreePlay(protocol, undefined, settings, atMicros);
 };
 
-const stateOf = ({ session }: FreePlay) => session.store.getState();
-const votesIn = (play: FreePlay) => votesOf(play.run(), stageViewOf(stateOf(play)));
+const stateOf = ({ session }: TestFreePlaySession) => session.store.getState();
+const votesIn = (play: TestFreePlaySession) => votesOf(play.run(), stageViewOf(stateOf(play)));
 
-const marksOf = (play: FreePlay, hidesReasons = false) => {
+const marksOf = (play: TestFreePlaySession, hidesReasons = false) => {
   const { layout } = compose(stateOf(play), WINDOWS[0]);
   return placedVotesOf(stateOf(play), layout, hidesReasons).marks;
 };
 
-const wordsOf = (play: FreePlay, hidesReasons = false): Record<string, string> =>
+const wordsOf = (play: TestFreePlaySession, hidesReasons = false): Record<string, string> =>
   Object.fromEntries(
     [...marksOf(play, hidesReasons)].map(([id, { label }]) => [
       id,
@@ -44,7 +44,7 @@ const wordsOf = (play: FreePlay, hidesReasons = false): Record<string, string> =
   );
 
 /** Moves on event by event until a condition holds. */
-const playUntil = (play: FreePlay, isReached: () => boolean): void => {
+const playUntil = (play: TestFreePlaySession, isReached: () => boolean): void => {
   play.settle();
   const limit = play.run().nowMicros + 3_000_000;
   while (!isReached()) {
@@ -54,18 +54,18 @@ const playUntil = (play: FreePlay, isReached: () => boolean): void => {
   }
 };
 
-const crashLeader = (play: FreePlay): void => {
+const crashLeader = (play: TestFreePlaySession): void => {
   const leader = [...stageViewOf(stateOf(play)).nodes.values()].find(({ leads }) => leads);
   play.session.intervene({ kind: 'kill', node: leader.id });
 };
 
-const cutOffFollower = async (settings = {}): Promise<FreePlay> => {
+const cutOffFollower = async (settings = {}): Promise<TestFreePlaySession> => {
   const play = await open('raft', settings);
   play.session.interveneAll([
     { kind: 'cut', from: 'n3', to: 'n4' },
     { kind: 'cut', from: 'n4', to: 'n3' },
   ]);
-  writeNow(undefined, play.session);
+  sendDefaultWrite(undefined, play.session);
   return play;
 };
 
@@ -142,7 +142,7 @@ it.each([
     const { parameters } = freePlayOf(await loadProtocol(id)).scenario;
     const play = await open(id, { nodes, parameters: { ...parameters, ...changed } });
     crashLeader(play);
-    if (id === 'pbft') writeNow(undefined, play.session);
+    if (id === 'pbft') sendDefaultWrite(undefined, play.session);
     playUntil(play, () => votesIn(play).candidates.length > 0 && votesIn(play).supports.length > 1);
     for (const screen of WINDOWS) {
       const { layout, widths } = compose(stateOf(play), screen);
@@ -210,7 +210,7 @@ it('keeps the note of a compared entry inside a phone’s stage, also in late te
 });
 
 it('keeps the region of a candidate or voter inside the stage, at every height', async () => {
-  const { scenario } = await loadPreset(
+  const { scenario } = await loadPresetLink(
     '#/raft/free-play?try=lose-one-of-two-regions',
     loadProtocol,
   );

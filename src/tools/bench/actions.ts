@@ -1,6 +1,6 @@
 import { distributionOf } from '../../check/metrics/distribution.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { prepareWrite } from '../../session/bench.ts';
+import { prepareWriteBenchmark } from '../../session/bench.ts';
 import { type BenchCase, cpuMillisOf, rowCase } from './case.ts';
 
 const WARM_UP = 4;
@@ -12,7 +12,9 @@ export const actionCases: readonly BenchCase[] = ['raft', 'dynamo'].map((id) =>
     const protocol = await loadProtocol(id);
     if (protocol === null) throw new Error(`There is no protocol ${id}.`);
     const writers = await Promise.all(
-      [30, 300].map((count) => prepareWrite(protocol, count - WARM_UP - (SAMPLES + 1) / 2)),
+      [30, 300].map((count) =>
+        prepareWriteBenchmark(protocol, count - WARM_UP - (SAMPLES + 1) / 2),
+      ),
     );
     const turns = Array.from({ length: WARM_UP + SAMPLES }, () => writers.map(cpuMillisOf)).slice(
       WARM_UP,

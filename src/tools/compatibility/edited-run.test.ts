@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { parseScenarioFile } from '../../scenario/files/file.ts';
-import { loadSteps } from '../../session/story/edited-run.ts';
-import { stopsIn } from '../../session/story/story-state.ts';
+import { loadStepsForUserStory } from '../../session/story/edited-run.ts';
+import { storyStopsIn } from '../../session/story/story-state.ts';
 import files from './released/files-02bcc8c6.json';
 
 describe('a stored story', () => {
   const released = JSON.parse(files['edited-captions.json']);
   const borrowedIn = async (captions) => {
     const { scenario } = parseScenarioFile(JSON.stringify({ ...released, captions }));
-    await loadSteps({ protocol: await loadProtocol(scenario.protocol), scenario });
-    return stopsIn(scenario).map(({ step }) => step !== undefined);
+    await loadStepsForUserStory({ protocol: await loadProtocol(scenario.protocol), scenario });
+    return storyStopsIn(scenario).map(({ step }) => step !== undefined);
   };
   const reworded = released.captions.map((each) => ({ ...each, text: 'Mine.' }));
 

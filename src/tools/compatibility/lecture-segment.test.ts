@@ -5,11 +5,11 @@ import { parseCourse } from '../../course/course-text.ts';
 import { loadCourse } from '../../course/load-course.ts';
 import { pageThrough, presentLecture } from '../../panels/testing/remote.tsx';
 import { loadProtocol } from '../../protocols/index.ts';
-import { writeNow } from '../../session/actions/instant-requests.ts';
+import { sendDefaultWrite } from '../../session/actions/instant-requests.ts';
 import { NO_COURSE, useCourseContext } from '../../session/course/context.ts';
-import { addToLecture, loadRunBefore } from '../../session/lecture/edit-lecture.ts';
-import { findFirstChange } from '../../session/lecture/first-change.ts';
-import { resolveRun } from '../../session/lecture/last-run.ts';
+import { addToLecture, loadRunOfPreviousItem } from '../../session/lecture/edit-lecture.ts';
+import { findFirstChangedActionMicros } from '../../session/lecture/first-change.ts';
+import { resolveLinkedRun } from '../../session/lecture/last-run.ts';
 import { listLectures } from '../../session/lecture/stored-lectures.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -45,12 +45,12 @@ it('names each slide after the first action that it plays', async () => {
 it('begins a run with longer timeouts where the network turns slow', async () => {
   const [, slow, longer] = (await loadCourse(LECTURE)).items;
   const [before, after] = await Promise.all(
-    [slow, longer].map(({ address }) => resolveRun(address)),
+    [slow, longer].map(({ address }) => resolveLinkedRun(address)),
   );
   const run = Run.start(after.protocol, after.scenario);
   run.advanceTo(1_513_491);
   const turn = after.scenario.script.find(({ intervention }) => intervention.betweenServers);
-  const startMicros = await findFirstChange(run, {
+  const startMicros = await findFirstChangedActionMicros(run, {
     scenario: before.scenario,
     endMicros: 1_370_286,
   });
@@ -64,7 +64,7 @@ it('continues a run after a class vote', async () => {
     link: commit.address,
     title: '',
   });
-  expect(await loadRunBefore(listLectures()[0].id)).toMatchObject({ endMicros: 1_052_257 });
+  expect(await loadRunOfPreviousItem(listLectures()[0].id)).toMatchObject({ endMicros: 1_052_257 });
 });
 
 it('begins at the first action if a new setting changes it too', async () => {
@@ -72,13 +72,16 @@ it('begins at the first action if a new setting changes it too', async () => {
   const rehearse = async (nodes) => {
     const play = await openFreePlay(protocol, undefined, { nodes });
     for (let count = 0; count < 2; count++) {
-      writeNow(undefined, play.session);
+      sendDefaultWrite(undefined, play.session);
       play.follow();
     }
     return play.run();
   };
   const [before, after] = [await rehearse(3), await rehearse(5)];
   expect(
-    await findFirstChange(after, { scenario: before.scenario, endMicros: before.nowMicros }),
+    await findFirstChangedActionMicros(after, {
+      scenario: before.scenario,
+      endMicros: before.nowMicros,
+    }),
   ).toBe(after.scenario.script.find(({ atMicros }) => atMicros > 0).atMicros);
 });

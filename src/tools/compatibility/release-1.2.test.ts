@@ -5,7 +5,7 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
 import { readView } from '../../scenario/links/view.ts';
-import { loadPreset } from '../../session/free-play/preset.ts';
+import { loadPresetLink } from '../../session/free-play/preset.ts';
 import { links, pairs, questions, stories } from './released/results-1.2.0.json';
 import { runCommand } from './testing/command.ts';
 import { pinOf } from './testing/run-pin.ts';
@@ -18,7 +18,7 @@ it.each(Object.entries(pairs))('opens %s as the same two runs', async (link, pin
 it.each(Object.entries(questions))(
   'opens %s with the same placement and run',
   async (link, pin) => {
-    expect(pinOf(await loadPreset(link, loadProtocol))).toBe(pin);
+    expect(pinOf(await loadPresetLink(link, loadProtocol))).toBe(pin);
   },
 );
 

@@ -7,10 +7,10 @@ import { readDesignAddress } from '../../course/design/address.ts';
 import { parseStudentFile } from '../../course/homework/submission.ts';
 import { loadCourse } from '../../course/load-course.ts';
 import { regionOrServerFailureQuestion } from '../../narration/what-if.ts';
-import { loadResult } from '../../session/course/results.ts';
-import { listVisits } from '../../session/course/visits.ts';
-import { openSharedRun, readTableView } from '../../session/design/shared-view.ts';
-import { createWorkbench } from '../../session/design/workbench.ts';
+import { loadStoredResult } from '../../session/course/results.ts';
+import { listCourseItemVisits } from '../../session/course/visits.ts';
+import { openSharedRun, readFailureTableState } from '../../session/design/shared-view.ts';
+import { createDesignWorkbench } from '../../session/design/workbench.ts';
 import { homework, storage, view } from './released/results-1.4.0.json';
 import { runCommand } from './testing/command.ts';
 import { pinOf } from './testing/run-pin.ts';
@@ -20,7 +20,7 @@ afterEach(() => localStorage.clear());
 it('reads the named conflict and the table in a link to a design', () => {
   const linked = readDesignAddress(view.link);
   expect(linked).toMatchObject({ problem: { id: 'ledger' }, attempt: view.attempt });
-  expect(readTableView(linked.view)).toEqual({
+  expect(readFailureTableState(linked.view)).toEqual({
     isOpen: true,
     question: regionOrServerFailureQuestion('server'),
     revealed: [0, 2],
@@ -29,7 +29,7 @@ it('reads the named conflict and the table in a link to a design', () => {
 
 it('opens the watched run in a link to a design where its sender was', async () => {
   const linked = readDesignAddress(view.link);
-  const workbench = createWorkbench(linked, () => {});
+  const workbench = createDesignWorkbench(linked, () => {});
   await openSharedRun(workbench, linked.view, new AbortController().signal);
   const { requirement, session, trial } = workbench.store.getState().watched;
   const run = session.playback.theRun();
@@ -56,8 +56,8 @@ it.each(homework)(
 
 it('restores a design’s time and the reader’s place from the browser', () => {
   for (const [key, text] of Object.entries(storage)) localStorage.setItem(key, text);
-  expect(loadResult('design/chat')).toMatchObject({ score: 1, timeMillis: 247 });
-  expect(listVisits()[0]).toEqual({ key: 'chapter/time', section: 'Vector clocks' });
+  expect(loadStoredResult('design/chat')).toMatchObject({ score: 1, timeMillis: 247 });
+  expect(listCourseItemVisits()[0]).toEqual({ key: 'chapter/time', section: 'Vector clocks' });
 });
 
 it('reads the widget of three histories in a course', () => {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { loadItem } from '../../course/load-course.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readRolePlayLink } from '../../scenario/links/role-play-link.ts';
-import { loadPreset } from '../../session/free-play/preset.ts';
+import { loadPresetLink } from '../../session/free-play/preset.ts';
 
 /** The server and the input of each released decision. Append to a list, and never edit it. */
 const DECISIONS = {
@@ -60,7 +60,9 @@ it.each(Object.keys(DECISIONS))(
 
 it.each(Object.entries(EXPERIMENTS))('opens every released experiment of %s', async (id, names) => {
   for (const name of names.split(' '))
-    expect(await loadPreset(`#/${id}/free-play?try=${name}`, loadProtocol), name).toMatchObject({
-      isExperiment: true,
-    });
+    expect(await loadPresetLink(`#/${id}/free-play?try=${name}`, loadProtocol), name).toMatchObject(
+      {
+        isExperiment: true,
+      },
+    );
 });

@@ -11,7 +11,7 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
 import { readView } from '../../scenario/links/view.ts';
-import { loadPreset } from '../../session/free-play/preset.ts';
+import { loadPresetLink } from '../../session/free-play/preset.ts';
 import files from './released/files-017d2376.json';
 import { runs, systems, views } from './released/results-017d2376.json';
 import { runCommand } from './testing/command.ts';
@@ -28,7 +28,7 @@ it.each(Object.entries(runs))('opens %s with the same setup and run', async (lin
 const CORRECTIONS = { etcd: 'announceCommits', kafka: 'fetchMode', mongodb: 'fetchMode' };
 
 it.each(Object.entries(systems))('opens %s as before, but for a correction', async (link, pin) => {
-  const { protocol, scenario } = await loadPreset(link, loadProtocol);
+  const { protocol, scenario } = await loadPresetLink(link, loadProtocol);
   const { [CORRECTIONS[scenario.freePlay.system]]: _, ...parameters } = scenario.parameters;
   expect(pinOf({ protocol, scenario: { ...scenario, parameters } })).toBe(pin);
 });

@@ -11,7 +11,7 @@ import { listJudged, timeMillisOf } from '../../course/design/objective.ts';
 import { loadCourse } from '../../course/load-course.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readView } from '../../scenario/links/view.ts';
-import { listVisits } from '../../session/course/visits.ts';
+import { listCourseItemVisits } from '../../session/course/visits.ts';
 import files from './released/files-b43812f9.json';
 import { cells, designs, paired, views } from './released/results-b43812f9.json';
 import { runCommand } from './testing/command.ts';
@@ -105,7 +105,7 @@ it('restores a student’s marks from the browser', async () => {
 it('restores a reader’s place from the browser', () => {
   for (const [key, text] of Object.entries(JSON.parse(files['local-storage-visits.json'])))
     localStorage.setItem(key, text);
-  expect(listVisits()).toEqual([{ key: 'chapter/time', section: 'Happens-before' }]);
+  expect(listCourseItemVisits()).toEqual([{ key: 'chapter/time', section: 'Happens-before' }]);
 });
 
 it('reads the moves of an unfinished challenge', async () => {

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { findDecidingStepWithoutRule } from '../../narration/rules.ts';
 import { counterexampleOf } from '../../scenario/stories/counterexample.ts';
-import type { Counterexamples } from '../../session/story/rule-account.ts';
-import { listTrueCaptions } from '../../session/story/true-captions.ts';
+import type { CounterexampleCaptions } from '../../session/story/rule-account.ts';
+import { listCaptionsTrueWithoutRule } from '../../session/story/true-captions.ts';
 import type { RuleScenario } from '../../sim/protocol/parts/teaching.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -19,7 +19,7 @@ const readWritten = ({ id, rules }: Protocol): Written => {
 };
 
 /** Finds the captions that each rule's counterexample gains: those that stay true, and its deciding step, written or found. */
-export const measureCounterexamples = (protocol: Protocol): Counterexamples => {
+export const measureCounterexamples = (protocol: Protocol): CounterexampleCaptions => {
   const written = readWritten(protocol);
   const measure = (entry: RuleScenario) => {
     const scenario = counterexampleOf(protocol, entry);
@@ -30,7 +30,7 @@ export const measureCounterexamples = (protocol: Protocol): Counterexamples => {
           text,
         }))
       : (findDecidingStepWithoutRule(protocol, scenario, entry.breaks) ?? []);
-    const captions = listTrueCaptions(protocol, entry).concat(deciding);
+    const captions = listCaptionsTrueWithoutRule(protocol, entry).concat(deciding);
     const run = Run.start(protocol, scenario, { monitors: false });
     run.advanceTo(scenario.untilMicros);
     return {

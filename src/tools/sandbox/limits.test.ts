@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadSource } from '../../sandbox/protocol/register.ts';
 import { machineFile } from '../../sandbox/protocol/testing/machine-file.ts';
-import { advanceWithin } from '../../session/playback/advance.ts';
+import { advanceWithinBudget } from '../../session/playback/advance.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { locationOf } from '../../sim/scenario/errors.ts';
@@ -217,7 +217,7 @@ describe('the sandbox', () => {
     const run = await start({});
     const before = run.eventCount;
     let millis = 0;
-    advanceWithin(run, seconds(1), () => (millis += 100));
+    advanceWithinBudget(run, seconds(1), () => (millis += 100));
     expect(run.eventCount).toBe(before + 1);
   });
 

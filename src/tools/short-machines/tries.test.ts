@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { judgeRun } from '../../check/run/judge-run.ts';
 import { isViolated } from '../../check/run/property-verdict.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
-import { readyPartitions } from '../../session/network/sides.ts';
+import { presetPartitions } from '../../session/network/sides.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
@@ -23,7 +23,7 @@ const leaderOf = (run: Run): string | undefined =>
 /** An action gets the run, and the leader from before the first action. */
 const partition = (label: string) => (run: Run) => ({
   kind: 'partition',
-  groups: [readyPartitions(run, null).find((each) => each.label === label).servers],
+  groups: [presetPartitions(run, null).find((each) => each.label === label).servers],
 });
 const request = (client: string, operation: object) => () => ({
   kind: 'operation',

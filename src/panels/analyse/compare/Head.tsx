@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { storyOf } from '../../../compare/runs/setup.ts';
 import type { ComparisonView } from '../../../compare/table/address.ts';
 import { formatCount } from '../../../kit/presentation/words.ts';
-import { present } from '../../../session/page/layout.ts';
+import { enterPresentMode } from '../../../session/page/layout.ts';
 import { standalone } from '../../../standalone/page.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { PresentIcon } from '../../../ui/icons.tsx';
@@ -34,7 +34,7 @@ export const Head = ({ shown, shownNow }: HeadProps) => {
     <div>
       <TopBar
         helpPage="teaching/comparing-protocols"
-        menuItems={[!isWide && { label: 'Present', onSelect: present }]}
+        menuItems={[!isWide && { label: 'Present', onSelect: enterPresentMode }]}
         actions={
           <>
             {!standalone && (
@@ -47,7 +47,7 @@ export const Head = ({ shown, shownNow }: HeadProps) => {
                 large
                 variant="bare"
                 tip="Show the clusters and the results as two slides"
-                onClick={present}
+                onClick={enterPresentMode}
               >
                 <PresentIcon />
                 Present

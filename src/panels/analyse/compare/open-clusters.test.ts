@@ -5,8 +5,8 @@ import {
   readComparison,
   replicationComparison,
 } from '../../../compare/table/address.ts';
-import { readNow, writeNow } from '../../../session/actions/instant-requests.ts';
-import { comparisonWith } from '../../../session/routing/page-links.ts';
+import { sendDefaultRead, sendDefaultWrite } from '../../../session/actions/instant-requests.ts';
+import { comparisonLinkWithOthers } from '../../../session/routing/page-links.ts';
 import { openClusters } from './open-clusters.ts';
 import releasedSteps from './released-steps.json';
 
@@ -22,7 +22,7 @@ const writeIn = ({ rows }) => rows.find(({ action }) => action.kind === 'operati
 const wordsOf = ({ text, detail }) => `${text} ${detail}`;
 
 it('shows the lost write of the first comparison at its key difference, and Raft’s election, in few steps', async () => {
-  const clusters = await open(readComparison(comparisonWith('raft')));
+  const clusters = await open(readComparison(comparisonLinkWithOthers('raft')));
   const { difference, steps } = clusters.player;
   expect(steps.map(([{ text }]) => text).join()).toMatch(/wins term 2/);
   expect(steps.length).toBeLessThanOrEqual(15);
@@ -105,7 +105,7 @@ describe('an action by hand', () => {
 
   it('stays a read, with one row for all clusters', async () => {
     const { actions, row } = await act('#/compare/calm/raft,dynamo', (own) =>
-      readNow({ client: null, server: 'n2' }, own),
+      sendDefaultRead({ client: null, server: 'n2' }, own),
     );
     expect(actions.map(({ operation }) => operation.kind)).toEqual(['get', 'get']);
     expect(row).toMatchObject({ differs: false, cells: [{ text: '1' }, { text: '1' }] });
@@ -114,7 +114,7 @@ describe('an action by hand', () => {
   it('keeps a write’s server and value, which Paxos proposes', async () => {
     const { actions, row } = await act(
       '#/compare/calm/dynamo,multi-master,paxos:roles=together',
-      (own) => writeNow({ client: null, server: 'n5' }, own),
+      (own) => sendDefaultWrite({ client: null, server: 'n5' }, own),
     );
     expect(
       actions.map(({ to, operation }) => `${to} ${operation.kind} ${operation.value}`),

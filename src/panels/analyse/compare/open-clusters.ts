@@ -7,23 +7,23 @@ import { textbookTitleOf } from '../../../compare/table/replication.ts';
 import { nextDefaultWrite } from '../../../narration/cluster.ts';
 import { type CounterpartServerMap, counterpartNodeOf } from '../../../narration/pairs.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
-import { mirrorActions } from '../../../session/actions/mirror-actions.ts';
+import { repeatActionsInOtherSession } from '../../../session/actions/mirror-actions.ts';
 import {
-  type ClusterSteps,
-  stepBusyClusters,
-  stepQuietClusters,
+  type MultiClusterSteps,
+  planStepsForBusyClusters,
+  planStepsForIdleClusters,
 } from '../../../session/comparison/cluster-steps.ts';
 import { findNumberedStep } from '../../../session/comparison/numbered-steps.ts';
+import { orderServersForScene } from '../../../session/comparison/order-servers.ts';
 import {
   type ComparisonPlayer,
   createComparisonPlayer,
-  openSide,
+  openComparisonSide,
 } from '../../../session/comparison/player.ts';
-import { recordRun } from '../../../session/comparison/record-run.ts';
-import { orderServersForScene } from '../../../session/comparison/seat-scene.ts';
+import { presimulateRun } from '../../../session/comparison/record-run.ts';
 import { isStepAt } from '../../../session/comparison/steps.ts';
 import { createSession, type Session } from '../../../session/store.ts';
-import { shareChoices } from '../../../session/view/share-choices.ts';
+import { mirrorChoicesToOtherCluster } from '../../../session/view/share-choices.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { type Micros, seconds } from '../../../sim/data/time.ts';
 import { InvariantError } from '../../../sim/scenario/errors.ts';
@@ -38,7 +38,7 @@ export interface ClustersView extends ComparisonView {
 }
 
 /** One story, ready to be played on several clusters. */
-export interface Clusters extends Pick<ClusterSteps, 'results'> {
+export interface Clusters extends Pick<MultiClusterSteps, 'results'> {
   readonly player: ComparisonPlayer;
   /** Returns the page's state with the step shown, for a link. */
   readonly viewNow: () => ComparisonView;
@@ -76,7 +76,7 @@ export const openClusters = async (
         played.untilMicros,
         Math.max(story.endsAtMicros, lastMicros + AFTERMATH_MICROS),
       );
-      const { run } = await recordRun(protocol, played, untilMicros, signal);
+      const { run } = await presimulateRun(protocol, played, untilMicros, signal);
       return {
         run,
         scenario,
@@ -94,13 +94,13 @@ export const openClusters = async (
     shownMicros?.map((micros, side) => Math.min(micros, runs[side]?.nowMicros ?? 0)) ??
     (step === undefined ? undefined : await findNumberedStep(runs, step, hasFault, linkedMicros));
   const { results, ...stepped } = await (linkedMicros === null
-    ? stepQuietClusters(
+    ? planStepsForIdleClusters(
         runs,
         columns.map(({ scenario }) => scenario.script),
         hasFault,
         times,
       )
-    : stepBusyClusters(runs, linkedMicros, times));
+    : planStepsForBusyClusters(runs, linkedMicros, times));
 
   const viewNow = (): ComparisonView => ({
     ...shown,
@@ -122,7 +122,7 @@ export const openClusters = async (
     try {
       for (const [to, member] of members.entries())
         if (member !== source)
-          mirrorActions(applied, source.playback.theRun(), member, mapOf(from, to));
+          repeatActionsInOtherSession(applied, source.playback.theRun(), member, mapOf(from, to));
     } finally {
       isMirroring = false;
     }
@@ -140,7 +140,7 @@ export const openClusters = async (
       ...createSession({ onIntervene: (applied) => mirror(applied, member, side) }),
       toggle: () => player.toggle(),
     };
-    return openSide(title, run, member);
+    return openComparisonSide(title, run, member);
   });
   const members = sides.map(({ session }) => session);
   // The toolbar acts on the first cluster whose write is a plain put. Every protocol can repeat a put, but not every
@@ -152,8 +152,8 @@ export const openClusters = async (
   const main = members[mainSide];
   if (main === undefined) throw new InvariantError('A comparison needs a protocol.');
   for (const [side, member] of members.entries()) {
-    shareChoices(main, member, (id) => counterpartNodeOf(mapOf(mainSide, side), id));
-    shareChoices(member, main, (id) => counterpartNodeOf(mapOf(side, mainSide), id));
+    mirrorChoicesToOtherCluster(main, member, (id) => counterpartNodeOf(mapOf(mainSide, side), id));
+    mirrorChoicesToOtherCluster(member, main, (id) => counterpartNodeOf(mapOf(side, mainSide), id));
   }
   const player: ComparisonPlayer = createComparisonPlayer({ sides, ...stepped });
   const reached = stepped.steps.findIndex((stops) =>

@@ -7,12 +7,12 @@ import {
   TOUR_ADDRESS,
 } from '../../../compare/table/address.ts';
 import { replicationTour, sceneOf } from '../../../compare/table/replication.ts';
-import { handlersOf } from '../../../session/comparison/handlers.ts';
+import { comparisonKeyHandlersOf } from '../../../session/comparison/handlers.ts';
 import { isStepAt } from '../../../session/comparison/steps.ts';
 import { useCourseContext } from '../../../session/course/context.ts';
 import { openSlide, shownSlide } from '../../../session/lecture/slides.ts';
-import type { ViewHandlers } from '../../../session/page/controls.ts';
-import { lectureExit } from '../../../session/page/stepping.ts';
+import type { ViewCommandHandlers } from '../../../session/page/controls.ts';
+import { exitToAdjacentLectureItem } from '../../../session/page/stepping.ts';
 import { replaceAddress } from '../../../session/routing/browser-history.ts';
 import { goTo } from '../../../session/routing/opening.ts';
 import { pageSession } from '../../../session/store.ts';
@@ -24,7 +24,7 @@ import type { Clusters } from './open-clusters.ts';
  * the result is then undefined.
  */
 const sceneOpener = ({ order }: ComparisonView, offset: 1 | -1): (() => void) | undefined => {
-  const leave = lectureExit();
+  const leave = exitToAdjacentLectureItem();
   const { scenes } = replicationTour;
   const current = !leave || shownSlide()?.address === TOUR_ADDRESS ? sceneOf(order) : undefined;
   const scene = current && scenes[scenes.indexOf(current) + offset];
@@ -80,8 +80,8 @@ export const useSlides = (
     clusters?.player.jumpTo(clusters.player.steps.length);
     toggleResults();
   };
-  const handlers: ViewHandlers | undefined = showsResults
+  const handlers: ViewCommandHandlers | undefined = showsResults
     ? { next: openNextScene, back: backToLastStep }
-    : clusters && handlersOf(clusters.player, beyond, firstStepOf(clusters));
+    : clusters && comparisonKeyHandlersOf(clusters.player, beyond, firstStepOf(clusters));
   return { handlers, openNextScene, showsResults, toggleResults };
 };

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { openComparison } from '../../../session/comparison/open-comparison.ts';
-import { HALF_QUORUMS, startScript } from '../../../session/testing/changed-scripts.ts';
+import { SPLIT_PAXOS_DELIVERIES, startScript } from '../../../session/testing/changed-scripts.ts';
 import { comparisonWithOriginal } from './compare-original.ts';
 
 it('pairs an order of deliveries with those that the original also has', async () => {
-  const comparison = comparisonWithOriginal(await startScript(HALF_QUORUMS));
+  const comparison = comparisonWithOriginal(await startScript(SPLIT_PAXOS_DELIVERIES));
   const [changed, original] = comparison.sides;
   expect(original.scenario.changes).toBeUndefined();
   expect(original.scenario.script.length).toBeLessThan(changed.scenario.script.length);

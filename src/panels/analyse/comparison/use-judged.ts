@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react';
 import { convergenceOf } from '../../../check/replicas/run-convergence.ts';
-import { readerOf } from '../../../session/history/run-reader.ts';
+import { eventDispatcherOf } from '../../../session/history/run-reader.ts';
 import { subscribeToVerdicts } from '../../../session/verdicts/follow.ts';
-import type { Judged } from '../../../session/verdicts/messages.ts';
-import { replicasOf } from '../../../session/verdicts/replicas-of.ts';
+import type { HistoryCheckReply } from '../../../session/verdicts/messages.ts';
+import { replicaHistoryOf } from '../../../session/verdicts/replicas-of.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { type ShownVerdict, verdictsOf } from '../../inspect/verdicts/verdicts.ts';
 
@@ -16,7 +16,7 @@ export const useJudged = (
   micros: number,
   isPlaying: boolean,
 ): readonly ShownVerdict[] => {
-  const [judged, setJudged] = useState<Judged | null>(null);
+  const [judged, setJudged] = useState<HistoryCheckReply | null>(null);
   const judging = useRef<ReturnType<typeof subscribeToVerdicts> | null>(null);
   useEffect(() => {
     const begun = subscribeToVerdicts(run, setJudged);
@@ -28,7 +28,7 @@ export const useJudged = (
   }, [run]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the run is mutated, and the time signals the change
   useEffect(() => judging.current?.checkIfDue(isPlaying), [micros, isPlaying]);
-  const replicas = replicasOf(run);
-  const isKnown = readerOf(run).read(EVENTS_AT_ONCE);
+  const replicas = replicaHistoryOf(run);
+  const isKnown = eventDispatcherOf(run).read(EVENTS_AT_ONCE);
   return verdictsOf(run, { judged, convergence: isKnown ? convergenceOf(run, replicas) : null });
 };

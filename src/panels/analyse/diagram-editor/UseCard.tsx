@@ -25,7 +25,11 @@ export const UseCard = ({ diagram, title }: UseCardProps) => {
   const assign = (draft?: StoredDraft): void =>
     action.open(
       async () =>
-        (await import('../../../session/course/assign.ts')).assignLink(exercise, title, draft),
+        (await import('../../../session/course/assign.ts')).addLinkToAssignment(
+          exercise,
+          title,
+          draft,
+        ),
       goTo,
     );
   return (

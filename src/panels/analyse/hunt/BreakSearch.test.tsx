@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import { createDesignHandlers } from '../../../hunt/design/handler.ts';
 import { loadDesign } from '../../../hunt/design/testing/designs.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
-import { showsFoundRun } from '../../../session/search/found-run.ts';
-import { returnToOwnCluster } from '../../../session/search/own-cluster.ts';
+import { isShowingFoundRun } from '../../../session/search/found-run.ts';
+import { returnToRunBeforeSearch } from '../../../session/search/own-cluster.ts';
 import { pageSession } from '../../../session/store.ts';
 import { mount, stubWorkers } from '../../testing/mount.tsx';
 import { BreakSearch } from './BreakSearch.tsx';
@@ -30,10 +30,10 @@ it('keeps a result while its run plays, and drops it with its change', async () 
     'paused',
     0,
   ]);
-  expect(showsFoundRun(pageSession.store.getState())).toBe(true);
-  act(() => returnToOwnCluster(pageSession));
+  expect(isShowingFoundRun(pageSession.store.getState())).toBe(true);
+  act(() => returnToRunBeforeSearch(pageSession));
   expect(pageSession.playback.theRun().scenario).toEqual(own);
-  expect(showsFoundRun(pageSession.store.getState())).toBe(false);
+  expect(isShowingFoundRun(pageSession.store.getState())).toBe(false);
   await openWith({ 'restart-in-doubt': 'commit' });
   expect(queryByText(/^Unsafe/)).toBeNull();
 });

@@ -7,10 +7,10 @@ import {
   formatHeadline,
 } from '../../../hunt/design/text.ts';
 import {
-  designSearch,
-  isAbout,
-  openFind,
-  startDesignSearch,
+  counterexampleSearch,
+  isSearchAboutScenario,
+  openFoundRun,
+  startCounterexampleSearch,
 } from '../../../session/search/design-search.ts';
 import { useSession } from '../../../session/store.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
@@ -37,7 +37,7 @@ const Finds = ({ protocol, design, report, isRunning }: FindsProps) => {
           <Button
             variant="accent"
             aria-label={`Step through the run. ${formatHeadline(protocol, find)}`}
-            onClick={() => openFind(find)}
+            onClick={() => openFoundRun(find)}
           >
             Step through
           </Button>
@@ -55,9 +55,9 @@ const Finds = ({ protocol, design, report, isRunning }: FindsProps) => {
 /** Searches for a run that breaks the changed algorithm, and offers to play what it finds. */
 export const BreakSearch = () => {
   const run = useSession((state) => state.run);
-  const state = useStore(designSearch.store);
+  const state = useStore(counterexampleSearch.store);
   if (run === null) return null;
-  const search = isAbout(state, run.scenario) ? state : undefined;
+  const search = isSearchAboutScenario(state, run.scenario) ? state : undefined;
   const report = search?.result ?? search?.progress;
   const isRunning = search?.status === 'running';
   const label = search?.status === 'done' ? 'Search again' : 'Find a run that breaks it';
@@ -77,7 +77,7 @@ export const BreakSearch = () => {
       <div className={styles['controls']}>
         <Button
           {...(!isRunning && { variant: search?.status === 'done' ? 'link' : 'accent' })}
-          onClick={isRunning ? designSearch.cancel : startDesignSearch}
+          onClick={isRunning ? counterexampleSearch.cancel : startCounterexampleSearch}
         >
           {isRunning ? 'Stop' : label}
         </Button>

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { ExploreProgress } from '../../../hunt/explore/explore.ts';
 import type { ExploreApi, ExploreResult } from '../../../hunt/explore/request.ts';
 import { readClock } from '../../../runtime/clock.ts';
-import { forProtocol } from '../../../session/labs/workers.ts';
+import { workerThatLoadsProtocol } from '../../../session/labs/workers.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { JobState, LongComputation } from '../../../workers/job.ts';
@@ -37,7 +37,7 @@ const explore: LongComputation<Search, Progress, ExploreResult> = (
   { protocol, scenario, form },
   { report, startWorker },
 ) => {
-  const worker = forProtocol(protocol, startWorker<ExploreApi>());
+  const worker = workerThatLoadsProtocol(protocol, startWorker<ExploreApi>());
   const startMillis = readClock();
   return worker.call('explore', exploreRequestOf(scenario, form), (explored) => {
     const seconds = (readClock() - startMillis) / 1_000;

@@ -4,7 +4,7 @@ import { seedOf } from '../../../hunt/handler.ts';
 import { type HuntProgress, type HuntResult, hunt } from '../../../hunt/hunt.ts';
 import type { HuntApi } from '../../../hunt/messages.ts';
 import { readClock } from '../../../runtime/clock.ts';
-import { forProtocol } from '../../../session/labs/workers.ts';
+import { workerThatLoadsProtocol } from '../../../session/labs/workers.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { JobState, LongComputation } from '../../../workers/job.ts';
@@ -48,7 +48,7 @@ const search: LongComputation<Search, Progress, HuntResult> = (
     target: form.target,
     bounds: boundsOf(protocol, begin, form),
     seeds: form.seeds,
-    workers: startWorkers<HuntApi>().map((worker) => forProtocol(protocol, worker)),
+    workers: startWorkers<HuntApi>().map((worker) => workerThatLoadsProtocol(protocol, worker)),
     signal,
     onProgress: (progress) => {
       const seconds = (readClock() - startMillis) / 1_000;

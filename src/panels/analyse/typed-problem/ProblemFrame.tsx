@@ -1,6 +1,6 @@
 import { type ReactNode, useId, useState } from 'react';
 import { copyText } from '../../../session/page/copy-text.ts';
-import { describeCopied, shareUrl } from '../../../session/routing/public-site.ts';
+import { describeCopiedLink, shareUrl } from '../../../session/routing/public-site.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { useAction } from '../../common/use-async.ts';
 import { type ProblemPage, problemAddress, type TypedProblem } from './problem-link.ts';
@@ -40,7 +40,7 @@ const LinkButton = ({ hash }: { readonly hash: string | null }) => {
       <span className={styles['note']} aria-live="polite">
         {last.hash === hash &&
           (last.isCopied ? (
-            describeCopied(last.url)
+            describeCopiedLink(last.url)
           ) : (
             <a href={last.url}>The clipboard is blocked. Copy this link instead.</a>
           ))}

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { without, withScript } from '../../../session/branches/script.ts';
+import { withoutScriptEntry, withScript } from '../../../session/branches/script.ts';
 import { setAuthoring } from '../../../session/story/authoring.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import type { ScriptEntry } from '../../../sim/scenario/intervention.ts';
@@ -19,7 +19,7 @@ export const ActionDialog = ({ run, index }: { readonly run: Run; readonly index
   if (entry === undefined) return null;
   const save = (edited: ScriptEntry): void => {
     const { atMicros } = edited;
-    const others = withScript(scenario, without(scenario.script, entry));
+    const others = withScript(scenario, withoutScriptEntry(scenario.script, entry));
     const refusal = applySteps(
       atMicros === entry.atMicros
         ? withScript(scenario, scenario.script.with(index, edited))

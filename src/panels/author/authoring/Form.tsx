@@ -4,7 +4,10 @@ import { limits, parseScenario } from '../../../scenario/schema/schema.ts';
 import { type FormValues, saveDraft, useDraft } from '../../../session/storage/drafts.ts';
 import { pageSession } from '../../../session/store.ts';
 import { setAuthoring } from '../../../session/story/authoring.ts';
-import { keepSteps, showBorrowedStep } from '../../../session/story/edited-run.ts';
+import {
+  copyStepsToStoryVersion,
+  showFreePlayStepOfStop,
+} from '../../../session/story/edited-run.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { ScenarioError } from '../../../sim/scenario/errors.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
@@ -85,9 +88,9 @@ export const replaceScenario = ({ protocol, scenario: before }: Run, scenario: S
   if (problem !== undefined) throw new FieldError('', problem.sentence);
   if (scenario.captions?.some(({ atMicros }) => atMicros > scenario.untilMicros))
     throw new FieldError('end', 'The run would end before its last caption.');
-  keepSteps(before, scenario);
+  copyStepsToStoryVersion(before, scenario);
   pageSession.rewrite(scenario);
-  showBorrowedStep(pageSession);
+  showFreePlayStepOfStop(pageSession);
 };
 
 interface FormDialogProps {

@@ -1,5 +1,8 @@
 import type { ReactNode } from 'react';
-import { describeStopsToCheck, needsCheck } from '../../../session/corrections/stops-to-check.ts';
+import {
+  describeOutdatedCaptions,
+  mayCaptionBeOutdated,
+} from '../../../session/corrections/stops-to-check.ts';
 import { pageSession, useSession } from '../../../session/store.ts';
 import type { Caption } from '../../../sim/scenario/scenario.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -10,7 +13,7 @@ import styles from './WordsToCheck.module.css';
  * children instead.
  */
 export const WordsToCheck = ({ children }: { readonly children?: ReactNode }) => {
-  const text = useSession(describeStopsToCheck);
+  const text = useSession(describeOutdatedCaptions);
   if (text === null) return children;
   return (
     <p className={styles['notice']}>
@@ -24,7 +27,7 @@ export const WordsToCheck = ({ children }: { readonly children?: ReactNode }) =>
 
 /** A "Check" tag for a stop's row, shown if an edit of the run may have made one of these captions false. */
 export const CheckTag = ({ captions }: { readonly captions: readonly Caption[] }) =>
-  useSession(({ ownWords }) => captions.some((each) => needsCheck(ownWords, each))) && (
+  useSession(({ ownWords }) => captions.some((each) => mayCaptionBeOutdated(ownWords, each))) && (
     <>
       <mark className={styles['tag']}>Check</mark>{' '}
     </>

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { formatSeconds } from '../../../scenario/links/seconds.ts';
-import { followOwnWords } from '../../../session/corrections/follow.ts';
+import { keepComputedCaptionsInSync } from '../../../session/corrections/follow.ts';
 import { pageSession } from '../../../session/store.ts';
 import { setAuthoring } from '../../../session/story/authoring.ts';
 import { playAfterRequest } from '../../../session/testing/main-request.ts';
@@ -26,7 +26,7 @@ it.each([
   ['earlier', -10_000],
   ['later', 10_000],
 ])('follows an action that is moved %s to its new time', async (_, shiftMicros) => {
-  onTestFinished(followOwnWords(pageSession));
+  onTestFinished(keepComputedCaptionsInSync(pageSession));
   onTestFinished(() => setAuthoring(false));
   const play = await playAfterRequest('raft', [
     (each) => each.session.intervene({ kind: 'kill', node: 'n3' }),

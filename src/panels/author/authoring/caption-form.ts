@@ -1,7 +1,7 @@
 import { formatSeconds } from '../../../scenario/links/seconds.ts';
 import { changeCaption } from '../../../session/branches/script-edits.ts';
 import type { FormValues } from '../../../session/storage/drafts.ts';
-import { keepSteps } from '../../../session/story/edited-run.ts';
+import { copyStepsToStoryVersion } from '../../../session/story/edited-run.ts';
 import { type Micros, seconds } from '../../../sim/data/time.ts';
 import type { Caption, Prediction, Scenario } from '../../../sim/scenario/scenario.ts';
 import { FieldError, readSeconds, readText, rowsOf } from './form-values.ts';
@@ -97,7 +97,7 @@ export const applyCaption = (
   const others = changeCaption(scenario, index, null);
   // Reuses the run's computed steps for the scenario without this caption. If a stop and an action are at the same
   // instant, only those steps record their order.
-  keepSteps(scenario, others);
+  copyStepsToStoryVersion(scenario, others);
   const edited =
     before?.atMicros === atMicros
       ? { ...scenario, captions: scenario.captions?.with(index, caption) ?? [] }

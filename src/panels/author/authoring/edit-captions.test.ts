@@ -2,16 +2,16 @@ import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { listRunStops, loadNarrator } from '../../../narration/index.ts';
 import { listCaptionsSoFar } from '../../../narration/stops/to-story.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
-import { readNow } from '../../../session/actions/instant-requests.ts';
-import { followOwnWords } from '../../../session/corrections/follow.ts';
+import { sendDefaultRead } from '../../../session/actions/instant-requests.ts';
+import { keepComputedCaptionsInSync } from '../../../session/corrections/follow.ts';
 import { pageSession } from '../../../session/store.ts';
 import { setAuthoring } from '../../../session/story/authoring.ts';
-import { loadSteps } from '../../../session/story/edited-run.ts';
-import { stopsIn } from '../../../session/story/story-state.ts';
+import { loadStepsForUserStory } from '../../../session/story/edited-run.ts';
+import { storyStopsIn } from '../../../session/story/story-state.ts';
 import { playAfterRequest, sendMainRequest } from '../../../session/testing/main-request.ts';
-import type { FreePlay } from '../../../session/testing/open-free-play.ts';
+import type { TestFreePlaySession } from '../../../session/testing/open-free-play.ts';
 import { walkExperiment } from '../../../session/testing/walks.ts';
-import { addressViewer } from '../../../session/text/address-viewer.ts';
+import { rewordCaptionForViewer } from '../../../session/text/address-viewer.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { loadDiagram } from '../share/load-diagram.ts';
 import { editCaptions } from './edit-captions.ts';
@@ -27,7 +27,7 @@ const textNow = () =>
     .join('\n');
 const actionsNow = () => storyNow().script.map(({ intervention }) => intervention);
 const stopWith = (text: RegExp) => storyNow().captions.find((each) => text.test(each.text));
-const read = ({ session }: FreePlay) => readNow(undefined, session);
+const read = ({ session }: TestFreePlaySession) => sendDefaultRead(undefined, session);
 const copyOf = (value) => JSON.parse(JSON.stringify(value));
 
 const settle = (): Promise<unknown> =>
@@ -57,7 +57,7 @@ const crashLeaderAt = async (atMicros: number): Promise<void> => {
 };
 
 beforeEach(() => {
-  onTestFinished(followOwnWords(pageSession));
+  onTestFinished(keepComputedCaptionsInSync(pageSession));
   onTestFinished(() => setAuthoring(false));
 });
 
@@ -96,7 +96,8 @@ describe('a correction in the editor', () => {
   });
 
   it('takes a restart to the server that now crashes', async () => {
-    const act = (kind) => (play: FreePlay) => play.session.intervene({ kind, node: 'n2' });
+    const act = (kind) => (play: TestFreePlaySession) =>
+      play.session.intervene({ kind, node: 'n2' });
     await edit((await playAfterRequest('paxos', [act('kill'), act('restart')])).run());
     const { script } = storyNow();
     const crash = { ...script[1], intervention: { kind: 'kill', node: 'n3' } };
@@ -158,7 +159,9 @@ describe('a result that shares its instant with the next request', () => {
     await settle();
     expect(stopWith(/^Added/).atMicros).toBeLessThan(storyNow().script[1].atMicros);
     expect(textNow().replace('Added.\n', '')).toBe(texts);
-    expect(stopsIn(storyNow()).flatMap(({ step, text }) => (step ? [] : text))).toEqual(['Added.']);
+    expect(storyStopsIn(storyNow()).flatMap(({ step, text }) => (step ? [] : text))).toEqual([
+      'Added.',
+    ]);
   });
 });
 
@@ -177,7 +180,9 @@ it('asks for no turn that is already recorded', async () => {
   play.session.previousMoment();
   play.session.seekTo(turn.atMicros - 1);
   play.settle();
-  expect(addressViewer(turn.text, turn, play.session.store.getState())).not.toContain('Your turn');
+  expect(rewordCaptionForViewer(turn.text, turn, play.session.store.getState())).not.toContain(
+    'Your turn',
+  );
 });
 
 it.each([
@@ -192,11 +197,11 @@ it.each([
     const { run } = await walkExperiment(protocol, experiment, () => {});
     const subjects = listCaptionsSoFar(run()).map(({ stop }) => stop.subject);
     await edit(run());
-    expect(stopsIn(storyNow()).map(({ subject }) => subject)).toEqual(subjects);
+    expect(storyStopsIn(storyNow()).map(({ subject }) => subject)).toEqual(subjects);
     const captions = storyNow().captions.map((each) => ({ ...each, text: 'Mine.' }));
     const scenario = copyOf({ ...storyNow(), captions });
-    await loadSteps({ protocol, scenario });
-    expect(stopsIn(scenario).map(({ subject }) => subject)).toEqual(subjects);
+    await loadStepsForUserStory({ protocol, scenario });
+    expect(storyStopsIn(scenario).map(({ subject }) => subject)).toEqual(subjects);
   },
 );
 

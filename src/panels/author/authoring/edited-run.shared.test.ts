@@ -8,11 +8,15 @@ import type { SharedTests } from '../../../protocols/testing/every-folder/shared
 import { parseScenario } from '../../../scenario/schema/schema.ts';
 import { pageSession, type Session } from '../../../session/store.ts';
 import { setAuthoring } from '../../../session/story/authoring.ts';
-import { showSteps } from '../../../session/story/edited-run.ts';
-import { story } from '../../../session/story/story.ts';
+import { loadAndShowStorySteps } from '../../../session/story/edited-run.ts';
+import { storyNavigation } from '../../../session/story/story.ts';
 import { sendMainRequest } from '../../../session/testing/main-request.ts';
 import { openFreePlay } from '../../../session/testing/open-free-play.ts';
-import { actAtRandom, createPick, drawSetup } from '../../../session/testing/walks.ts';
+import {
+  actAtRandom,
+  createRandomPicker,
+  generateRandomSetup,
+} from '../../../session/testing/walks.ts';
 import { streamKey } from '../../../sim/data/random.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { messageIdOf } from '../../../sim/run/record.ts';
@@ -41,8 +45,8 @@ const pictureOf = ({ store }: Session) => {
 
 /** Takes three actions, at endings and between phases, and returns the picture of each caption. */
 const playFreely = async (protocol: Protocol, seed: number) => {
-  const pick = createPick(streamKey(seed, protocol.id));
-  const play = await openFreePlay(protocol, undefined, drawSetup(protocol, pick));
+  const pick = createRandomPicker(streamKey(seed, protocol.id));
+  const play = await openFreePlay(protocol, undefined, generateRandomSetup(protocol, pick));
   for (const act of [sendMainRequest, actAtRandom, actAtRandom]) {
     act(play, pick);
     pick([play.next, play.follow, play.follow])();
@@ -67,7 +71,7 @@ const stepThrough = () => {
   return captions.map(({ atMicros }) => {
     // A violation can have a stop of its own in between.
     while (theRun().nowMicros < atMicros) {
-      story.next();
+      storyNavigation.next();
       settle(pageSession);
     }
     return pictureOf(pageSession);
@@ -97,7 +101,7 @@ export const tests: SharedTests = (protocol) => {
           pageSession.open(protocol, parseScenario(file).scenario, 0, { isPausePressed: true });
         };
         reopen();
-        await showSteps(pageSession, pageSession.playback.theRun());
+        await loadAndShowStorySteps(pageSession, pageSession.playback.theRun());
         expect(stepThrough()).toEqual(pictures);
 
         reopen();

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { interventionText } from '../../../narration/text.ts';
 import { currentBranch } from '../../../session/branches/branches.ts';
-import { labelMessages } from '../../../session/branches/script-messages.ts';
+import { labelScriptMessages } from '../../../session/branches/script-messages.ts';
 import { useSession } from '../../../session/store.ts';
 import type { ScriptEntry } from '../../../sim/scenario/intervention.ts';
 
@@ -14,7 +14,7 @@ export const useEntryText = (): ((entry: ScriptEntry) => string) => {
   const scenario = useSession(({ run }) => run?.scenario);
   const off = useSession(({ run, tree }) => run && currentBranch(tree).off);
   const labels = useMemo(
-    () => protocol && scenario && off && labelMessages(protocol, { scenario, off }),
+    () => protocol && scenario && off && labelScriptMessages(protocol, { scenario, off }),
     [protocol, scenario, off],
   );
   return (entry) => interventionText(entry.intervention, labels?.get(entry));

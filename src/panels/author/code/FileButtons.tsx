@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { codeFileNameOf } from '../../../session/user-protocol/file-name.ts';
-import { STARTER } from '../../../session/user-protocol/short-machine-sources.ts';
+import { STARTER_MACHINE } from '../../../session/user-protocol/short-machine-sources.ts';
 import { standalone } from '../../../standalone/page.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { saveFile } from '../../../ui/save-file.ts';
@@ -36,7 +36,7 @@ export const FileButtons = ({ onOpen, text }: FileButtonsProps) => {
       <Button
         variant="bare"
         tip="Begin again from the starter. This code stays under Open"
-        onClick={() => open(STARTER)}
+        onClick={() => open(STARTER_MACHINE)}
       >
         New
       </Button>

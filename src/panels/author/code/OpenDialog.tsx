@@ -2,8 +2,8 @@ import { useState } from 'react';
 import { formatCount } from '../../../kit/presentation/words.ts';
 import { SHORT_MACHINES, type ShortMachine } from '../../../protocols/short-machines.ts';
 import {
-  type DraftDifference,
-  findDifference,
+  type DistinguishingDraftLine,
+  findDistinguishingLine,
 } from '../../../session/user-protocol/draft-difference.ts';
 import {
   type CodeDraft,
@@ -12,7 +12,7 @@ import {
   saveCodeDraft,
 } from '../../../session/user-protocol/drafts.ts';
 import { codeFileNameOf } from '../../../session/user-protocol/file-name.ts';
-import { shortMachineSource } from '../../../session/user-protocol/short-machine-sources.ts';
+import { exampleMachineSource } from '../../../session/user-protocol/short-machine-sources.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import { FileButton } from '../../../ui/FileButton.tsx';
@@ -29,7 +29,7 @@ interface OpenDialogProps {
 
 interface DraftRowProps extends Omit<OpenDialogProps, 'onClose'> {
   readonly draft: CodeDraft;
-  readonly difference: DraftDifference | null;
+  readonly difference: DistinguishingDraftLine | null;
 }
 
 const formatLength = (source: string): string =>
@@ -88,7 +88,7 @@ const ShortMachineRow = ({
   summary,
   title,
 }: ShortMachine & Pick<OpenDialogProps, 'onOpen'>) => {
-  const source = shortMachineSource(name) ?? '';
+  const source = exampleMachineSource(name) ?? '';
   return (
     <li>
       <button type="button" className={styles['file']} onClick={() => onOpen(source)}>
@@ -130,7 +130,7 @@ export const OpenDialog = ({ current, onOpen, onClose }: OpenDialogProps) => {
             {drafts.map((draft) => (
               <DraftRow
                 key={draft.source}
-                difference={findDifference(draft.source, sources)}
+                difference={findDistinguishingLine(draft.source, sources)}
                 {...{ current, draft, onOpen }}
               />
             ))}

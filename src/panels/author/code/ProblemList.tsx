@@ -1,9 +1,9 @@
-import type { ListedProblem } from '../../../session/user-protocol/pane-problems.ts';
+import type { ListedCodeProblem } from '../../../session/user-protocol/pane-problems.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './CodePane.module.css';
 
 interface ProblemListProps {
-  readonly problems: readonly ListedProblem[];
+  readonly problems: readonly ListedCodeProblem[];
   /**
    * True if the first problem stopped the code from running when the user pressed Run. It is then announced as an
    * alert.

@@ -1,7 +1,7 @@
 import type { EditorView } from '@codemirror/view';
 import type { StoreApi } from 'zustand';
-import { hasAudience } from '../../../session/page/layout.ts';
-import { recordNameError } from '../../../session/user-protocol/code-status.ts';
+import { isPresentedOrEmbedded } from '../../../session/page/layout.ts';
+import { recordUnknownNameError } from '../../../session/user-protocol/code-status.ts';
 import type { CodePaneState } from '../../../session/user-protocol/editor.ts';
 import { whenSettled } from '../../../ui/when-idle.ts';
 import type { TypeConnection } from '../../editor/type-connection.ts';
@@ -20,12 +20,12 @@ export const checkNames = (
   let isStopped = false;
   const check = async (): Promise<void> => {
     if (!checker.isStarted()) await whenSettled();
-    if (isStopped || (hasAudience() && !checker.isStarted())) return;
+    if (isStopped || (isPresentedOrEmbedded() && !checker.isStarted())) return;
     const { ran } = store.getState();
     const errors = checker.findErrors(ran);
     checkTypes(view);
     const first = (await errors).find(({ isAboutName }) => isAboutName);
-    if (first) recordNameError(ran, first);
+    if (first) recordUnknownNameError(ran, first);
   };
   void check();
   const unsubscribe = store.subscribe(({ ran }, before) => ran !== before.ran && void check());

@@ -1,5 +1,5 @@
 import type { PairActionRow } from '../../../narration/pairs.ts';
-import type { StillSide } from '../../../session/lecture/cluster-pages.ts';
+import type { PrintedCluster } from '../../../session/lecture/cluster-pages.ts';
 import type { Session } from '../../../session/store.ts';
 import type { PrintedStoryQuestion } from '../../../session/story/printed-story.ts';
 import type { Micros } from '../../../sim/data/time.ts';
@@ -12,7 +12,7 @@ export interface Page {
   /** On a page with two clusters, a caption that applies to both. */
   readonly caption?: string;
   /** The clusters on the page: either one, with its figure beside it, or two. */
-  readonly sides: readonly StillSide[];
+  readonly sides: readonly PrintedCluster[];
   readonly question?: PrintedStoryQuestion | null;
 }
 

@@ -1,4 +1,4 @@
-import { linkTo } from '../../../session/routing/address.ts';
+import { linkToLocation } from '../../../session/routing/address.ts';
 import { shareUrl } from '../../../session/routing/public-site.ts';
 import { sharedViewOf } from '../../../session/routing/shared-view.ts';
 import { pageSession } from '../../../session/store.ts';
@@ -7,7 +7,7 @@ import { QrScreen } from './QrCode.tsx';
 
 const loadUrl = async (): Promise<string | null> => {
   if (pageSession.store.getState().run === null) return shareUrl(location.href);
-  const link = await linkTo(sharedViewOf(pageSession));
+  const link = await linkToLocation(sharedViewOf(pageSession));
   return link.kind === 'link' ? link.url : null;
 };
 

@@ -1,6 +1,6 @@
 import { Dialog } from '@base-ui/react/dialog';
 import { useMemo, useState } from 'react';
-import { isLocal } from '../../../session/routing/public-site.ts';
+import { isLocalAddress } from '../../../session/routing/public-site.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './QrCode.module.css';
 import { type QrImage, renderQrImage, scannableWidth } from './qr-image.ts';
@@ -42,7 +42,7 @@ export const QrScreen = ({ onClose, url }: QrScreenProps) => {
       <Dialog.Portal>
         <Dialog.Popup className={styles['screen']} aria-label="QR code" data-modal>
           {image && width ? <Code image={image} width={width} /> : <TooLong image={image} />}
-          {url !== null && isLocal(url) && (
+          {url !== null && isLocalAddress(url) && (
             <p className={styles['warning']}>
               This link opens only on this computer. Choose a public site in Share.
             </p>

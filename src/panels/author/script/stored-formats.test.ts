@@ -10,7 +10,7 @@ import { readRunnableFile } from '../../../scenario/files/read-file.ts';
 import { decodeLink } from '../../../scenario/links/link.ts';
 import samples from '../../../scenario/pins/stored-formats.json' with { type: 'json' };
 import { loadLabDraft } from '../../../session/labs/drafts.ts';
-import { rememberedLayout } from '../../../session/page/layout.ts';
+import { parseStoredLayout } from '../../../session/page/layout.ts';
 import { restoreTheme } from '../../../session/page/stored-theme.ts';
 import { loadAnswers } from '../../../session/story/answers.ts';
 import { Run } from '../../../sim/run/run.ts';
@@ -117,7 +117,7 @@ describe('data stored by earlier versions', () => {
     vi.stubGlobal('localStorage', storageWith('quorate.answers', samples.storedAnswers.text));
     expect(loadAnswers([], scenario)).toEqual({ 'Who leads?': 1 });
     // This layout had Details open, whose events are in Whole run.
-    expect(rememberedLayout(samples.storedLayout.text)).toEqual({
+    expect(parseStoredLayout(samples.storedLayout.text)).toEqual({
       dockHeight: JSON.parse(samples.storedLayout.text).dockHeight,
       dockPanel: 'events',
       isDockOpen: true,

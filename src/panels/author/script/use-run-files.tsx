@@ -1,6 +1,6 @@
 import { type ReactNode, useRef } from 'react';
 import { withRevision } from '../../../scenario/revisions.ts';
-import { linkHere } from '../../../session/routing/address.ts';
+import { linkToCurrentMoment } from '../../../session/routing/address.ts';
 import { pageSession } from '../../../session/store.ts';
 import { fileNameOf, saveFile } from '../../../ui/save-file.ts';
 import { messageOf } from '../../common/use-async.ts';
@@ -13,7 +13,7 @@ import { requestImport } from './request-import.ts';
 const formatRun = async (): Promise<readonly [extension: string, content: Blob]> => {
   const { protocol, scenario } = pageSession.playback.theRun();
   if (protocol.code || pageSession.store.getState().companion) {
-    const link = await linkHere();
+    const link = await linkToCurrentMoment();
     if (link?.kind !== 'link') throw new Error(link?.problem.sentence);
     return ['txt', new Blob([`${link.hash}\n`], { type: 'text/plain' })];
   }

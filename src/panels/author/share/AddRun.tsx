@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
 import { currentBranch } from '../../../session/branches/branches.ts';
-import { firstRunOf, type SharedView } from '../../../session/routing/shared-view.ts';
+import { type SharedView, sharedViewOfOriginalRun } from '../../../session/routing/shared-view.ts';
 import { useSession } from '../../../session/store.ts';
 import { useAsync } from '../../common/use-async.ts';
 import { AddToMenu, type SlidePart } from './AddToMenu.tsx';
@@ -18,7 +18,7 @@ interface AddRunProps {
  * original run, and then the indistinguishable one. Otherwise null.
  */
 const offerBothRuns = (shared: SharedView): SlidePart | null => {
-  const first = firstRunOf(shared);
+  const first = sharedViewOfOriginalRun(shared);
   const title = `For all ${currentBranch(shared.tree).twin?.observer} knows…`;
   return (
     first && {

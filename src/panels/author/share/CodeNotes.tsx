@@ -1,9 +1,12 @@
-import { useHasUnrunEdits, useNameError } from '../../../session/user-protocol/use-code-status.ts';
+import {
+  useHasUnrunEdits,
+  useUnknownNameError,
+} from '../../../session/user-protocol/use-code-status.ts';
 import styles from './SharePopover.module.css';
 
 /** Says which code a link contains, and names an error in that code. */
 export const CodeNotes = () => {
-  const error = useNameError();
+  const error = useUnknownNameError();
   return (
     <>
       {useHasUnrunEdits() ? (

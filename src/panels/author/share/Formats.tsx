@@ -1,6 +1,6 @@
 import { Code, FileDown, GalleryThumbnails, Image, QrCode as QrIcon } from 'lucide-react';
 import { useState } from 'react';
-import { isLocal } from '../../../session/routing/public-site.ts';
+import { isLocalAddress } from '../../../session/routing/public-site.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Icon } from '../../../ui/icons.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
@@ -95,7 +95,7 @@ export const Formats = (props: FormatsProps) => {
       {link && shown === 'embed' && <EmbedField {...link} />}
       {shown === 'deck' && deckCode}
       {link && shown === 'qr' && <QrCode url={url} />}
-      {shown === 'qr' && isLocal(url) && (
+      {shown === 'qr' && isLocalAddress(url) && (
         <p className={styles['modified']}>A phone cannot open this code without a public site.</p>
       )}
     </>

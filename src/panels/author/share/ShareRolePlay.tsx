@@ -2,7 +2,7 @@ import { type ComponentProps, useState } from 'react';
 import { useStore } from 'zustand';
 import { packNote } from '../../../scenario/links/note.ts';
 import { noteAtDecision, useOpenedRolePlay } from '../../../session/role-play/opened.ts';
-import type { RolePlayer } from '../../../session/role-play/player.ts';
+import type { RolePlayController } from '../../../session/role-play/player.ts';
 import { rolePlayLinksOf } from '../../../session/role-play/share.ts';
 import { AddToMenu, type SlidePart } from './AddToMenu.tsx';
 import { NoteField } from './NoteField.tsx';
@@ -12,7 +12,7 @@ import { stagePicture } from './shared-picture.ts';
 
 interface ShareRolePlayProps
   extends Pick<ComponentProps<typeof ShareDialog>, 'anchor' | 'onClose'> {
-  readonly player: RolePlayer;
+  readonly player: RolePlayController;
   readonly title: string;
 }
 

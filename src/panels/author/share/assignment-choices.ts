@@ -1,11 +1,11 @@
-import { idOf, listDrafts, type StoredDraft } from '../../../session/course/drafts.ts';
+import { draftIdOf, listDrafts, type StoredDraft } from '../../../session/course/drafts.ts';
 import { listLectures } from '../../../session/lecture/stored-lectures.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import type { AssignmentChoice } from './AddToMenu.tsx';
 
 const lastAssignmentDraft = (): StoredDraft | undefined => {
   const lectureIds = listLectures().map(({ id }) => id);
-  return listDrafts().find((each) => !lectureIds.includes(idOf(each)));
+  return listDrafts().find((each) => !lectureIds.includes(draftIdOf(each)));
 };
 
 /** Like `listAssignmentChoices`, for a link. */
@@ -13,7 +13,7 @@ export const listLinkChoices = (link: string, title: string): readonly Assignmen
   const choice = (label: string, draft?: StoredDraft): AssignmentChoice => ({
     label,
     save: async () =>
-      (await import('../../../session/course/assign.ts')).assignLink(link, title, draft),
+      (await import('../../../session/course/assign.ts')).addLinkToAssignment(link, title, draft),
   });
   const draft = lastAssignmentDraft();
   return [
@@ -27,19 +27,24 @@ export const listAssignmentChoices = async ({
   protocol,
   scenario,
 }: Pick<Run, 'protocol' | 'scenario'>): Promise<readonly AssignmentChoice[]> => {
-  const { assignScenario, isInDraft, reassignScenario } = await import(
-    '../../../session/course/assign.ts'
-  );
+  const { addScenarioToAssignment, isInAssignmentDraft, replaceScenarioInAssignment } =
+    await import('../../../session/course/assign.ts');
   const draft = lastAssignmentDraft();
-  const fresh = { label: 'New assignment', save: () => assignScenario(protocol, scenario) };
+  const fresh = {
+    label: 'New assignment',
+    save: () => addScenarioToAssignment(protocol, scenario),
+  };
   if (draft === undefined) return [fresh];
   const update = {
     label: `Update in “${draft.title}”`,
-    save: () => reassignScenario(protocol, scenario, draft),
+    save: () => replaceScenarioInAssignment(protocol, scenario, draft),
   };
   return [
-    { label: `Assignment “${draft.title}”`, save: () => assignScenario(protocol, scenario, draft) },
-    ...((await isInDraft(scenario, draft).catch(() => false)) ? [update] : []),
+    {
+      label: `Assignment “${draft.title}”`,
+      save: () => addScenarioToAssignment(protocol, scenario, draft),
+    },
+    ...((await isInAssignmentDraft(scenario, draft).catch(() => false)) ? [update] : []),
     fresh,
   ];
 };

@@ -7,7 +7,7 @@ import { formatCourse } from '../../../course/format-course.ts';
 import { readCustomSite } from '../../../sandbox/native/site.ts';
 import { hasBranchData, secondClusterOf } from '../../../session/branches/branches.ts';
 import { indistinguishableRunBranchOf } from '../../../session/branches/indistinguishable-run-branch.ts';
-import { linkTo } from '../../../session/routing/address.ts';
+import { linkToLocation } from '../../../session/routing/address.ts';
 import type { SharedView } from '../../../session/routing/shared-view.ts';
 import { pageSession } from '../../../session/store.ts';
 import { omitFields } from '../../../sim/scenario/fields.ts';
@@ -47,7 +47,10 @@ const openingOf = async (shared: SharedView): Promise<StandaloneStart> => {
   const hasChange = pageSession.store.getState().setupChange?.after === shared.scenario;
   if (!(secondCluster || hasBranchData(tree) || hasChange || view.note || view.inspected))
     return plain;
-  const link = await linkTo({ ...shared, scenario: omitFields(shared.scenario, 'challenge') });
+  const link = await linkToLocation({
+    ...shared,
+    scenario: omitFields(shared.scenario, 'challenge'),
+  });
   if (link.kind === 'problem') throw new CourseError(link.problem.sentence);
   const pairHash = secondCluster ? link.hash : indistinguishableRunBranchOf(tree)?.twin?.pairHash;
   const { protocols = [], title } = pairHash

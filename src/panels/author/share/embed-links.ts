@@ -1,7 +1,7 @@
 import { indistinguishableRunBranchOf } from '../../../session/branches/indistinguishable-run-branch.ts';
-import { linkTo } from '../../../session/routing/address.ts';
+import { linkToLocation } from '../../../session/routing/address.ts';
 import type { SharedView } from '../../../session/routing/shared-view.ts';
-import { hasOwnActions } from '../../../session/story/own-run.ts';
+import { hasUserActions } from '../../../session/story/own-run.ts';
 import { lectureItem } from './lecture-item.ts';
 import type { LinkStart } from './share-link.ts';
 
@@ -19,8 +19,8 @@ export const embedLinksOf = async (
 ): Promise<EmbedLinks | undefined> => {
   const isAboutMoment =
     start === 'moment' && (place.view.note || indistinguishableRunBranchOf(place.tree));
-  if (start === 'challenge' || isAboutMoment || !hasOwnActions(place)) return undefined;
-  const paused = await linkTo(place);
+  if (start === 'challenge' || isAboutMoment || !hasUserActions(place)) return undefined;
+  const paused = await linkToLocation(place);
   if (paused.kind === 'problem') return undefined;
   return { play: (await lectureItem('whole', place)).link, paused: paused.hash };
 };

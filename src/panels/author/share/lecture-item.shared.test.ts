@@ -5,20 +5,20 @@ import { isRegistered } from '../../../protocols/testing/every-folder/selected.t
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
 import { storyRun } from '../../../protocols/testing/scenario-runs.ts';
 import { stopsOf } from '../../../scenario/stories/story-stops.ts';
-import { writeNow } from '../../../session/actions/instant-requests.ts';
+import { sendDefaultWrite } from '../../../session/actions/instant-requests.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
 import { startExperiment } from '../../../session/free-play/actions.ts';
-import { loadLastRun } from '../../../session/lecture/last-run.ts';
-import { controls } from '../../../session/page/controls.ts';
+import { loadFinalItemRun } from '../../../session/lecture/last-run.ts';
+import { keyReceivers } from '../../../session/page/controls.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { hasStopAfter } from '../../../session/page/run-edges.ts';
 import { stepRun } from '../../../session/page/stepping.ts';
 import { openLink } from '../../../session/routing/open-link.ts';
 import { sharedViewOf } from '../../../session/routing/shared-view.ts';
 import { pageSession } from '../../../session/store.ts';
-import { story } from '../../../session/story/story.ts';
+import { storyNavigation } from '../../../session/story/story.ts';
 import { isStory } from '../../../session/story/story-state.ts';
-import { addressViewer } from '../../../session/text/address-viewer.ts';
+import { rewordCaptionForViewer } from '../../../session/text/address-viewer.ts';
 import { shuffled, streamKey } from '../../../sim/data/random.ts';
 import { bandContentOf } from '../../run/story/band-content.ts';
 import { loadPrintout } from '../print/load-printout.ts';
@@ -42,7 +42,7 @@ const run = pageSession.playback.theRun;
 /** Finishes any motion, and returns the caption. */
 const settle = (): string => {
   // A second press skips a story's motion.
-  if (getState().mode === 'playing' && isStory(run().scenario)) story.next();
+  if (getState().mode === 'playing' && isStory(run().scenario)) storyNavigation.next();
   while (getState().pendingSeek !== null || pageSession.playback.isDriven()) pageSession.frame(100);
   return bandContentOf(getState()).text;
 };
@@ -97,7 +97,7 @@ export const tests: SharedTests = (protocol) => {
 
   afterEach(() => {
     vi.unstubAllGlobals();
-    controls.setState({ deck: null });
+    keyReceivers.setState({ deck: null });
     usePageLayout.setState({ isPresenting: false });
     useCourseContext.setState(NO_COURSE);
   });
@@ -116,7 +116,7 @@ export const tests: SharedTests = (protocol) => {
       }
     };
     const node = `n${pick('node', [...Array(run().scenario.nodes).keys()]) + 1}`;
-    writeNow(undefined, pageSession);
+    sendDefaultWrite(undefined, pageSession);
     if (getState().touched) rehearse(pick('write', [1, 2, 3]));
     pageSession.intervene({ kind: 'kill', node });
     rehearse(pick('crash', [1, 2, 9]));
@@ -128,7 +128,7 @@ export const tests: SharedTests = (protocol) => {
   it('has the same steps in a deck, on slides and in a handout, and adds no action', async () => {
     const { signal } = new AbortController();
     expect(await embedLinksOf(sharedViewOf(pageSession), 'moment')).toBeUndefined();
-    writeNow(undefined, pageSession);
+    sendDefaultWrite(undefined, pageSession);
     settle();
     if (getState().touched) pageSession.nextMoment();
     settle();
@@ -137,11 +137,11 @@ export const tests: SharedTests = (protocol) => {
     const { script } = run().scenario;
     const { play } = await embedLinksOf(sharedViewOf(pageSession), 'moment');
     const slides = (await loadPrintout(signal)).pages.map(({ sides }) => sides[0].caption);
-    const handout = await loadLastRun(play, signal);
+    const handout = await loadFinalItemRun(play, signal);
     expect([...handout.steps, handout.caption]).toEqual(slides);
-    controls.setState({ deck: { leave: vi.fn(), blank: vi.fn() } });
+    keyReceivers.setState({ deck: { leave: vi.fn(), blank: vi.fn() } });
     await openLink(play, { loadProtocol: async () => protocol }, signal);
-    const address = (text: string) => addressViewer(text, null, getState());
+    const address = (text: string) => rewordCaptionForViewer(text, null, getState());
     expect((await pressUntilLeft('next')).map(address)).toEqual(slides);
     expect((await pressUntilLeft('back')).map(address)).toEqual(slides.toReversed());
     expect(run().scenario.script).toEqual(script);
@@ -170,7 +170,7 @@ export const tests: SharedTests = (protocol) => {
 
   if (protocol.id === 'raft')
     it('keeps suggesting actions in a deck that has embedded an empty free play', async () => {
-      controls.setState({ deck: { leave: vi.fn(), blank: vi.fn() } });
+      keyReceivers.setState({ deck: { leave: vi.fn(), blank: vi.fn() } });
       await openLink(
         '#/raft/free-play?t=1',
         { loadProtocol: async () => protocol },

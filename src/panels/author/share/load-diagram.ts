@@ -1,7 +1,7 @@
 import { runOptions } from '../../../scenario/run-options.ts';
 import { withAwaitedActionsUntil } from '../../../scenario/stories/pending-stops.ts';
 import { stopsOf } from '../../../scenario/stories/story-stops.ts';
-import { openStill } from '../../../session/lecture/open-still.ts';
+import { openPausedSession } from '../../../session/lecture/open-still.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { drawSharedRun, type RunDrawing } from '../../inspect/run-diagram/drawing.ts';
 
@@ -18,6 +18,11 @@ export const loadDiagram = async (
   const atMicros = stopsOf(story.captions).at(-1)?.atMicros ?? 0;
   if (!isFromStart || atMicros <= run.nowMicros) return drawSharedRun(run);
   const scenario = withAwaitedActionsUntil(protocol, story, atMicros, runOptions);
-  const still = await openStill(protocol, { atMicros, eventCount: null, scenario }, {}, signal);
+  const still = await openPausedSession(
+    protocol,
+    { atMicros, eventCount: null, scenario },
+    {},
+    signal,
+  );
   return drawSharedRun(still.playback.theRun());
 };

@@ -3,9 +3,13 @@ import { isFreePlay } from '../../../protocols/free-play.ts';
 import { MAXIMUM_LINK_CHARACTERS } from '../../../scenario/links/link.ts';
 import { linkFailure } from '../../../scenario/links/link-problem.ts';
 import { currentBranch } from '../../../session/branches/branches.ts';
-import { type LinkOrError, linkTo } from '../../../session/routing/address.ts';
+import { type LinkOrError, linkToLocation } from '../../../session/routing/address.ts';
 import { shareUrl } from '../../../session/routing/public-site.ts';
-import { branchAlone, inFormat, type SharedView } from '../../../session/routing/shared-view.ts';
+import {
+  type SharedView,
+  sharedViewForFormat,
+  treeWithOnlyBranch,
+} from '../../../session/routing/shared-view.ts';
 import { firstStopMicros, isStory } from '../../../session/story/story-state.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 
@@ -30,9 +34,9 @@ export const placeAt = (place: SharedView, start: LinkStart): SharedView => {
     ? scenario.script.find(({ atMicros }) => atMicros > 0)
     : undefined;
   return {
-    ...inFormat('fromStart', place),
+    ...sharedViewForFormat('fromStart', place),
     scenario,
-    tree: branchAlone({ ...currentBranch(place.tree), scenario }),
+    tree: treeWithOnlyBranch({ ...currentBranch(place.tree), scenario }),
     atMicros: firstStopMicros(scenario) ?? action?.atMicros ?? 0,
     eventCount: null,
   };
@@ -42,7 +46,7 @@ export const placeAt = (place: SharedView, start: LinkStart): SharedView => {
 export const shareLink = async (place: SharedView, start: LinkStart): Promise<LinkOrError> => {
   const scenario = withoutSolution(place.scenario);
   if (start !== 'challenge' || scenario.challenge === undefined)
-    return linkTo(placeAt(place, start));
+    return linkToLocation(placeAt(place, start));
   const { challengeAddress } = await import('../../../course/challenges/address.ts');
   const hash = challengeAddress(scenario, [], place.protocol.revision);
   return hash.length > MAXIMUM_LINK_CHARACTERS

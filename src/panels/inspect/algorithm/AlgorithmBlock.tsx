@@ -6,8 +6,11 @@ import {
   type PseudocodeLine,
 } from '../../../kit/algorithm/listing.ts';
 import { formatDecidingStep } from '../../../narration/text.ts';
-import { changedTextOf, hasBlank } from '../../../session/algorithm/changed-listing.ts';
-import { type LineState, lineStatesOf } from '../../../session/algorithm/line-states.ts';
+import {
+  hasEditableFormula,
+  lineTextWithChangedFormulas,
+} from '../../../session/algorithm/changed-listing.ts';
+import { type LineExecutionState, lineStatesOf } from '../../../session/algorithm/line-states.ts';
 import { isChanged } from '../../../sim/changes/changes.ts';
 import type { DecidingStep } from '../../../sim/changes/deciding-step.ts';
 import { tipAttributes } from '../../../ui/Button.tsx';
@@ -31,7 +34,7 @@ const LineRules = ({
   readonly context: ListingContext;
 }) => {
   const isNeeded =
-    (line === context.chosen && !hasBlank(line, Object.keys(context.changes))) ||
+    (line === context.chosen && !hasEditableFormula(line, Object.keys(context.changes))) ||
     isSwitchedOff(line, context.rulesOff);
   const [choice, setChoice] = useState({ isNeeded, isOpen: isNeeded });
   const isOpen = choice.isNeeded === isNeeded ? choice.isOpen : isNeeded;
@@ -65,7 +68,7 @@ const LineRules = ({
 const decidingStepAt = (
   line: PseudocodeLine,
   { decidingSteps }: ListingContext,
-): DecidingStep | undefined => decidingSteps.find(({ blank }) => hasBlank(line, [blank]));
+): DecidingStep | undefined => decidingSteps.find(({ blank }) => hasEditableFormula(line, [blank]));
 
 /**
  * Shows, beside a line that has just run, the values that decided it, or else the text of the note that it emitted.
@@ -92,7 +95,7 @@ const Values = ({ context, line }: Pick<LineProps, 'context' | 'line'>) => {
 interface LineProps {
   readonly line: PseudocodeLine;
   readonly number: number;
-  readonly state: LineState;
+  readonly state: LineExecutionState;
   readonly canRun: boolean;
   /**
    * The name of the optional part of the pseudocode, such as retries, that adds this line to its block. Undefined if
@@ -109,7 +112,7 @@ const AlgorithmLine = ({ canRun, context, line, number, part, state }: LineProps
   // Hide it on an edited line, because it describes the original.
   const hasComment =
     (!canRun || state === 'ran' || line === context.chosen) &&
-    !hasBlank(line, Object.keys(context.changes));
+    !hasEditableFormula(line, Object.keys(context.changes));
   const layOut = (code: ReactNode) => (
     <span style={indentBy(line.depth - 1)} className={styles['code']}>
       {part !== undefined && <span className={styles['tag']}>{part}</span>}
@@ -131,7 +134,7 @@ const AlgorithmLine = ({ canRun, context, line, number, part, state }: LineProps
         <button
           type="button"
           className={styles['number']}
-          aria-label={`Go to line ${number}: ${changedTextOf(line, context.changes)}`}
+          aria-label={`Go to line ${number}: ${lineTextWithChangedFormulas(line, context.changes)}`}
           onClick={() => context.onChoose(line)}
         >
           {number}

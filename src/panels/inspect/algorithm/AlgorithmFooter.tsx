@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { formatListing, formatListingAsLatex } from '../../../kit/algorithm/format.ts';
 import { coreOf } from '../../../kit/algorithm/listing.ts';
-import { openElsewhere } from '../../../session/algorithm/actions.ts';
+import { openStoryThatRunsLine } from '../../../session/algorithm/actions.ts';
 import { changedListingOf } from '../../../session/algorithm/changed-listing.ts';
-import { useChosenLine } from '../../../session/algorithm/chosen-line.ts';
+import { useChosenPseudocodeLine } from '../../../session/algorithm/chosen-line.ts';
 import { linkToLine } from '../../../session/algorithm/line-link.ts';
 import { copyText } from '../../../session/page/copy-text.ts';
 import { pageSession } from '../../../session/store.ts';
@@ -39,7 +39,7 @@ const CopyButton = ({
  * the run, expand the listing and copy it.
  */
 export const AlgorithmFooter = ({ algorithm }: { readonly algorithm: AlgorithmState }) => {
-  const { elsewhere, lineId, message } = useChosenLine();
+  const { elsewhere, lineId, message } = useChosenPseudocodeLine();
   const { changes, chosen, rulesOff, step, unfolded } = algorithm.context;
   const shown = changedListingOf(coreOf(algorithm.variant, unfolded), changes);
   const line = chosen ?? step?.lines.at(-1)?.line ?? step?.blocks[0]?.heading;
@@ -50,7 +50,7 @@ export const AlgorithmFooter = ({ algorithm }: { readonly algorithm: AlgorithmSt
           ? `This variant of the algorithm has no line “${lineId}”.`
           : message}{' '}
         {elsewhere !== null && (
-          <Button variant="link" onClick={() => openElsewhere(pageSession)}>
+          <Button variant="link" onClick={() => openStoryThatRunsLine(pageSession)}>
             See it in “{elsewhere.scenario.title}”
           </Button>
         )}

@@ -2,9 +2,12 @@ import { type MouseEvent, type ReactNode, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { isSwitchedOff } from '../../../kit/algorithm/format.ts';
 import type { PseudocodeLine } from '../../../kit/algorithm/listing.ts';
-import { hasBlank } from '../../../session/algorithm/changed-listing.ts';
-import { setDraft, setEditorOpen } from '../../../session/algorithm/formula-drafts.ts';
-import { changeBlank } from '../../../session/setup/apply-setup.ts';
+import { hasEditableFormula } from '../../../session/algorithm/changed-listing.ts';
+import {
+  setFormulaDraft,
+  setFormulaEditorOpen,
+} from '../../../session/algorithm/formula-drafts.ts';
+import { changeFormula } from '../../../session/setup/apply-setup.ts';
 import { pageSession } from '../../../session/store.ts';
 import type { Blank } from '../../../sim/changes/blank.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -42,10 +45,10 @@ export const EditableCode = ({ children, context, line }: EditableCodeProps) => 
   const focus = (selector: string): void =>
     root.current?.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
   const focusBlank = ({ id }: Blank): void => focus(`[data-blank="${id}"]`);
-  const blanks = context.blanks.filter(({ id }) => hasBlank(line, [id]));
+  const blanks = context.blanks.filter(({ id }) => hasEditableFormula(line, [id]));
   const editor = useFormulaEditor(blanks, changes, focusBlank);
   const open = (blank: Blank, caret: number | undefined): void => {
-    flushSync(() => setEditorOpen(blank, true));
+    flushSync(() => setFormulaEditorOpen(blank, true));
     const field = root.current?.querySelector('textarea');
     field?.setSelectionRange(caret ?? 0, caret ?? field.value.length);
     // A phone's keyboard would cover the suggestions.
@@ -53,10 +56,10 @@ export const EditableCode = ({ children, context, line }: EditableCodeProps) => 
     revealLine(root.current?.parentElement);
   };
   const reset = (blank: Blank): void => {
-    setDraft(blank, null);
-    flushSync(() => setEditorOpen(blank, false));
+    setFormulaDraft(blank, null);
+    flushSync(() => setFormulaEditorOpen(blank, false));
     focusBlank(blank);
-    changeBlank(pageSession, blank, null);
+    changeFormula(pageSession, blank, null);
   };
   const renderBlank = (id: string): ReactNode => {
     const blank = blanks.find((each) => each.id === id);

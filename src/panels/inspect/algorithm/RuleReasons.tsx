@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import { chooseLine } from '../../../session/algorithm/chosen-line.ts';
-import { pageLayout } from '../../../session/page/layout.ts';
+import { choosePseudocodeLine } from '../../../session/algorithm/chosen-line.ts';
+import { pageLayoutActions } from '../../../session/page/layout.ts';
 import { pageSession, useSession } from '../../../session/store.ts';
 import type { Rule } from '../../../sim/protocol/paper.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -23,8 +23,8 @@ export const RuleReasons = ({ rules }: { readonly rules: readonly Rule[] }) => {
             onClick={() => {
               seeRuleBreak(protocol, story);
               pageSession.chooseSideView('algorithm');
-              chooseLine(id);
-              pageLayout.showOnPhone('stage');
+              choosePseudocodeLine(id);
+              pageLayoutActions.showOnPhone('stage');
             }}
           >
             Play without this rule

@@ -8,15 +8,15 @@ import {
   type PseudocodeLine,
   partsOf,
 } from '../../../kit/algorithm/listing.ts';
-import { goToLine } from '../../../session/algorithm/actions.ts';
-import { hasBlank } from '../../../session/algorithm/changed-listing.ts';
-import { useChosenLine } from '../../../session/algorithm/chosen-line.ts';
+import { goToNextStepOnLine } from '../../../session/algorithm/actions.ts';
+import { hasEditableFormula } from '../../../session/algorithm/changed-listing.ts';
+import { useChosenPseudocodeLine } from '../../../session/algorithm/chosen-line.ts';
 import { listingFor } from '../../../session/algorithm/find-line.ts';
-import { neededParts, startsOpen } from '../../../session/algorithm/folding.ts';
+import { isBlockInitiallyOpen, listingPartsToUnfold } from '../../../session/algorithm/folding.ts';
 import { useFormulaDrafts } from '../../../session/algorithm/formula-drafts.ts';
-import { type AlgorithmStep, shownStep } from '../../../session/algorithm/shown-step.ts';
+import { type AlgorithmStep, shownAlgorithmStep } from '../../../session/algorithm/shown-step.ts';
 import { switchRule } from '../../../session/setup/apply-setup.ts';
-import { wantedScenarioOf } from '../../../session/setup/wanted-scenario.ts';
+import { scenarioWithPendingSetupOf } from '../../../session/setup/wanted-scenario.ts';
 import { pageSession, useSession } from '../../../session/store.ts';
 import { type Blank, blanksOf } from '../../../sim/changes/blank.ts';
 import { type DecidingStep, decidingStepsOf } from '../../../sim/changes/deciding-step.ts';
@@ -76,7 +76,7 @@ export const useAlgorithm = (run: Run, listing: Listing): AlgorithmState => {
     [listing, protocol, scenario],
   );
   const selection = useSession((state) => state.selection);
-  const lineId = useChosenLine((state) => state.lineId);
+  const lineId = useChosenPseudocodeLine((state) => state.lineId);
   const folds = useSession((state) => state.folds);
   const topLine = useSession((state) => state.topLine);
   const [pointedLine, setPointedLine] = useState<string>();
@@ -85,27 +85,27 @@ export const useAlgorithm = (run: Run, listing: Listing): AlgorithmState => {
   );
   const read = [top, pointed].filter((line) => line !== undefined);
   const isAllOpen = folds['all'];
-  const { changes = {}, rulesOff = [] } = useSession(wantedScenarioOf) ?? scenario;
+  const { changes = {}, rulesOff = [] } = useSession(scenarioWithPendingSetupOf) ?? scenario;
   const playCaption = useSession((state) => state.playCaption);
-  const step = shownStep(run, variant, selection, playCaption);
+  const step = shownAlgorithmStep(run, variant, selection, playCaption);
   const chosen = lineId === null ? undefined : findLine(variant, lineId);
   const parts = partsOf(linesOf(variant));
   const edited = useFormulaDrafts(({ blank }) => blank?.id);
   const decidingSteps = step === null ? [] : decidingStepsOf(step.record);
   const touched = Object.keys(changes).concat(edited ?? []);
-  const needed = neededParts(variant, { step, chosen, rulesOff, blanks: touched });
+  const needed = listingPartsToUnfold(variant, { step, chosen, rulesOff, blanks: touched });
   const unfolded = parts.filter(
     (part) => folds[foldOfPart(part)] ?? [...needed, ...partsOf(read)].includes(part),
   );
   const isOpen = (block: PseudocodeBlock): boolean =>
     folds[block.heading.id] ??
-    ((isAllOpen ?? startsOpen(variant, block, step, unfolded)) ||
+    ((isAllOpen ?? isBlockInitiallyOpen(variant, block, step, unfolded)) ||
       (step?.blocks.includes(block) ?? false) ||
       [block.heading, ...block.lines].some(
         (line) =>
           line === chosen ||
           read.includes(line) ||
-          hasBlank(line, touched) ||
+          hasEditableFormula(line, touched) ||
           isSwitchedOff(line, rulesOff) ||
           line.parts.some((part) => folds[foldOfPart(part)]),
       ));
@@ -133,7 +133,7 @@ export const useAlgorithm = (run: Run, listing: Listing): AlgorithmState => {
       changes,
       decidingSteps,
       unfolded,
-      onChoose: ({ id }) => goToLine(pageSession, listing, id),
+      onChoose: ({ id }) => goToNextStepOnLine(pageSession, listing, id),
       onSwitch: (rule, isOn) => switchRule(pageSession, rule, isOn),
     },
     isOpen,

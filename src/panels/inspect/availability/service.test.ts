@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { chainReplication } from '../../../protocols/chain-replication/index.ts';
 import { raft } from '../../../protocols/raft/index.ts';
 import { downtimeOf } from '../../../session/history/downtime.ts';
-import { readerOf } from '../../../session/history/run-reader.ts';
-import { ServiceRecords } from '../../../session/history/service-history.ts';
+import { eventDispatcherOf } from '../../../session/history/run-reader.ts';
+import { AvailabilityEventIndex } from '../../../session/history/service-history.ts';
 import { feedEvents } from '../../../session/testing/records.ts';
-import { replicasOf } from '../../../session/verdicts/replicas-of.ts';
+import { replicaHistoryOf } from '../../../session/verdicts/replicas-of.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { runningStates } from '../../common/running-states.ts';
 import { partitionPeriods, type Service } from './service.ts';
@@ -15,14 +15,14 @@ const wrongSide = (): Run => {
   if (entry === undefined) throw new Error('The library has no such scenario.');
   const run = Run.start(raft, entry.scenario);
   run.advanceTo(1_600_000);
-  feedEvents(replicasOf(run), run.records);
+  feedEvents(replicaHistoryOf(run), run.records);
   return run;
 };
 
 const spellsOf = (run: Run) =>
   partitionPeriods(
     run.protocol,
-    replicasOf(run).partitions,
+    replicaHistoryOf(run).partitions,
     run.operations,
     run.eventCount,
     (servers) => runningStates(run.world, servers),
@@ -63,13 +63,13 @@ it('reports that a chain stays available without one server, also in hindsight',
     untilMicros: 2_000_000,
   });
   run.advanceTo(900_000);
-  feedEvents(replicasOf(run), run.records);
+  feedEvents(replicaHistoryOf(run), run.records);
   const told = () => spellsOf(run)[0]?.sides.map(({ text }) => text);
   const sides = ['4 of 5: can read and write', '1 of 5: unavailable without the master'];
   expect(told()).toEqual(sides);
   const known = run.eventCount;
   run.advanceTo(1_500_000);
-  feedEvents(replicasOf(run), [...run.records].slice(known));
+  feedEvents(replicaHistoryOf(run), [...run.records].slice(known));
   expect(told()).toEqual(sides);
 });
 
@@ -103,9 +103,9 @@ const starved = (): Run =>
 
 it('reports each client’s read and write downtime', () => {
   const run = starved();
-  const service = readerOf(run).eventIndex(() => new ServiceRecords());
+  const service = eventDispatcherOf(run).eventIndex(() => new AvailabilityEventIndex());
   const microsOf = (name: string) => {
-    while (!readerOf(run).read(100));
+    while (!eventDispatcherOf(run).read(100));
     const { reads, writes } = downtimeOf(service, run.eventCount, run.nowMicros);
     return [reads, writes].map(
       (part) => part.clients.find(({ client }) => client === name)?.micros ?? null,
@@ -121,13 +121,13 @@ it('reports each client’s read and write downtime', () => {
 
 it('gives the same result after seeking back and after a change in the past', () => {
   const run = starved();
-  const service = readerOf(run).eventIndex(() => new ServiceRecords());
+  const service = eventDispatcherOf(run).eventIndex(() => new AvailabilityEventIndex());
   const told = (): Service => {
-    while (!readerOf(run).read(100));
+    while (!eventDispatcherOf(run).read(100));
     return structuredClone(downtimeOf(service, run.eventCount, run.nowMicros));
   };
   const toldAnew = (): Service => {
-    const anew = new ServiceRecords();
+    const anew = new AvailabilityEventIndex();
     feedEvents(anew, run.records);
     return downtimeOf(anew, run.eventCount, run.nowMicros);
   };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Judged } from '../../../session/verdicts/messages.ts';
+import type { HistoryCheckReply } from '../../../session/verdicts/messages.ts';
 import type { OperationRecord } from '../../../sim/clients/operation.ts';
 import { barText, effectOf, operationBars, shownViolation } from './operation-bars.ts';
 
@@ -18,7 +18,7 @@ const operation = (id: string, more: Partial<OperationRecord>): OperationRecord 
   ...more,
 });
 
-const judged = (verdicts: Judged['verdicts']): Judged => ({
+const judged = (verdicts: HistoryCheckReply['verdicts']): HistoryCheckReply => ({
   kind: 'judged',
   run: 1,
   question: 1,

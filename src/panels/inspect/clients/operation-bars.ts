@@ -1,5 +1,5 @@
 import { resultText } from '../../../kit/presentation/words.ts';
-import type { Judged } from '../../../session/verdicts/messages.ts';
+import type { HistoryCheckReply } from '../../../session/verdicts/messages.ts';
 import { type OperationRecord, operationText } from '../../../sim/clients/operation.ts';
 import { countBelow } from '../../../sim/data/bisect.ts';
 import type { NodeId, OperationId } from '../../../sim/data/identifiers.ts';
@@ -31,7 +31,7 @@ export interface ShownViolation {
 
 /** Returns the first violation of the strongest criterion that is currently violated. */
 export const shownViolation = (
-  judged: Judged | null,
+  judged: HistoryCheckReply | null,
   eventCount: number,
 ): ShownViolation | null => {
   for (const verdict of judged?.verdicts ?? []) {
@@ -43,7 +43,7 @@ export const shownViolation = (
 
 /** Returns an operation's linearization point by its index, or null if unknown. */
 export const effectOf = (
-  judged: Pick<Judged, 'effectPlaces' | 'effectMicros'> | null,
+  judged: Pick<HistoryCheckReply, 'effectPlaces' | 'effectMicros'> | null,
   place: number,
 ): number | null => {
   if (judged === null) return null;

@@ -1,6 +1,6 @@
 import { Clock, Maximize2, Minus, MoveRight, Plus, UserRound } from 'lucide-react';
 import { memo, type RefObject } from 'react';
-import { pageLayout } from '../../../session/page/layout.ts';
+import { pageLayoutActions } from '../../../session/page/layout.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import styles from './DiagramTools.module.css';
@@ -44,7 +44,7 @@ export const DiagramTools = memo(
           variant="bare"
           label="Show Lamport and vector timestamps"
           aria-pressed={showsTimestamps}
-          onClick={() => pageLayout.showTimestamps(showsTimestamps ? null : 'lamport')}
+          onClick={() => pageLayoutActions.showTimestamps(showsTimestamps ? null : 'lamport')}
         >
           <Clock size={15} aria-hidden="true" />
         </IconButton>

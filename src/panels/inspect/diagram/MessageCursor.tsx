@@ -2,8 +2,8 @@ import { Spline } from 'lucide-react';
 import { type KeyboardEvent, type RefObject, useCallback } from 'react';
 import { sentMessage } from '../../../session/history/message-table.ts';
 import {
+  indexVisibleEventsFirst,
   MAX_LAG_EVENTS,
-  readVisibleFirst,
   visibleHistoryOf,
 } from '../../../session/history/recent-history.ts';
 import { pageSession } from '../../../session/store.ts';
@@ -26,7 +26,7 @@ export const MessageCursor = ({ run, view }: MessageCursorProps) => {
       const shown = view.current;
       if (shown === null) return;
       // On a slow computer the frames so far may not have read the messages on screen.
-      readVisibleFirst(run, MAX_LAG_EVENTS);
+      indexVisibleEventsFirst(run, MAX_LAG_EVENTS);
       const { messages } = visibleHistoryOf(run);
       const { selection } = pageSession.store.getState();
       const { startMicros, spanMicros } = shown.window;

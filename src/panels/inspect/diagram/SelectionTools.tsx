@@ -3,7 +3,7 @@ import { formatCount } from '../../../kit/presentation/words.ts';
 import { deleteEntries } from '../../../session/branches/script-edits.ts';
 import { pageSession, useSession } from '../../../session/store.ts';
 import type { CausalHighlight } from '../../../session/view/causal-highlight.ts';
-import { followCauses } from '../../../session/view/follow-causes.ts';
+import { highlightCausesOrEffects } from '../../../session/view/follow-causes.ts';
 import { scriptEntryOf } from '../../../sim/run/record.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -26,7 +26,7 @@ export const SelectionTools = ({ run, highlight }: SelectionToolsProps) => {
         className={styles['word'] ?? ''}
         aria-pressed={direction === 'past'}
         tip="Highlight the events that led to it"
-        onClick={() => followCauses(pageSession, 'past')}
+        onClick={() => highlightCausesOrEffects(pageSession, 'past')}
       >
         causes
       </Button>
@@ -34,7 +34,7 @@ export const SelectionTools = ({ run, highlight }: SelectionToolsProps) => {
         className={styles['word'] ?? ''}
         aria-pressed={direction === 'future'}
         tip="Highlight the events it caused"
-        onClick={() => followCauses(pageSession, 'future')}
+        onClick={() => highlightCausesOrEffects(pageSession, 'future')}
       >
         effects
       </Button>

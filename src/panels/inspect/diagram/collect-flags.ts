@@ -2,8 +2,8 @@ import type { NarrationStop } from '../../../narration/index.ts';
 import { isLinkChangeSuperseded, partitionSidesOfLinks } from '../../../narration/text.ts';
 import { scriptedWrites } from '../../../scenario/scripted-writes.ts';
 import { bisectLast } from '../../../session/history/lifelines.ts';
-import { momentNarration } from '../../../session/history/moment-narration.ts';
-import type { NotableEvent, RunHistory } from '../../../session/history/run-history.ts';
+import { narrateEventOrLinkChanges } from '../../../session/history/moment-narration.ts';
+import type { NotableHistoryEvent, RunHistory } from '../../../session/history/run-history.ts';
 import type { Written } from '../../../sim/clients/operation.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { scriptEntryOf } from '../../../sim/run/record.ts';
@@ -34,7 +34,7 @@ export const collectFlags = (
   { protocol, scenario, records, broken, violations, history }: FlagSource,
   { startMicros, spanMicros }: DiagramTimeWindow,
 ): readonly Flag[] => {
-  const isBefore = (micros: number) => (moment: NotableEvent) => moment.atMicros < micros;
+  const isBefore = (micros: number) => (moment: NotableHistoryEvent) => moment.atMicros < micros;
   const first = bisectLast(history.keyMoments, isBefore(startMicros)) + 1;
   const last = bisectLast(history.keyMoments, isBefore(startMicros + spanMicros)) + 1;
   const moments = history.keyMoments.slice(first, last);
@@ -42,12 +42,12 @@ export const collectFlags = (
   const { momentRecords } = history;
   const known = momentRecords.of(records);
   const writes = scriptedWrites(scenario);
-  const actionAt = ({ event, kind }: NotableEvent) => {
+  const actionAt = ({ event, kind }: NotableHistoryEvent) => {
     const record =
       kind === 'intervention' && momentRecords.has(event) ? known.at(event) : undefined;
     return record?.kind === 'intervention' ? [record.entry.intervention] : [];
   };
-  const isReplaced = (moment: NotableEvent): boolean =>
+  const isReplaced = (moment: NotableHistoryEvent): boolean =>
     actionAt(moment).some((action) =>
       isLinkChangeSuperseded(
         action,
@@ -87,13 +87,13 @@ const momentFlag = (
   protocol: Protocol,
   records: Pick<Records, 'at' | 'between'>,
   { lifelines, momentRecords }: RunHistory,
-  moment: NotableEvent,
+  moment: NotableHistoryEvent,
   writes: readonly Written[],
 ): Flag | null => {
   const { event, atMicros, node, epoch } = moment;
   const text =
     momentRecords.sentenceOf(event) ??
-    momentNarration(protocol, records, moment, moment.lastEvent + 1)?.text;
+    narrateEventOrLinkChanges(protocol, records, moment, moment.lastEvent + 1)?.text;
   if (text === undefined) return null;
   const record = moment.kind === 'intervention' ? records.at(event) : undefined;
   if (record?.kind === 'intervention') {
@@ -131,7 +131,7 @@ const momentFlag = (
  */
 const groupLabel = (
   records: Pick<Records, 'at' | 'between'>,
-  moment: NotableEvent,
+  moment: NotableHistoryEvent,
 ): string | null => {
   if (moment.lastEvent === moment.event || moment.links === 'heal') return null;
   const group = [...records.between(moment.event, moment.lastEvent + 1)];

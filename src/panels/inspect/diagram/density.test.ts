@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { MessageTable } from '../../../session/history/message-table.ts';
-import { message } from '../../../session/testing/records.ts';
+import { createTestMessage } from '../../../session/testing/records.ts';
 import { densityOpacity, messageDensity } from './density.ts';
 
 const laneOf = (id: string) => ['n1', 'n2', 'n3'].indexOf(id);
@@ -8,9 +8,9 @@ const laneOf = (id: string) => ['n1', 'n2', 'n3'].indexOf(id);
 describe('the density of messages', () => {
   it('counts a message at its send time in every gap between lanes that it crosses', () => {
     const table = new MessageTable();
-    table.add(message('n1', 'n3', 1, 150), 0, 4);
-    table.add(message('n3', 'n2', 1, 150), 1, 5);
-    table.add(message('n2', 'n1', 1, 950), 2, null);
+    table.add(createTestMessage('n1', 'n3', 1, 150), 0, 4);
+    table.add(createTestMessage('n3', 'n2', 1, 150), 1, 5);
+    table.add(createTestMessage('n2', 'n1', 1, 950), 2, null);
     const { counts, epochs } = messageDensity(table, laneOf, 3, 0, 1_000, 10);
     expect([...counts.slice(2, 4)]).toEqual([1, 2]);
     expect([...epochs.slice(2, 4)]).toEqual([4, 5]);
@@ -20,7 +20,7 @@ describe('the density of messages', () => {
 
   it('leaves out nodes that are not shown', () => {
     const table = new MessageTable();
-    table.add(message('c1', 'n3', 1, 150), 0, 4);
+    table.add(createTestMessage('c1', 'n3', 1, 150), 0, 4);
     const { counts } = messageDensity(table, laneOf, 3, 0, 1_000, 10);
     expect(counts.every((count) => count === 0)).toBe(true);
   });
@@ -28,7 +28,11 @@ describe('the density of messages', () => {
   it('bounds the work for very long runs and keeps the total approximately right', () => {
     const table = new MessageTable();
     for (let index = 0; index < 300_000; index++) {
-      table.add(message('n1', 'n2', index + 1, index, { arrivesAtMicros: index + 1 }), index, 1);
+      table.add(
+        createTestMessage('n1', 'n2', index + 1, index, { arrivesAtMicros: index + 1 }),
+        index,
+        1,
+      );
     }
     const { counts } = messageDensity(table, laneOf, 3, 0, 300_000, 100);
     const sum = counts.reduce((all, count) => all + count, 0);

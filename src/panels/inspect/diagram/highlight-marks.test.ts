@@ -2,20 +2,20 @@ import { describe, expect, it } from 'vitest';
 import { causalPast } from '../../../session/history/causality.ts';
 import { RunHistory } from '../../../session/history/run-history.ts';
 import {
+  createEventRecord,
+  createInterventionRecord,
+  createTestMessage,
   feedEvents,
-  intervened,
-  message,
-  plainProtocol,
-  record,
+  minimalTestProtocol,
 } from '../../../session/testing/records.ts';
 import type { CausalHighlight } from '../../../session/view/causal-highlight.ts';
 import { ListedRecords } from '../../../sim/testing/listed-records.ts';
 import { highlightMarks } from './highlight-marks.ts';
 
-const ping = message('n1', 'n2', 1, 10_000, { cause: 1 });
+const ping = createTestMessage('n1', 'n2', 1, 10_000, { cause: 1 });
 const all = [
-  intervened(0, 5_000, { kind: 'fireTimer', node: 'n1', timer: 'election' }),
-  record('timer', 1, {
+  createInterventionRecord(0, 5_000, { kind: 'fireTimer', node: 'n1', timer: 'election' }),
+  createEventRecord('timer', 1, {
     atMicros: 10_000,
     node: 'n1',
     cause: 0,
@@ -23,7 +23,7 @@ const all = [
     byHand: true,
     sent: [ping],
   }),
-  record('deliver', 2, { atMicros: 20_000, node: 'n2', cause: 1, message: ping }),
+  createEventRecord('deliver', 2, { atMicros: 20_000, node: 'n2', cause: 1, message: ping }),
 ];
 const records = new ListedRecords(all);
 const causes = { length: all.length, causeOf: (index: number) => all[index]?.cause ?? -1 };
@@ -32,7 +32,7 @@ const run = {
   events: { ...causes, atMicrosOf: (index: number) => all[index]?.atMicros },
 };
 const highlight: CausalHighlight = { event: 2, direction: 'past', events: causalPast(causes, 2) };
-const history = new RunHistory(plainProtocol);
+const history = new RunHistory(minimalTestProtocol);
 feedEvents(history, records);
 const xOf = (micros: number) => micros / 1_000;
 const yOf = (node: string) => (node === 'n1' ? 10 : node === 'n2' ? 30 : null);
@@ -71,7 +71,7 @@ describe('highlight marks', () => {
 
   it('are limited to those nearest the selected event if there are too many', () => {
     const many = Array.from({ length: 3_000 }, (_, index) =>
-      record('timer', index, {
+      createEventRecord('timer', index, {
         atMicros: index * 10,
         node: 'n1',
         cause: index - 1,

@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { RunHistory } from '../../../session/history/run-history.ts';
-import { feedEvents, message, plainProtocol, record } from '../../../session/testing/records.ts';
+import {
+  createEventRecord,
+  createTestMessage,
+  feedEvents,
+  minimalTestProtocol,
+} from '../../../session/testing/records.ts';
 import { ListedRecords } from '../../../sim/testing/listed-records.ts';
 import { lanesFor } from './lanes.ts';
 import type { PaintedCanvasRange } from './painter.ts';
@@ -15,15 +20,15 @@ const sheet: PaintedCanvasRange = {
 };
 
 const history = () => {
-  const known = new RunHistory(plainProtocol);
+  const known = new RunHistory(minimalTestProtocol);
   const sent = [
-    message('n1', 'n2', 1, 10_000),
-    message('n1', 'n3', 1, 10_000),
-    message('c1', 'n3', 1, 10_000),
+    createTestMessage('n1', 'n2', 1, 10_000),
+    createTestMessage('n1', 'n3', 1, 10_000),
+    createTestMessage('c1', 'n3', 1, 10_000),
   ];
   feedEvents(
     known,
-    new ListedRecords([record('timer', 0, { timer: 'tick', byHand: false, sent })]),
+    new ListedRecords([createEventRecord('timer', 0, { timer: 'tick', byHand: false, sent })]),
   );
   return known;
 };
@@ -35,11 +40,14 @@ describe('picking', () => {
   });
 
   it('finds the nearest of two within reach, whichever was sent first', () => {
-    const known = new RunHistory(plainProtocol);
-    const sent = [message('n1', 'n2', 1, 10_000), message('n1', 'n2', 2, 10_500)];
+    const known = new RunHistory(minimalTestProtocol);
+    const sent = [
+      createTestMessage('n1', 'n2', 1, 10_000),
+      createTestMessage('n1', 'n2', 2, 10_500),
+    ];
     feedEvents(
       known,
-      new ListedRecords([record('timer', 0, { timer: 'tick', byHand: false, sent })]),
+      new ListedRecords([createEventRecord('timer', 0, { timer: 'tick', byHand: false, sent })]),
     );
     // The lines cross the height of 30 at 150 and at 155.
     expect([149, 151, 154, 157].map((x) => messageAt(known, sheet, x, 30))).toEqual([0, 0, 1, 1]);

@@ -1,5 +1,8 @@
 import type { LifelineAppearance } from '../../../session/history/lifelines.ts';
-import { IS_COPY, IS_TOUCHED } from '../../../session/history/message-table.ts';
+import {
+  DUPLICATE_ROW_FLAG,
+  RESCHEDULED_ROW_FLAG,
+} from '../../../session/history/message-table.ts';
 import type { RunHistory } from '../../../session/history/run-history.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
 import { densityOpacity, messageDensity } from './density.ts';
@@ -147,9 +150,15 @@ export const messageShapes = (
       if (fromY === null || toY === null) return;
       const { x1, y1, x2, y2 } = messageLine(toX, fromY, toY, sent, end, arrives);
       const { duplicate, original } = strokes.get(epoch) ?? strokesOf(epoch);
-      lines.push({ x1, y1, x2, y2, stroke: (flags & IS_COPY) === 0 ? original : duplicate });
+      lines.push({
+        x1,
+        y1,
+        x2,
+        y2,
+        stroke: (flags & DUPLICATE_ROW_FLAG) === 0 ? original : duplicate,
+      });
       if (lost) marks.push(cross(x2, y2, colours));
-      else if ((flags & IS_TOUCHED) !== 0) marks.push(ring(x2, y2, colours));
+      else if ((flags & RESCHEDULED_ROW_FLAG) !== 0) marks.push(ring(x2, y2, colours));
     },
     { firstRow },
   );

@@ -1,7 +1,7 @@
 import { type RefObject, useMemo } from 'react';
 import { bisectLast } from '../../../session/history/lifelines.ts';
-import { readForFrame } from '../../../session/history/recent-history.ts';
-import { replicasOf } from '../../../session/verdicts/replicas-of.ts';
+import { indexEventsWithinFrame } from '../../../session/history/recent-history.ts';
+import { replicaHistoryOf } from '../../../session/verdicts/replicas-of.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { tipAttributes } from '../../../ui/Button.tsx';
 import type { DiagramView } from '../diagram/diagram-view.ts';
@@ -22,9 +22,9 @@ const FLOOR = 3;
 
 /** Charts the number of distinct replica states over time. */
 export const DivergenceStrip = ({ run, sheet, view }: DivergenceStripProps) => {
-  const history = replicasOf(run);
+  const history = replicaHistoryOf(run);
   // Reading during render is safe, because it only caches the run's records.
-  readForFrame(run);
+  indexEventsWithinFrame(run);
   const { divergences } = history;
   const now = divergences[bisectLast(divergences, ({ fromEvent }) => fromEvent < run.eventCount)];
   const text = statesText(now ?? { states: 0, live: 0 });

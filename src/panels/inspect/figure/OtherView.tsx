@@ -1,6 +1,6 @@
 import type { MouseEvent, ReactNode } from 'react';
 import type { Chart } from '../../../kit/statechart/load-charts.ts';
-import type { SideView as View } from '../../../session/state.ts';
+import type { SideViewTab } from '../../../session/state.ts';
 import { useContextSession } from '../../../session/store.ts';
 import { isWaitTab } from '../../../session/view/wait-tab.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -22,12 +22,12 @@ const WaitView = lazyComponent(async () => (await import('../wait/WaitView.tsx')
 interface OtherViewProps {
   readonly run: Run;
   /** The view that the user has chosen, and the tab that stands for it. */
-  readonly chosen: View;
-  readonly active: View;
+  readonly chosen: SideViewTab;
+  readonly active: SideViewTab;
   readonly charts: readonly Chart[];
   readonly hasAlgorithm: boolean;
   readonly courseEntry: ReactNode;
-  readonly onReplace: (view: View, event: MouseEvent) => void;
+  readonly onReplace: (view: SideViewTab, event: MouseEvent) => void;
 }
 
 /** The side view's content, where that is no figure. */

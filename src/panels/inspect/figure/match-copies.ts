@@ -1,6 +1,6 @@
 import { indexPlace } from '../../../kit/copies/copy.ts';
 import { SNAPSHOT } from '../../../kit/copies/holdings.ts';
-import { copiesAtLocation, type Holder } from '../../../session/view/columns.ts';
+import { copiesAtLocation, type ServerStoredData } from '../../../session/view/columns.ts';
 import type { Copy } from '../../../sim/protocol/copies.ts';
 import type {
   Figure,
@@ -38,7 +38,7 @@ const matchCell = (
   { log }: GridDiagram,
   row: FigureHeading,
   column: FigureHeading | undefined,
-  servers: readonly Holder[],
+  servers: readonly ServerStoredData[],
 ): FigureBox | null => {
   const holdings = servers.find(({ id }) => id === (row.node ?? column?.node))?.holdings;
   if (holdings === undefined) return cell;
@@ -50,7 +50,7 @@ const matchCell = (
   return isPlaceholder(cell) || copy?.id === SNAPSHOT ? cell : drawnAs(cell, copy);
 };
 
-const matchGrid = (grid: GridDiagram, servers: readonly Holder[]): GridDiagram => ({
+const matchGrid = (grid: GridDiagram, servers: readonly ServerStoredData[]): GridDiagram => ({
   ...grid,
   rows: grid.rows.map((row) => ({
     ...row,
@@ -61,7 +61,7 @@ const matchGrid = (grid: GridDiagram, servers: readonly Holder[]): GridDiagram =
 });
 
 /** Gives the copies in a figure the colour and fill of their chips on the stage. */
-export const matchCopies = (figure: Figure, servers: readonly Holder[]): Figure => ({
+export const matchCopies = (figure: Figure, servers: readonly ServerStoredData[]): Figure => ({
   ...figure,
   diagrams: figure.diagrams.map((each) => (each.kind === 'grid' ? matchGrid(each, servers) : each)),
 });

@@ -1,7 +1,7 @@
 import { recolourFigure } from '../../../figures/recolour.ts';
 import { isSeekingFar } from '../../../session/history/run-reader.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
-import { useIsAsking } from '../../../session/story/use-is-asking.ts';
+import { useIsQuestionOpen } from '../../../session/story/use-is-question-open.ts';
 import { summariseReplicas } from '../../../session/text/replica-summary.ts';
 import type { ClusterSummary } from '../../../session/view/cluster-summary.ts';
 import type { Figure } from '../../../sim/protocol/figure.ts';
@@ -32,7 +32,7 @@ export const useShownFigure = (
   nodes: FigureInput['nodes'],
 ) => {
   const session = useContextSession();
-  const isAsking = useIsAsking();
+  const isAsking = useIsQuestionOpen();
   const isPlaying = useSession(({ mode }) => mode === 'playing');
   const isOnTheWay = useSession(
     ({ mode, pendingSeek }) => pendingSeek !== null && mode !== 'scrubbing',

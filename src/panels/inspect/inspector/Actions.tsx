@@ -1,12 +1,15 @@
 import type { ReactNode } from 'react';
-import { type PanelButton, performInPanel } from '../../../session/inspector/panel-actions.ts';
+import {
+  type InspectorButton,
+  performInspectorAction,
+} from '../../../session/inspector/panel-actions.ts';
 import { useContextSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './InspectorFrame.module.css';
 
 interface ActionsProps {
   readonly label: string;
-  readonly buttons?: readonly PanelButton[];
+  readonly buttons?: readonly InspectorButton[];
   readonly children?: ReactNode;
 }
 
@@ -27,7 +30,7 @@ export const Actions = ({ label, buttons = [], children }: ActionsProps) => {
           disabled={button.perform === undefined}
           // A double click on Crash must not also press Restart.
           onClick={({ detail }) =>
-            (detail < 2 || button.slot !== 'crash') && performInPanel(session, button)
+            (detail < 2 || button.slot !== 'crash') && performInspectorAction(session, button)
           }
         >
           {button.label}

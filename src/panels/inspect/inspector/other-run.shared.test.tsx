@@ -8,7 +8,7 @@ import { findIndistinguishableRun } from '../../../narration/run-indistinguishab
 import { randomSearch } from '../../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
-import { createPick } from '../../../session/testing/walks.ts';
+import { createRandomPicker } from '../../../session/testing/walks.ts';
 import { loadVariableReader } from '../../../session/variables/load-reader.ts';
 import { streamKey } from '../../../sim/data/random.ts';
 import { Run } from '../../../sim/run/run.ts';
@@ -35,7 +35,7 @@ export const tests: SharedTests = (protocol) => {
         return html.split(`Contents of ${id}`)[1].split('><');
       };
       for (const seed of seeds) {
-        const pick = createPick(streamKey(seed, 'observer'));
+        const pick = createRandomPicker(streamKey(seed, 'observer'));
         for (const run of randomWalkWithUniqueValues(protocol, seed)) {
           const { nowMicros: atMicros, scenario, world } = run;
           for (const wait of world.nodeIds.flatMap((id) => locallyKnownWaitOf(run, id) ?? [])) {

@@ -1,4 +1,4 @@
-import { backToMyRun } from '../../../session/branches/other-run.ts';
+import { returnToUserRun } from '../../../session/branches/other-run.ts';
 import { useContextSession } from '../../../session/store.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -19,7 +19,7 @@ export const OtherRunStrip = ({
         <b>Another run</b>
         {isWide && ` that ${observer} could not tell from yours`}
       </p>
-      <Button variant="link" onClick={() => backToMyRun(session)}>
+      <Button variant="link" onClick={() => returnToUserRun(session)}>
         Back to my run
       </Button>
     </section>

@@ -3,7 +3,7 @@ import {
   locallyKnownWaitOf,
   watchedPeersOf,
 } from '../../../narration/local.ts';
-import { tellInCaption } from '../../../session/branches/tell-in-caption.ts';
+import { pauseAndShowCaption } from '../../../session/branches/tell-in-caption.ts';
 import { lastHeardOf } from '../../../session/history/last-heard.ts';
 import { useContextSession } from '../../../session/store.ts';
 import { useIsNearQuestion } from '../../../session/story/use-is-near-question.ts';
@@ -53,7 +53,9 @@ export const Waiting = ({ run, node, columns = [], timerNames }: Props) => {
               {!isNearQuestion && (
                 <Button
                   variant="link"
-                  onClick={() => tellInCaption(session, explainWaitWithGlobalFacts(run, id, wait))}
+                  onClick={() =>
+                    pauseAndShowCaption(session, explainWaitWithGlobalFacts(run, id, wait))
+                  }
                 >
                   Why?
                 </Button>

@@ -2,10 +2,15 @@ import { useCallback } from 'react';
 import type { IndistinguishableRun } from '../../../narration/local.ts';
 import {
   canSuggestIndistinguishableRun,
-  searchOtherRun,
+  searchIndistinguishableRun,
 } from '../../../session/branches/other-run.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
-import { leaderOf, pageSession, useContextSession, useSession } from '../../../session/store.ts';
+import {
+  pageSession,
+  primarySessionOf,
+  useContextSession,
+  useSession,
+} from '../../../session/store.ts';
 import { useIsNearQuestion } from '../../../session/story/use-is-near-question.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { useAsync } from '../../common/use-async.ts';
@@ -17,7 +22,7 @@ export const useIndistinguishableRun = (id: NodeId): IndistinguishableRun | null
   const hasOnlyColumn = usePageLayout(({ pictures }) => pictures === 'side');
   const isInColumn = useSession(({ inspectorPlace }) => inspectorPlace === 'column');
   // Only the page's own run, or its pair, has a strip that leads back.
-  const isOnPage = leaderOf(session) === pageSession;
+  const isOnPage = primarySessionOf(session) === pageSession;
   const isAllowed = !useIsNearQuestion() && !(isInColumn && hasOnlyColumn) && isOnPage;
   const scenario = useSession(({ run }) => run?.scenario);
   const moment = useSession((state) =>
@@ -27,7 +32,8 @@ export const useIndistinguishableRun = (id: NodeId): IndistinguishableRun | null
   );
   const { value } = useAsync(
     useCallback(
-      async (signal) => (scenario && moment ? searchOtherRun(session, id, signal) : null),
+      async (signal) =>
+        scenario && moment ? searchIndistinguishableRun(session, id, signal) : null,
       [id, moment, session, scenario],
     ),
   );

@@ -1,7 +1,7 @@
 import { useCallback, useMemo } from 'react';
 import type { Listing, PseudocodeLine } from '../../../kit/algorithm/listing.ts';
 import { loadListing } from '../../../kit/algorithm/parse.ts';
-import { chooseLine } from '../../../session/algorithm/chosen-line.ts';
+import { choosePseudocodeLine } from '../../../session/algorithm/chosen-line.ts';
 import { listingFor } from '../../../session/algorithm/find-line.ts';
 import { showSideView } from '../../../session/page/side-view.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -25,6 +25,6 @@ export const useListing = ({ protocol, scenario }: Run, hasAlgorithm: boolean): 
 export const openerOf = (line: PseudocodeLine | undefined): (() => void) | undefined =>
   line &&
   (() => {
-    chooseLine(line.id);
+    choosePseudocodeLine(line.id);
     showSideView('algorithm');
   });

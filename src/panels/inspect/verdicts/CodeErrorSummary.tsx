@@ -1,29 +1,29 @@
 import { useRef } from 'react';
-import { useHasAudience } from '../../../session/page/layout.ts';
-import { showInColumn } from '../../../session/page/side-view.ts';
+import { useIsPresentedOrEmbedded } from '../../../session/page/layout.ts';
+import { showInSideColumn } from '../../../session/page/side-view.ts';
 import { pageSession, useSession } from '../../../session/store.ts';
-import type { NameError } from '../../../session/user-protocol/code-status.ts';
+import type { UnknownNameError } from '../../../session/user-protocol/code-status.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Popover } from '../../../ui/Popover.tsx';
 import { useIsCodeInView } from '../../common/use-code.ts';
 import styles from './VerdictSummary.module.css';
 
 interface CodeErrorSummaryProps {
-  readonly error: NameError;
+  readonly error: UnknownNameError;
   /** The form of the verdicts that it replaces. */
   readonly form: 'lines' | 'row' | 'headline' | 'chip';
 }
 
 const showCode = (): void => {
   pageSession.closeDialog();
-  showInColumn('code');
+  showInSideColumn('code');
 };
 
 /** Takes the place of the verdicts while the code has a misspelt name. They would blame the algorithm for it. */
 export const CodeErrorSummary = ({ error: { line, sentence }, form }: CodeErrorSummaryProps) => {
   const section = useRef<HTMLElement>(null);
   const isOpen = useSession(({ dialog }) => dialog === 'verdicts');
-  const [hasAudience, isCodeInView] = [useHasAudience(), useIsCodeInView()];
+  const [hasAudience, isCodeInView] = [useIsPresentedOrEmbedded(), useIsCodeInView()];
   const title = `Error on line ${line}`;
   const button = (
     <button

@@ -13,7 +13,7 @@ import {
 } from '../../../hunt/why/sentences.ts';
 import { comparisonLink } from '../../../scenario/links/comparison-link.ts';
 import { capitalised } from '../../../scenario/wording.ts';
-import { useHasAudience } from '../../../session/page/layout.ts';
+import { useIsPresentedOrEmbedded } from '../../../session/page/layout.ts';
 import type { RunComparison } from '../../../session/state.ts';
 import { pageSession, useSession } from '../../../session/store.ts';
 import { useVerdicts } from '../../../session/verdicts/verdict-store.ts';
@@ -139,7 +139,7 @@ const Why = ({ run }: { readonly run: Run }) => {
   const isComparing = useSession((state) => state.compared !== null);
   const chosen = choices.find(({ value }) => value === target) ?? choices[0];
   const progress = useExplanation(chosen?.request);
-  const hasRemote = useHasAudience();
+  const hasRemote = useIsPresentedOrEmbedded();
   const [hasCompared, setHasCompared] = useState(false);
   if (isComparing && !hasCompared) setHasCompared(true);
   // Handles Next on a presenter's remote control. The first press plays the first comparison, and the next closes the

@@ -1,10 +1,10 @@
 import type { Safeguard } from '../../../hunt/safeguards/safeguard.ts';
-import type { ShownSafeguards } from '../../../session/state.ts';
+import type { ShownProtectingRules } from '../../../session/state.ts';
 import type { SummaryLine } from './summary.ts';
 
 /** Returns the finding that the verdict names: the first after which no later action has led to a violation. */
 export const namedSafeguard = (
-  shown: ShownSafeguards | null,
+  shown: ShownProtectingRules | null,
   safety: readonly SummaryLine[],
 ): Safeguard | undefined =>
   shown?.all.find(({ nextActionMicros }) =>

@@ -4,7 +4,7 @@ import { chainReplication } from '../../../protocols/chain-replication/index.ts'
 import { clockSync } from '../../../protocols/clock-sync/index.ts';
 import { leases } from '../../../protocols/leases/index.ts';
 import { feedEvents } from '../../../session/testing/records.ts';
-import { replicasOf } from '../../../session/verdicts/replicas-of.ts';
+import { replicaHistoryOf } from '../../../session/verdicts/replicas-of.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { runningStates } from '../../common/running-states.ts';
 import { unavailableSides } from './unavailable.ts';
@@ -97,9 +97,9 @@ it.each([clockSync, leases])('dates an outage of $id from the partition', (proto
     untilMicros: 2_000_000,
   });
   run.advanceTo(1_000_000);
-  feedEvents(replicasOf(run), run.records);
+  feedEvents(replicaHistoryOf(run), run.records);
   expect(
-    unavailableSides(protocol, replicasOf(run).partitions, run.eventCount, (servers) =>
+    unavailableSides(protocol, replicaHistoryOf(run).partitions, run.eventCount, (servers) =>
       runningStates(run.world, servers),
     ),
   ).toMatchObject([{ sinceMicros: 600_000 }]);
@@ -123,9 +123,12 @@ it('uses the running servers’ roles: a chain survives losing its head, and wit
       untilMicros: 2_000_000,
     });
     run.advanceTo(1_000_000);
-    feedEvents(replicasOf(run), run.records);
-    return unavailableSides(run.protocol, replicasOf(run).partitions, run.eventCount, (servers) =>
-      runningStates(run.world, servers),
+    feedEvents(replicaHistoryOf(run), run.records);
+    return unavailableSides(
+      run.protocol,
+      replicaHistoryOf(run).partitions,
+      run.eventCount,
+      (servers) => runningStates(run.world, servers),
     );
   };
   expect(unableWithout('n1')).toEqual([]);

@@ -14,7 +14,10 @@ import {
 import { isExpectedViolation } from '../../../narration/results.ts';
 import { capitalised } from '../../../scenario/wording.ts';
 import { convergenceLabel, criterionLabels } from '../../../session/verdicts/criteria.ts';
-import { type AsyncResults, currentResults } from '../../../session/verdicts/current-results.ts';
+import {
+  type AsyncCheckResults,
+  currentCheckResults,
+} from '../../../session/verdicts/current-results.ts';
 import { isChanged } from '../../../sim/changes/changes.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { Micros } from '../../../sim/data/time.ts';
@@ -132,8 +135,8 @@ export const isMild = ({ cause, isLiveness, sparesData }: ShownVerdict): boolean
   isExpectedViolation(cause, sparesData ?? isLiveness);
 
 /** Returns every property with its verdict at the moment shown, in display order. */
-export const verdictsOf = (run: JudgedRun, known: AsyncResults): readonly ShownVerdict[] => {
-  const verdicts = assembleVerdicts(run, currentResults(run, known));
+export const verdictsOf = (run: JudgedRun, known: AsyncCheckResults): readonly ShownVerdict[] => {
+  const verdicts = assembleVerdicts(run, currentCheckResults(run, known));
   const lastEventAt = (micros: Micros): number =>
     Math.min(run.eventCount, run.events.countUntil(micros)) - 1;
   return propertiesOf(run).map((property): ShownVerdict => {

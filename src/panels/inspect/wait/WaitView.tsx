@@ -2,9 +2,9 @@ import { type MouseEventHandler, useMemo, useState } from 'react';
 import { formatOperationAsTask } from '../../../narration/text.ts';
 import { describeClientWait, type RequestWaitBreakdown } from '../../../narration/waits.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
-import { useIsAsking } from '../../../session/story/use-is-asking.ts';
+import { useIsQuestionOpen } from '../../../session/story/use-is-question-open.ts';
 import { shownWaitOf, waitColourOf } from '../../../session/view/shown-wait.ts';
-import { LATEST_WAIT } from '../../../session/view/wait-tab.ts';
+import { LATEST_WAIT_TAB } from '../../../session/view/wait-tab.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { cssColour } from '../../../ui/epoch.ts';
 import { handlersFor } from '../../common/figure-handlers.ts';
@@ -40,14 +40,14 @@ const Explanation = ({
 export const WaitView = ({ onClose }: { readonly onClose?: MouseEventHandler }) => {
   const session = useContextSession();
   const [isText, setIsText] = useState(false);
-  const isAsking = useIsAsking();
+  const isAsking = useIsQuestionOpen();
   const isSeeking = useSession(({ pendingSeek }) => pendingSeek !== null);
   // A waiting client's time also passes between events.
   useSession(({ mode, run }) => mode === 'paused' && run?.nowMicros);
   const wait = isAsking ? null : shownWaitOf(session.store.getState());
   // During Play, a running count or a stream of requests would drown the captions.
   const isPaused = useSession(({ mode }) => mode === 'paused');
-  const followsLatest = useSession(({ sideView }) => sideView === LATEST_WAIT);
+  const followsLatest = useSession(({ sideView }) => sideView === LATEST_WAIT_TAB);
   const isSpoken = wait !== null && (isPaused || (!followsLatest && wait.status !== 'waiting'));
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard

@@ -1,20 +1,25 @@
 import { describe, expect, it } from 'vitest';
 import { RunHistory } from '../../../session/history/run-history.ts';
-import { feedEvents, intervened, plainProtocol, record } from '../../../session/testing/records.ts';
+import {
+  createEventRecord,
+  createInterventionRecord,
+  feedEvents,
+  minimalTestProtocol,
+} from '../../../session/testing/records.ts';
 import { ListedRecords } from '../../../sim/testing/listed-records.ts';
 import { citationOf, feedLines } from './feed.ts';
 
 const told = {
-  ...plainProtocol,
+  ...minimalTestProtocol,
   narrate: ({ kind }: { kind: string }) => (kind === 'timer' ? { text: 'does something' } : null),
 };
 
 const records = new ListedRecords([
-  record('timer', 0, { node: 'n1', timer: 'tick', byHand: false }),
-  record('diskDone', 1, { node: 'n1', stored: true }),
-  intervened(2, 0, { kind: 'cut', from: 'n1', to: 'n2' }),
-  intervened(3, 0, { kind: 'cut', from: 'n2', to: 'n1' }),
-  record('timer', 4, { node: 'n1', timer: 'tick', byHand: false }),
+  createEventRecord('timer', 0, { node: 'n1', timer: 'tick', byHand: false }),
+  createEventRecord('diskDone', 1, { node: 'n1', stored: true }),
+  createInterventionRecord(2, 0, { kind: 'cut', from: 'n1', to: 'n2' }),
+  createInterventionRecord(3, 0, { kind: 'cut', from: 'n2', to: 'n1' }),
+  createEventRecord('timer', 4, { node: 'n1', timer: 'tick', byHand: false }),
 ]);
 
 const feed = (eventCount: number) => {

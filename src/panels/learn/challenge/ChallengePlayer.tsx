@@ -4,16 +4,19 @@ import type { LinkedChallenge } from '../../../course/challenges/address.ts';
 import type { Game } from '../../../course/challenges/game.ts';
 import { challengeKey } from '../../../course/work.ts';
 import { isLookaheadPending, isWaitingForNarrator } from '../../../narration/index.ts';
-import { type ChallengeAttempt, createAttempt } from '../../../session/challenge/attempt.ts';
+import {
+  type ChallengeAttempt,
+  createChallengeAttempt,
+} from '../../../session/challenge/attempt.ts';
 import { captionSince } from '../../../session/challenge/caption.ts';
 import { keepMovesInAddress } from '../../../session/challenge/shared-moves.ts';
-import { type AttemptView, createAttemptView } from '../../../session/challenge/view.ts';
+import { type AttemptSession, createAttemptSession } from '../../../session/challenge/view.ts';
 import { historyCommands } from '../../../session/commands/history.ts';
 import { playbackCommands } from '../../../session/commands/playback.ts';
-import { loadResult, recordChallenge } from '../../../session/course/results.ts';
-import { recordsAnswers } from '../../../session/lecture/slides.ts';
-import type { ViewHandlers } from '../../../session/page/controls.ts';
-import { viewExit } from '../../../session/page/step-key.ts';
+import { loadStoredResult, recordChallenge } from '../../../session/course/results.ts';
+import { shouldRecordAnswers } from '../../../session/lecture/slides.ts';
+import type { ViewCommandHandlers } from '../../../session/page/controls.ts';
+import { exitBeyondViewSteps } from '../../../session/page/step-key.ts';
 import { SessionProvider, useSession } from '../../../session/store.ts';
 import { useAuthoring } from '../../../session/story/authoring.ts';
 import { lockQuestions } from '../../../session/story/lock-questions.ts';
@@ -57,12 +60,12 @@ const resumeAttempt = (challenge: LinkedChallenge): ChallengeAttempt => {
   const source = challenge.id ?? challenge.scenario;
   // The stored moves are ignored while authoring or when answers are not recorded, so that a class does not see the
   // lecturer's earlier solution.
-  const isFresh = useAuthoring.getState().isAuthoring || !recordsAnswers();
-  const stored = isFresh ? null : loadResult(challengeKey(source));
-  return createAttempt(
+  const isFresh = useAuthoring.getState().isAuthoring || !shouldRecordAnswers();
+  const stored = isFresh ? null : loadStoredResult(challengeKey(source));
+  return createChallengeAttempt(
     challenge,
     challenge.moves.length > 0 ? challenge.moves : (stored?.moves ?? []),
-    (moves, hasWon) => recordsAnswers() && recordChallenge(source, moves, hasWon),
+    (moves, hasWon) => shouldRecordAnswers() && recordChallenge(source, moves, hasWon),
   );
 };
 
@@ -70,16 +73,16 @@ const resumeAttempt = (challenge: LinkedChallenge): ChallengeAttempt => {
  * Returns the challenge's keyboard handlers. In a lecture or a slide deck, the Next and Back keys go to the
  * neighbouring item instead of stepping the challenge.
  */
-const handlersOf = (attempt: ChallengeAttempt, view: AttemptView): ViewHandlers => ({
-  next: () => (viewExit() ?? view.next)('next'),
-  back: () => (viewExit() ?? view.undo)('back'),
+const handlersOf = (attempt: ChallengeAttempt, view: AttemptSession): ViewCommandHandlers => ({
+  next: () => (exitBeyondViewSteps() ?? view.next)('next'),
+  back: () => (exitBeyondViewSteps() ?? view.undo)('back'),
   toggle: view.toggle,
   undo: view.undo,
   redo: attempt.redo,
 });
 
 interface CaptionProps {
-  readonly view: AttemptView;
+  readonly view: AttemptSession;
   readonly game: Game;
   readonly briefing: string;
   readonly children: ReactNode;
@@ -136,7 +139,7 @@ export interface ChallengeProps {
 export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: ChallengeProps) => {
   const isAnimated = !useReducedMotion();
   const [attempt] = useState(() => resumeAttempt(challenge));
-  const [view] = useState(() => createAttemptView(attempt, isAnimated));
+  const [view] = useState(() => createAttemptSession(attempt, isAnimated));
   const { attack, error, game, moves, position } = useStore(attempt.store);
   const hasNext = useStore(view.store, view.hasNext);
   const isAuthoring = useAuthoring((state) => state.isAuthoring);

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useRef } from 'react';
 import { loadListing } from '../../../kit/algorithm/parse.ts';
-import { listingOfChanges } from '../../../session/algorithm/changed-listing.ts';
+import { listingWithOnlyChangedParts } from '../../../session/algorithm/changed-listing.ts';
 import { listingFor } from '../../../session/algorithm/find-line.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { ErrorMessage } from '../../common/ErrorMessage.tsx';
@@ -29,7 +29,7 @@ export const ChangedListing = ({ protocol, scenario }: Pick<Run, 'protocol' | 's
       {error !== undefined && <ErrorMessage text={error} />}
       {listing && (
         <StaticListing
-          blocks={listingOfChanges(listingFor(listing, protocol, scenario), changes)}
+          blocks={listingWithOnlyChangedParts(listingFor(listing, protocol, scenario), changes)}
           changes={changes}
           rulesOff={rulesOff}
         />

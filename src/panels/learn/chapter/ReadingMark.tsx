@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import type { Chapter } from '../../../course/chapters/chapter.ts';
 import { chapterItem } from '../../../course/items/chapter.ts';
 import { finishChapter } from '../../../session/course/results.ts';
-import { recordVisit } from '../../../session/course/visits.ts';
+import { recordCourseItemVisit } from '../../../session/course/visits.ts';
 import { useInView } from '../../common/use-in-view.ts';
 import { findShownSection } from './shared-section.ts';
 
@@ -11,7 +11,7 @@ const followReading = (key: string, chapter: Chapter): (() => void) => {
   let recorded: string | undefined | null = null;
   const record = (): void => {
     const section = findShownSection(chapter)?.title;
-    if (section !== recorded) recordVisit({ key, section });
+    if (section !== recorded) recordCourseItemVisit({ key, section });
     recorded = section;
   };
   record();

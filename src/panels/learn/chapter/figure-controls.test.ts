@@ -3,7 +3,11 @@ import { describeChange, findResult } from '../../../course/chapters/changes.ts'
 import { parseChapter } from '../../../course/chapters/chapter.ts';
 import { textIds } from '../../../course/chapters/library.ts';
 import { matchAnswer } from '../../../scenario/stories/run-question.ts';
-import { changeFigure, endOfChange, readQuery } from '../../../session/course/changed-figure.ts';
+import {
+  changedFigureEndMicros,
+  parseWhenLineQuery,
+  playFigureWithControls,
+} from '../../../session/course/changed-figure.ts';
 import { loadChapter } from './load-chapter.ts';
 import { loadFigure, openFigure } from './load-figure.ts';
 
@@ -145,7 +149,7 @@ describe.each(textIds)('the controls of the chapter %s', (id) => {
       const figure = await loadFigure(part);
       const { controls } = figure;
       const questions = part.whatIf.facts.map(({ query }) =>
-        readQuery(figure.run, query, endOfChange(figure, part)),
+        parseWhenLineQuery(figure.run, query, changedFigureEndMicros(figure, part)),
       );
       const moved = controls.map(({ initial, positions }) => (initial + 1) % positions.length);
       const { difference, steps } = (await openFigure(figure, part, moved)).player;
@@ -170,7 +174,7 @@ describe.each(textIds)('the controls of the chapter %s', (id) => {
       const results = new Map();
       const keysBySentence = new Map();
       for (const positions of combinations(controls)) {
-        const { run } = await changeFigure(figure, part, positions);
+        const { run } = await playFigureWithControls(figure, part, positions);
         const labels = positions.map(
           (position, index) => controls[index].positions[position].label,
         );

@@ -14,31 +14,31 @@ import { engineNotices } from '../../../scenario/engine-notices.ts';
 import { stopsOf } from '../../../scenario/stories/story-stops.ts';
 import { createComparisonPlayer } from '../../../session/comparison/player.ts';
 import {
-  type ControlledFigure,
-  changeFigure,
-  compareFigure,
-  endOfChange,
-  readQuery,
+  changedFigureEndMicros,
+  compareChangedFigure,
+  type FigureWithControls,
+  parseWhenLineQuery,
+  playFigureWithControls,
   type ShownFigure,
 } from '../../../session/course/changed-figure.ts';
 import { createFigureSession } from '../../../session/course/chapter-figure.ts';
-import type { SideView } from '../../../session/state.ts';
+import type { SideViewTab } from '../../../session/state.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { findName, unknownName } from '../../../story/names.ts';
 import { chooseSideView } from '../../inspect/figure/choose-figure.ts';
 
 /** A chapter's figure, with its run loaded and every line of its block in the chapter validated. */
-export interface LoadedFigure extends ControlledFigure {
-  readonly tab: SideView;
+export interface LoadedFigure extends FigureWithControls {
+  readonly tab: SideViewTab;
   /** The side view's tab to show once a control has changed the run. */
-  readonly comparedTab: SideView;
+  readonly comparedTab: SideViewTab;
   /** The initial position of each of the figure's controls. */
   readonly opening: readonly number[];
   /** The index of the stop at which the figure opens. The default is 0. */
   readonly firstIndex?: number;
 }
 
-const findTab = async ({ run, stops }: ShownFigure, name: string): Promise<SideView> => {
+const findTab = async ({ run, stops }: ShownFigure, name: string): Promise<SideViewTab> => {
   if (name === '') return 'figure';
   const { figures } = (await run.protocol.loadFigure?.()) ?? {};
   const started = Run.start(run.protocol, run.played, { monitors: false });
@@ -60,11 +60,11 @@ export const loadFigure = async (part: FigurePart): Promise<LoadedFigure> => {
   const controls = await loadControls(run, part.whatIf.controls);
   for (const { positions, query } of part.whatIf.facts) {
     findPositions(controls, positions);
-    readQuery(run, query, endOfChange(figure, part));
+    parseWhenLineQuery(run, query, changedFigureEndMicros(figure, part));
   }
   for (const { atMicros, positions } of part.whatIf.results) {
     findAlternatives(controls, positions);
-    if (atMicros !== null && atMicros > endOfChange(figure, part))
+    if (atMicros !== null && atMicros > changedFigureEndMicros(figure, part))
       throw new CourseError(
         `A changed run ends before ${formatDuration(atMicros)}. Add "control: until ${formatDuration(atMicros)}".`,
       );
@@ -97,7 +97,7 @@ export const openFigure = async (
     player.jumpTo(firstIndex);
     return { change, notices: engineNotices(run.protocol, run.scenario), player };
   }
-  const player = await compareFigure(figure, part, positions);
+  const player = await compareChangedFigure(figure, part, positions);
   for (const { session } of player.sides) session.chooseSideView(comparedTab);
   player.playTo(player.steps.length - 1);
   const notices = player.sides.flatMap(({ session }) =>
@@ -123,7 +123,7 @@ export const loadPrintout = async (part: FigurePart) => {
     const positions = findAlternatives(controls, line.positions).map((each) => each.at(-1) ?? 0);
     const heading = describeChange(controls, positions);
     if (heading === '' || changes.has(heading)) continue;
-    const { text } = (await changeFigure(figure, part, positions)).result;
+    const { text } = (await playFigureWithControls(figure, part, positions)).result;
     if ('query' in line || ![...changes.values()].includes(text)) changes.set(heading, text);
   }
   return { steps, changes: [...changes].map(([heading, text]) => ({ heading, text })) };

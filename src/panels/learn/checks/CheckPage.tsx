@@ -6,7 +6,7 @@ import type { Paper } from '../../../course/checks/paper.ts';
 import { PASS_MARK } from '../../../course/checks/pass-mark.ts';
 import { formatScore } from '../../../course/checks/score.ts';
 import { MAX_RESPONSE_CHARACTERS, paperVersionOf } from '../../../course/work.ts';
-import { bestScore, recordCheck } from '../../../session/course/check-results.ts';
+import { bestQuizScore, recordQuizAttempt } from '../../../session/course/check-results.ts';
 import { focus } from '../../../ui/focus.ts';
 import { Inline } from '../../common/Markdown.tsx';
 import { useAsync } from '../../common/use-async.ts';
@@ -20,7 +20,7 @@ import { Result } from './Result.tsx';
 import { newSitting, useSitting } from './use-sitting.ts';
 
 const Introduction = ({ id, unitNumber }: Check) => {
-  const best = bestScore(id);
+  const best = bestQuizScore(id);
   return (
     <p className={styles['prose']}>
       {unitNumber === null ? (
@@ -122,7 +122,7 @@ export const CheckPage = ({ hash }: { readonly hash: string }) => {
           questions={paper.questions}
           sitting={sitting}
           onChange={setSitting}
-          onMarked={(result) => paper.counts && recordCheck(paper.check.id, result)}
+          onMarked={(result) => paper.counts && recordQuizAttempt(paper.check.id, result)}
         >
           {paper.unmarked && (
             <QuestionView

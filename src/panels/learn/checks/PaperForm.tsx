@@ -7,7 +7,7 @@ import {
   problemsOf,
 } from '../../../course/checks/questions.ts';
 import { formatCount } from '../../../kit/presentation/words.ts';
-import type { Sitting } from '../../../session/course/sittings.ts';
+import type { QuizAttempt } from '../../../session/course/quiz-attempts.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { focus } from '../../../ui/focus.ts';
 import exercise from '../course/exercises/Exercise.module.css';
@@ -15,8 +15,8 @@ import { QuestionView } from './QuestionView.tsx';
 
 interface PaperFormProps {
   readonly questions: readonly PaperQuestion[];
-  readonly sitting: Sitting;
-  readonly onChange: (sitting: Sitting) => void;
+  readonly sitting: QuizAttempt;
+  readonly onChange: (sitting: QuizAttempt) => void;
   readonly onMarked: (result: PaperResult) => void;
   /** Content to show after the questions that earn points. */
   readonly children?: ReactNode;

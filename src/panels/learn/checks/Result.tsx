@@ -5,9 +5,9 @@ import { markPaper } from '../../../course/checks/marks.ts';
 import type { Paper, TestedObjective } from '../../../course/checks/paper.ts';
 import { isPass, PASS_MARK } from '../../../course/checks/pass-mark.ts';
 import { formatScore } from '../../../course/checks/score.ts';
-import { bestScore, isCheckComplete } from '../../../session/course/check-results.ts';
+import { bestQuizScore, isQuizComplete } from '../../../session/course/check-results.ts';
 import { useCourseContext, useIsHomework } from '../../../session/course/context.ts';
-import type { Sitting } from '../../../session/course/sittings.ts';
+import type { QuizAttempt } from '../../../session/course/quiz-attempts.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { focus } from '../../../ui/focus.ts';
 import exercise from '../course/exercises/Exercise.module.css';
@@ -19,7 +19,7 @@ const Objective = ({
   sitting,
 }: {
   readonly objective: TestedObjective;
-  readonly sitting: Sitting;
+  readonly sitting: QuizAttempt;
 }) => {
   const { mistakes, score } = markPaper(objective.questions, sitting.responses);
   const missed = objective.questions.find(({ id }) => mistakes.includes(id));
@@ -45,7 +45,7 @@ const Objective = ({
 interface ResultProps {
   readonly check: Check;
   readonly paper: Paper;
-  readonly sitting: Sitting;
+  readonly sitting: QuizAttempt;
   readonly onRetake: () => void;
 }
 
@@ -55,8 +55,8 @@ interface ResultProps {
 export const Result = ({ check: { id, unitNumber }, onRetake, paper, sitting }: ResultProps) => {
   const next = useCourseContext((context) => context.next);
   const { score } = markPaper(paper.questions, sitting.responses);
-  const best = bestScore(id) ?? score;
-  const isComplete = isCheckComplete(id);
+  const best = bestQuizScore(id) ?? score;
+  const isComplete = isQuizComplete(id);
   const isAssigned = useIsHomework(CHECK_PREFIX + id);
   const unitName = isAssigned ? 'Quiz' : `Unit ${unitNumber}`;
   const name = unitNumber === null ? 'Final quiz' : unitName;

@@ -1,13 +1,17 @@
 import { useState } from 'react';
 import { markPaper } from '../../../course/checks/marks.ts';
 import type { PaperQuestion } from '../../../course/checks/questions.ts';
-import { clearCheckMistakes } from '../../../session/course/check-results.ts';
+import { clearQuizMistakes } from '../../../session/course/check-results.ts';
 import {
   listPracticeMistakes,
   type PracticeMistakes,
 } from '../../../session/course/practice-mistakes.ts';
-import { loadSitting, type Sitting, saveSitting } from '../../../session/course/sittings.ts';
-import { useWork } from '../../../session/course/use-work.ts';
+import {
+  loadQuizAttempt,
+  type QuizAttempt,
+  saveQuizAttempt,
+} from '../../../session/course/quiz-attempts.ts';
+import { useStudentWork } from '../../../session/course/use-student-work.ts';
 import { focus } from '../../../ui/focus.ts';
 import { useAsync } from '../../common/use-async.ts';
 import exercise from '../course/exercises/Exercise.module.css';
@@ -19,7 +23,7 @@ import { PaperForm } from './PaperForm.tsx';
 
 const TITLE = 'Your mistakes';
 const SITTING_KEY = 'review';
-const BLANK: Sitting = { seed: 0, responses: {}, isMarked: false };
+const BLANK: QuizAttempt = { seed: 0, responses: {}, isMarked: false };
 
 const loadMistakes = async () => {
   const [missed, practice] = await Promise.all([loadMissedQuestions(), listPracticeMistakes()]);
@@ -27,12 +31,12 @@ const loadMistakes = async () => {
 };
 
 const MissedQuestions = ({ questions }: { readonly questions: readonly PaperQuestion[] }) => {
-  const [marked, setMarked] = useState<Sitting | null>(null);
-  const stored = useWork(() => loadSitting(SITTING_KEY));
+  const [marked, setMarked] = useState<QuizAttempt | null>(null);
+  const stored = useStudentWork(() => loadQuizAttempt(SITTING_KEY));
   const sitting = marked ?? stored ?? BLANK;
-  const setSitting = (next: Sitting): void => {
+  const setSitting = (next: QuizAttempt): void => {
     if (next.isMarked) setMarked(next);
-    saveSitting(SITTING_KEY, next.isMarked ? BLANK : next);
+    saveQuizAttempt(SITTING_KEY, next.isMarked ? BLANK : next);
   };
   const { mistakes } = markPaper(questions, sitting.responses);
   const corrected = questions.map(({ id }) => id).filter((id) => !mistakes.includes(id));
@@ -52,7 +56,7 @@ const MissedQuestions = ({ questions }: { readonly questions: readonly PaperQues
         questions={questions}
         sitting={sitting}
         onChange={setSitting}
-        onMarked={() => clearCheckMistakes(corrected)}
+        onMarked={() => clearQuizMistakes(corrected)}
       />
     </>
   );

@@ -11,7 +11,7 @@ import { readReleasedAddress } from '../../../course/checks/released-paper.ts';
 import { createRandom } from '../../../course/exercises/generator.ts';
 import { proofAddresses } from '../../../course/exercises/proof.ts';
 import { linkFromStart } from '../../../course/items/story.ts';
-import { listCheckMistakes } from '../../../session/course/check-results.ts';
+import { listQuizMistakes } from '../../../session/course/check-results.ts';
 import { loadChapter } from '../chapter/load-chapter.ts';
 
 const loadBuiltInChapter: ChapterLoader = (id) => loadChapter(chapterAddress(id));
@@ -38,7 +38,7 @@ export const loadPaper = async (address: string, seed: number, version: number) 
 /** Loads the quiz questions that the student has answered wrongly. */
 export const loadMissedQuestions = async (): Promise<readonly PaperQuestion[]> => {
   const random = createRandom('review', freshSeed());
-  const found = listCheckMistakes().map((id) => findQuestion(id, loadBuiltInChapter, random));
+  const found = listQuizMistakes().map((id) => findQuestion(id, loadBuiltInChapter, random));
   return (await Promise.all(found)).filter((question) => question !== null);
 };
 

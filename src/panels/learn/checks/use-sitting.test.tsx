@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, it } from 'vitest';
-import { loadSitting } from '../../../session/course/sittings.ts';
-import { writeRow } from '../../../session/course/storage.ts';
+import { loadQuizAttempt } from '../../../session/course/quiz-attempts.ts';
+import { writeWorkRow } from '../../../session/course/storage.ts';
 import { mount } from '../../testing/mount.tsx';
 import { useSitting } from './use-sitting.ts';
 
@@ -18,7 +18,7 @@ const visit = (): number => {
 it('keeps a paper and its version before the first answer, until one with answers arrives', () => {
   const seed = visit();
   expect(visit()).toBe(seed);
-  expect(loadSitting(KEY)).toMatchObject({ seed, version: 3 });
-  writeRow('results', KEY, { paper: { seed: 7, responses: { q: ['1'] }, savedAtMillis: 1 } });
+  expect(loadQuizAttempt(KEY)).toMatchObject({ seed, version: 3 });
+  writeWorkRow('results', KEY, { paper: { seed: 7, responses: { q: ['1'] }, savedAtMillis: 1 } });
   expect(visit()).toBe(7);
 });

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { quoted } from '../../../scenario/wording.ts';
-import { type ScormAttempt, useAttempt } from '../../../session/course/scorm-attempt.ts';
+import { type ScormAttempt, useScormAttempt } from '../../../session/course/scorm-attempt.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import { Status } from '../../../ui/Status.tsx';
@@ -49,7 +49,7 @@ const FinishButton = ({ finishing: { confirm, explain } }: FinishProps) => {
 
 /** Shows the status of the student's attempt on a learning platform, with a button to finish it. */
 export const AttemptCard = () => {
-  const attempt = useAttempt((state) => state.attempt);
+  const attempt = useScormAttempt((state) => state.attempt);
   const omitted = attempt?.omittedTitles ?? [];
   return (
     attempt && (

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { COURSE_HOME } from '../../../course/built-in-address.ts';
-import { STALE_WARNING, useAttempt } from '../../../session/course/scorm-attempt.ts';
-import { reopenActivity } from '../../../session/course/scorm-page.ts';
+import { STALE_VISIT_WARNING, useScormAttempt } from '../../../session/course/scorm-attempt.ts';
+import { reopenScormActivity } from '../../../session/course/scorm-page.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import { CrossIcon } from '../../../ui/icons.tsx';
@@ -15,7 +15,7 @@ const ReopenDialog = () => {
       <Button large onClick={close}>
         Not now
       </Button>
-      <Button large variant="accent" onClick={reopenActivity}>
+      <Button large variant="accent" onClick={reopenScormActivity}>
         Reopen
       </Button>
     </>
@@ -23,7 +23,7 @@ const ReopenDialog = () => {
   return (
     isOpen && (
       <Dialog narrow title="Reopen the activity" foot={foot} onClose={close}>
-        <p>{STALE_WARNING}</p>
+        <p>{STALE_VISIT_WARNING}</p>
       </Dialog>
     )
   );
@@ -48,8 +48,8 @@ const LocalWorkStrip = ({ titles }: { readonly titles: string }) => {
  * long that it has stopped saving. The other names the work that is stored only in this browser.
  */
 export const AttemptNotices = () => {
-  const isStale = useAttempt(({ attempt }) => attempt?.isStale);
-  const titles = useAttempt(({ attempt }) => attempt?.omittedTitles?.join(', '));
+  const isStale = useScormAttempt(({ attempt }) => attempt?.isStale);
+  const titles = useScormAttempt(({ attempt }) => attempt?.omittedTitles?.join(', '));
   return (
     <>
       {isStale && <ReopenDialog />}

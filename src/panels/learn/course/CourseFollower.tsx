@@ -1,11 +1,15 @@
 import { useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { type CourseBar, useCourseBar } from '../../../session/course/bar.ts';
+import { type CourseTopBarState, useCourseTopBar } from '../../../session/course/bar.ts';
 import { courseLinksAt } from '../../../session/course/bar-links.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
 import { lastAssignment, rememberAssignment } from '../../../session/course/last-assignment.ts';
-import { guardOpenQuestions } from '../../../session/course/open-question.ts';
-import { type CoursePosition, findPosition, screenKey } from '../../../session/course/position.ts';
+import { preventSkippingQuestions } from '../../../session/course/open-question.ts';
+import {
+  type CoursePosition,
+  findCoursePosition,
+  screenKey,
+} from '../../../session/course/position.ts';
 import { useWorkStorage } from '../../../session/course/storage.ts';
 import { guardUnsavedWork, storageProblemOf } from '../../../session/course/watch-work.ts';
 import { enterFullScreen } from '../../../session/page/full-screen.ts';
@@ -45,7 +49,7 @@ const usePositions = (): readonly [now: CoursePosition | null, last: CoursePosit
   );
   const screen = useSession((state) => screenKey(state, context.course, context.lesson));
   const isOpeningLink = useSession((state) => state.isOpeningLink);
-  const position = useMemo(() => findPosition(context, screen), [context, screen]);
+  const position = useMemo(() => findCoursePosition(context, screen), [context, screen]);
   useEffect(() => useCourseContext.setState({ next: position?.next ?? null }), [position]);
   useEffect(() => {
     // Infers which item is open from the screen, because the browser's Back button or a link to a later moment can also
@@ -62,10 +66,10 @@ const usePositions = (): readonly [now: CoursePosition | null, last: CoursePosit
   }, [context, isOpeningLink, position]);
   const [lastScreen, setLastScreen] = useState('');
   if (position?.next && lastScreen !== screen) setLastScreen(screen);
-  return [position, useMemo(() => findPosition(context, lastScreen), [context, lastScreen])];
+  return [position, useMemo(() => findCoursePosition(context, lastScreen), [context, lastScreen])];
 };
 
-const useBar = (): CourseBar | null => {
+const useBar = (): CourseTopBarState | null => {
   const [position, last] = usePositions();
   const isAssigned = useCourseContext(({ scope }) => scope !== '');
   const isOnPlatform = useWorkStorage((storage) => storage.isOnPlatform);
@@ -94,11 +98,11 @@ export const CourseFollower = () => {
   const isEmbedded = usePageLayout((layout) => layout.isEmbedded);
   const isPresenting = usePageLayout((layout) => layout.isPresenting);
   const isAssigned = useCourseContext(({ scope }) => scope !== '');
-  useEffect(guardOpenQuestions, []);
+  useEffect(preventSkippingQuestions, []);
   useEffect(guardUnsavedWork, []);
   useLayoutEffect(() => {
-    useCourseBar.setState(isEmbedded ? null : bar, true);
-    return () => useCourseBar.setState(null, true);
+    useCourseTopBar.setState(isEmbedded ? null : bar, true);
+    return () => useCourseTopBar.setState(null, true);
   }, [bar, isEmbedded]);
   if ('scorm' in document.documentElement.dataset && !isEmbedded) return <AttemptNotices />;
   if (isPresenting) return null;

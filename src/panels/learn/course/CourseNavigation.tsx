@@ -1,5 +1,5 @@
 import type { ComponentProps } from 'react';
-import { followedCourseAddress, useCourseContext } from '../../../session/course/context.ts';
+import { activeCourseAddress, useCourseContext } from '../../../session/course/context.ts';
 import { useWorkStorage } from '../../../session/course/storage.ts';
 import { SubNavigation } from '../../../ui/SubNavigation.tsx';
 
@@ -12,7 +12,7 @@ interface CourseNavigationProps extends Pick<ComponentProps<typeof SubNavigation
  * only what the lecturer has packaged.
  */
 export const CourseNavigation = (props: CourseNavigationProps) => {
-  const address = useCourseContext(followedCourseAddress);
+  const address = useCourseContext(activeCourseAddress);
   const isOnPlatform = useWorkStorage((storage) => storage.isOnPlatform);
   const links = [
     { id: 'units', label: 'Units', href: address },

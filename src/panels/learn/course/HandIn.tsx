@@ -4,7 +4,7 @@ import { submissionLimits } from '../../../course/homework/submission.ts';
 import type { LoadedCourse } from '../../../course/load-course.ts';
 import { countPendingAnswers, listUnscoredLabs } from '../../../course/progress.ts';
 import { formatCount, formatList } from '../../../kit/presentation/words.ts';
-import { readWork } from '../../../session/course/stored-work.ts';
+import { readStudentWork } from '../../../session/course/stored-work.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { useAction } from '../../common/use-async.ts';
 import frame from './Frame.module.css';
@@ -22,7 +22,7 @@ export const HandIn = ({
   const [name, setName] = useState('');
   const [studentId, setStudentId] = useState('');
   const action = useAction();
-  const work = readWork(course.items);
+  const work = readStudentWork(course.items);
   const pending = countPendingAnswers(work);
   const drafts = listUnscoredLabs(course.items, work).map(({ title }) => `“${title}”`);
   const save = (): string => {

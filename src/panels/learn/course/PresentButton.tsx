@@ -1,5 +1,5 @@
 import { openSlide } from '../../../session/lecture/slides.ts';
-import { pageLayout } from '../../../session/page/layout.ts';
+import { pageLayoutActions } from '../../../session/page/layout.ts';
 import { setAuthoring } from '../../../session/story/authoring.ts';
 import { Button, type ButtonVariant } from '../../../ui/Button.tsx';
 import { useAction } from '../../common/use-async.ts';
@@ -8,7 +8,7 @@ import { openCourse } from './open-course.ts';
 
 const present = (): void => {
   setAuthoring(false);
-  pageLayout.present(true);
+  pageLayoutActions.present(true);
   openSlide(0);
 };
 

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { deleteAllFolders } from '../../../session/course/folder.ts';
-import { hasUnitPaths } from '../../../session/course/follow.ts';
+import { deleteAllWorkFolders } from '../../../session/course/folder.ts';
+import { isShownAsUnitPaths } from '../../../session/course/follow.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import frame from './Frame.module.css';
@@ -17,7 +17,7 @@ interface ResetDialogProps extends Pick<CourseView, 'address' | 'course'> {
 const describeWhatStays = ({ address, course }: Pick<CourseView, 'address' | 'course'>): string => {
   if (course.kind === 'assignment')
     return 'Your work in the course and in other assignments stays, and a lab here still offers your code from the course. Your file will say that you started again.';
-  return hasUnitPaths(address)
+  return isShownAsUnitPaths(address)
     ? 'Your work in every assignment stays, and can still be handed in.'
     : 'Your work on the items of other courses stays, and so does your work in every assignment.';
 };
@@ -26,7 +26,7 @@ const describeWhatStays = ({ address, course }: Pick<CourseView, 'address' | 'co
 export const ResetDialog = ({ onCleared, onClose, onReset, ...view }: ResetDialogProps) => {
   const [isForAll, setForAll] = useState(false);
   const clear = (): void => {
-    deleteAllFolders();
+    deleteAllWorkFolders();
     onCleared();
   };
   const choices = [

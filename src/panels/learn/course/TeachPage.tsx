@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { courseAddress, readCourseAddress } from '../../../course/address.ts';
-import { followedCourseAddress, useCourseContext } from '../../../session/course/context.ts';
+import { activeCourseAddress, useCourseContext } from '../../../session/course/context.ts';
 import { CourseNavigation } from './CourseNavigation.tsx';
 import frame from './Frame.module.css';
 import { Card, Frame } from './Frame.tsx';
@@ -8,7 +8,7 @@ import { BuiltInLectures, OwnLectures } from './Lectures.tsx';
 
 /** A lecturer's tasks: presenting, assigning, editing and marking. */
 export const TeachPage = () => {
-  const address = useCourseContext(followedCourseAddress);
+  const address = useCourseContext(activeCourseAddress);
   const course = useMemo(() => readCourseAddress(address), [address]);
   return (
     <Frame title="Teach" help="homework" navigation={<CourseNavigation current="teach" />}>

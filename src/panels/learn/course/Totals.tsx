@@ -5,7 +5,7 @@ import { formatScore, scoreByChecks } from '../../../course/checks/score.ts';
 import { formatPoints } from '../../../course/progress.ts';
 import { countPassedUnits } from '../../../course/unit-progress.ts';
 import { formatCount } from '../../../kit/presentation/words.ts';
-import { hasMistakes } from '../../../session/course/has-mistakes.ts';
+import { hasMistakesToReview } from '../../../session/course/has-mistakes.ts';
 import { useAsync } from '../../common/use-async.ts';
 import frame from './Frame.module.css';
 import type { CourseView } from './use-course.ts';
@@ -27,7 +27,7 @@ const ItemTotals = ({ course: { items }, progress: { done, points } }: CourseVie
 
 const ReviewLink = ({ progress }: CourseView) => {
   // biome-ignore lint/correctness/useExhaustiveDependencies: it reads the stored work, from which the progress is measured
-  const { latest } = useAsync(useCallback(() => hasMistakes(), [progress]));
+  const { latest } = useAsync(useCallback(() => hasMistakesToReview(), [progress]));
   return latest && <a href={REVIEW_ADDRESS}>Review your mistakes</a>;
 };
 

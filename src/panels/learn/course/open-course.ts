@@ -3,7 +3,7 @@ import { COURSE_HOME, loadBuiltInCourse } from '../../../course/built-in-address
 import type { Course } from '../../../course/course.ts';
 import { type ListedCourse, listCourse, listLoadedItem } from '../../../course/listing.ts';
 import type { LoadedCourse } from '../../../course/load-course.ts';
-import { followCourse } from '../../../session/course/follow.ts';
+import { setActiveCourse } from '../../../session/course/follow.ts';
 
 /** A course as its page shows it. */
 export interface OpenCourse extends ListedCourse {
@@ -41,7 +41,7 @@ export const openCourse = async (address: string, signal: AbortSignal): Promise<
           );
     const course = await listBuiltIn(source);
     signal.throwIfAborted();
-    followCourse(course, course.items, address);
+    setActiveCourse(course, course.items, address);
     return course;
   }
   const { enterCourse, loadCourseAt } = await import('../../../session/course/enter.ts');

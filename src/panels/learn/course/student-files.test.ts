@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { parseCourse } from '../../../course/course-text.ts';
 import { parseStudentFile } from '../../../course/homework/submission.ts';
 import { loadCourse } from '../../../course/load-course.ts';
-import { openFolder } from '../../../session/course/folder.ts';
+import { openWorkFolder } from '../../../session/course/folder.ts';
 import { prepareImport } from './student-files.ts';
 
 test('an import can raise the count of resets, but never lowers it', async () => {
   const course = await loadCourse(parseCourse('# Assignment: Week 1\n- abd/first-visit'));
-  const folder = openFolder(course, course.items);
+  const folder = openWorkFolder(course, course.items);
   const countAfterImport = async (restarts: number): Promise<number> => {
     const { checksum, title } = course;
     const header = { format: 'quorate-progress', version: 1, link: '', savedAt: '' };

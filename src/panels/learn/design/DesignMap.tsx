@@ -5,12 +5,16 @@ import type { DesignReport } from '../../../course/design/judge-design.ts';
 import { DESIGN_SIZES, type LearnerDesign } from '../../../course/design/problem.ts';
 import { type FailureTableCell, formatLatency } from '../../../narration/failures.ts';
 import {
-  addServer,
-  moveServer,
-  removeServer,
+  addDesignServer,
+  moveServerToRegion,
+  removeDesignServer,
   reorderServer,
 } from '../../../session/design/edit-design.ts';
-import { listRoutes, originOf, type PlacedServer } from '../../../session/design/map-view.ts';
+import {
+  listRegionRoutes,
+  originRegionOf,
+  type ServerOnMap,
+} from '../../../session/design/map-view.ts';
 import { formatRegion } from '../../../sim/scenario/regions.ts';
 import {
   roundTripMicros,
@@ -30,7 +34,7 @@ import { ServerToken } from './ServerToken.tsx';
 
 interface DesignMapProps {
   readonly design: LearnerDesign;
-  readonly servers: readonly PlacedServer[];
+  readonly servers: readonly ServerOnMap[];
   readonly users: readonly WorldRegion[];
   readonly report: DesignReport | undefined;
   readonly onChange: (design: LearnerDesign) => void;
@@ -68,8 +72,8 @@ export const DesignMap = ({ design, onChange, report, servers, users }: DesignMa
     const controls = [...(site?.querySelectorAll('button') ?? [])];
     (controls.at(-2) ?? controls.at(-1))?.focus({ preventScroll: true });
   }, [focus]);
-  const origin = originOf(design, users);
-  const routes = listRoutes(design, users, report).map((route) => ({
+  const origin = originRegionOf(design, users);
+  const routes = listRegionRoutes(design, users, report).map((route) => ({
     ...route,
     ...layOutRoute(route),
   }));
@@ -80,12 +84,15 @@ export const DesignMap = ({ design, onChange, report, servers, users }: DesignMa
     onChange(next);
     setFocus({ region });
   };
-  const move = ({ index, isLeader, region }: PlacedServer, to: WorldRegion | undefined): void => {
-    if (to && to !== region) change(moveServer(design, index, to, isLeader), to);
+  const move = ({ index, isLeader, region }: ServerOnMap, to: WorldRegion | undefined): void => {
+    if (to && to !== region) change(moveServerToRegion(design, index, to, isLeader), to);
   };
-  const remove = ({ index, region }: PlacedServer): void =>
-    change(removeServer(design, index, servers.find(({ isLeader }) => isLeader)?.index), region);
-  const menuOf = (server: PlacedServer): MenuGroups => {
+  const remove = ({ index, region }: ServerOnMap): void =>
+    change(
+      removeDesignServer(design, index, servers.find(({ isLeader }) => isLeader)?.index),
+      region,
+    );
+  const menuOf = (server: ServerOnMap): MenuGroups => {
     const { index, region } = server;
     const reorder = (label: string, to: number) =>
       roles === 'order' &&
@@ -166,7 +173,7 @@ export const DesignMap = ({ design, onChange, report, servers, users }: DesignMa
           aria-disabled={isFull}
           {...(isFull &&
             tipAttributes({ tip: `A design has at most ${DESIGN_SIZES.maximum} servers` }))}
-          onClick={() => isFull || onChange(addServer(design, region))}
+          onClick={() => isFull || onChange(addDesignServer(design, region))}
         >
           <PlusIcon />
         </button>

@@ -11,7 +11,7 @@ import {
   reorderServer,
   resizeDesign,
 } from '../../../session/design/edit-design.ts';
-import type { PlacedServer } from '../../../session/design/map-view.ts';
+import type { ServerOnMap } from '../../../session/design/map-view.ts';
 import { formatRegion } from '../../../sim/scenario/regions.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { IconButton } from '../../../ui/IconButton.tsx';
@@ -23,7 +23,7 @@ import styles from './DesignSetup.module.css';
 
 interface DesignSetupProps {
   readonly design: LearnerDesign;
-  readonly servers: readonly PlacedServer[];
+  readonly servers: readonly ServerOnMap[];
   readonly onChange: (design: LearnerDesign) => void;
 }
 

@@ -1,19 +1,19 @@
 import { designAddress, designKey } from '../../../course/design/address.ts';
 import type { DesignSolution } from '../../../course/design/problem.ts';
 import { useCourseContext, useIsHomework } from '../../../session/course/context.ts';
-import { introduce } from '../../../session/design/goal-view.ts';
-import type { DesignScore, Help } from '../../../session/design/score-view.ts';
+import { problemIntroductionOf } from '../../../session/design/goal-view.ts';
+import type { DesignHints, DesignScore } from '../../../session/design/score-view.ts';
 import type { DesignDraft } from '../../../session/design/workbench.ts';
-import { viewExit } from '../../../session/page/step-key.ts';
+import { exitBeyondViewSteps } from '../../../session/page/step-key.ts';
 import { goTo } from '../../../session/routing/opening.ts';
 import { Button } from '../../../ui/Button.tsx';
 
-interface DesignStepsProps extends Help {
+interface DesignStepsProps extends DesignHints {
   readonly draft: DesignDraft;
   readonly isSolved: boolean;
   readonly score: DesignScore | undefined;
   /** The next hint to reveal, or undefined once all hints are shown. */
-  readonly nextHint: Help['hints'][number] | undefined;
+  readonly nextHint: DesignHints['hints'][number] | undefined;
   readonly onHint: () => void;
   readonly onShowSolution: (solution: DesignSolution) => void;
   /** Opens the Requirements tab, which also describes the solution. Undefined while that tab is already shown. */
@@ -34,12 +34,12 @@ export const DesignSteps = (props: DesignStepsProps) => {
   const canImprove = isSolved && score?.isRecord === false;
   const isHomework = useIsHomework(designKey(problem));
   const nextInCourse = useCourseContext(({ next }) => next?.address);
-  const { next } = introduce(problem);
+  const { next } = problemIntroductionOf(problem);
   const hasHint = nextHint !== undefined;
   const offersReview = isSolved && onReview !== undefined && hints.length === 0;
   const offersSolution = !hasHint && !isHomework && solution !== undefined;
   const leave = (): void => {
-    const exit = viewExit();
+    const exit = exitBeyondViewSteps();
     if (exit) exit('next');
     else goTo(nextInCourse ?? (next ? designAddress({ problem: next }) : '#/design'));
   };

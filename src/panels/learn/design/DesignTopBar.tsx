@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { designAddress, designKey } from '../../../course/design/address.ts';
 import { PROBLEMS } from '../../../course/design/problems.ts';
-import { loadResult } from '../../../session/course/results.ts';
-import { introduce } from '../../../session/design/goal-view.ts';
+import { loadStoredResult } from '../../../session/course/results.ts';
+import { problemIntroductionOf } from '../../../session/design/goal-view.ts';
 import type { DesignDraft } from '../../../session/design/workbench.ts';
 import { goTo } from '../../../session/routing/opening.ts';
 import { Menu } from '../../../ui/Menu.tsx';
@@ -14,7 +14,7 @@ import { TitleButton } from '../../shell/top-bar/TitleButton.tsx';
 const listProblems = () =>
   PROBLEMS.map((problem, index) => ({
     label: `${index + 1}. ${problem.title}`,
-    detail: loadResult(designKey(problem))?.score === 1 ? 'Solved ✓' : undefined,
+    detail: loadStoredResult(designKey(problem))?.score === 1 ? 'Solved ✓' : undefined,
     onSelect: () => goTo(designAddress({ problem })),
   }));
 
@@ -34,7 +34,7 @@ export const DesignTopBar = ({
       share={<SharePageButton pageNow={pageNow} keepsAddress />}
     >
       <TitleButton
-        context={introduce(problem).context}
+        context={problemIntroductionOf(problem).context}
         title={problem.title}
         action="Open another design problem"
         popup="menu"

@@ -2,9 +2,9 @@ import { useRef, useState } from 'react';
 import { designKey } from '../../../course/design/address.ts';
 import { describeCoverage, describeDemand } from '../../../course/design/problem.ts';
 import { useIsHomework } from '../../../session/course/context.ts';
-import { summarise } from '../../../session/design/goal-view.ts';
-import type { DesignScore, Help } from '../../../session/design/score-view.ts';
-import type { DesignDraft, Workbench } from '../../../session/design/workbench.ts';
+import { summariseRequirementVerdicts } from '../../../session/design/goal-view.ts';
+import type { DesignHints, DesignScore } from '../../../session/design/score-view.ts';
+import type { DesignDraft, DesignWorkbench } from '../../../session/design/workbench.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Goal.module.css';
 import { Dropped, Impossible } from './Impossible.tsx';
@@ -15,11 +15,11 @@ import { Solved } from './Solved.tsx';
 import type { DesignJudgingState } from './use-judgement.ts';
 
 interface GoalProps {
-  readonly workbench: Workbench;
+  readonly workbench: DesignWorkbench;
   readonly draft: DesignDraft;
   readonly judgement: DesignJudgingState;
   readonly score: DesignScore | undefined;
-  readonly hints: Help['hints'];
+  readonly hints: DesignHints['hints'];
   readonly watched: number | undefined;
   readonly onWatch: (index: number) => void;
   readonly onHint: () => void;
@@ -109,7 +109,7 @@ export const Goal = ({
   const [chosen, setTask] = useState<'design' | 'conflict' | 'edit'>('design');
   const [refuted, setRefuted] = useState<{ readonly draft: DesignDraft; readonly text: string }>();
   const isHomework = useIsHomework(designKey(problem));
-  const { isSolved, met } = summarise(draft, report);
+  const { isSolved, met } = summariseRequirementVerdicts(draft, report);
   const task = chosen === 'conflict' && (isSolved || score) ? 'design' : chosen;
   const panel = useRef<HTMLDivElement>(null);
   const close = (): void => setTask('design');

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { explainDrops, findOpenConflicts } from '../../../course/design/attempt.ts';
 import { findConflict, type RequirementConflict } from '../../../course/design/conflicts.ts';
 import { describeRequirement } from '../../../course/design/problem.ts';
-import { refuteConflict } from '../../../session/design/goal-view.ts';
+import { explainWhyNoConflict } from '../../../session/design/goal-view.ts';
 import type { DesignDraft } from '../../../session/design/workbench.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { focus } from '../../../ui/focus.ts';
@@ -42,7 +42,7 @@ export const Impossible = ({
   const [conflict, setConflict] = useState<RequirementConflict>();
   const submit = (): void => {
     const found = findConflict(problem.requirements, picked);
-    const { offersHint, text } = refuteConflict(problem, picked, met);
+    const { offersHint, text } = explainWhyNoConflict(problem, picked, met);
     setConflict(found);
     if (found) onNamed(found.indices);
     else if (picked.length < 2) setFeedback('Pick at least two requirements.');

@@ -16,7 +16,7 @@ import {
 import {
   listNewRequirements,
   parseLimitMillis,
-  setUsers,
+  problemUsersChange,
 } from '../../../session/design/edit-problem.ts';
 import type { DesignDraft } from '../../../session/design/workbench.ts';
 import { formatRegion } from '../../../sim/scenario/regions.ts';
@@ -204,7 +204,7 @@ export const ProblemEditor = ({ draft: { design, problem }, onChange }: ProblemE
           format={formatRegion}
           chosen={users}
           range={[1, problemLimits.users]}
-          onChange={(chosen) => onChange(setUsers(problem, chosen))}
+          onChange={(chosen) => onChange(problemUsersChange(problem, chosen))}
         />
       </section>
       {requirements.map((requirement, index) => (

@@ -1,12 +1,12 @@
 import { useState } from 'react';
-import type { PlacedServer } from '../../../session/design/map-view.ts';
+import type { ServerOnMap } from '../../../session/design/map-view.ts';
 import { formatRegion } from '../../../sim/scenario/regions.ts';
 import { Menu, type MenuGroups } from '../../../ui/Menu.tsx';
 import { type TokenActions, useTokenDrag } from '../../run/setup/use-token-drag.ts';
 import styles from './DesignMap.module.css';
 
 interface ServerTokenProps extends Omit<TokenActions, 'onPress'> {
-  readonly server: PlacedServer;
+  readonly server: ServerOnMap;
   readonly menu: MenuGroups;
   readonly onRemove: () => void;
 }

@@ -7,7 +7,7 @@ import {
   listCaveats,
   listTradeOffs,
 } from '../../../course/design/trade-offs.ts';
-import { compareSize } from '../../../session/design/goal-view.ts';
+import { describeSmallerSolution } from '../../../session/design/goal-view.ts';
 import type { DesignScore } from '../../../session/design/score-view.ts';
 import type { DesignDraft } from '../../../session/design/workbench.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -42,7 +42,7 @@ export const Solved = ({ draft, onShow, report, score }: SolvedProps) => {
   return (
     <section className={styles['card']} aria-label="Solution" data-tone="good">
       <h2>{`${isOwn ? 'Solved' : 'A solution'} with ${design.servers.length} servers`}</h2>
-      {hasLesson && <p>{`${prepared.lesson} ${compareSize(problem, draft)}`}</p>}
+      {hasLesson && <p>{`${prepared.lesson} ${describeSmallerSolution(problem, draft)}`}</p>}
       {shown && <p>{shown.text}</p>}
       <h3>What this design gave up</h3>
       <ul>

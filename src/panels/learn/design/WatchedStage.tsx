@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import { playbackCommands } from '../../../session/commands/playback.ts';
-import type { WatchedRun } from '../../../session/design/workbench.ts';
-import { nextStepOf } from '../../../session/free-play/next-step.ts';
-import { playTrial } from '../../../session/free-play/play-case.ts';
-import type { ViewHandlers } from '../../../session/page/controls.ts';
+import type { DesignRunOnStage } from '../../../session/design/workbench.ts';
+import { nextFreePlayStepOf } from '../../../session/free-play/next-step.ts';
+import { playWhatIfTrial } from '../../../session/free-play/play-case.ts';
+import type { ViewCommandHandlers } from '../../../session/page/controls.ts';
 import { type SessionState, useSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { WaitView } from '../../inspect/wait/WaitView.tsx';
@@ -11,16 +11,16 @@ import { Clock, PlayButton } from '../../run/playback/playback-controls.tsx';
 import styles from './Design.module.css';
 
 const hasEnded = ({ run }: SessionState): boolean =>
-  run !== null && !['phase', 'outcome'].includes(nextStepOf(run).kind);
+  run !== null && !['phase', 'outcome'].includes(nextFreePlayStepOf(run).kind);
 
 /**
  * Returns the keyboard handlers for watching one of a design's test runs. Stepping past either end of the run returns
  * to the design.
  */
 export const watchingHandlers = (
-  { session, trial }: WatchedRun,
+  { session, trial }: DesignRunOnStage,
   onReturn: () => void,
-): ViewHandlers => ({
+): ViewCommandHandlers => ({
   toggle: session.toggle,
   back: () =>
     session.playback.theRun().nowMicros <= trial.faultAtMicros
@@ -31,7 +31,7 @@ export const watchingHandlers = (
 });
 
 interface WatchingStepsProps {
-  readonly watched: WatchedRun;
+  readonly watched: DesignRunOnStage;
   readonly onReturn: () => void;
 }
 
@@ -48,7 +48,7 @@ export const WatchingSteps = ({ onReturn, watched }: WatchingStepsProps) => {
         large
         className={styles['next'] ?? ''}
         data-main-action
-        onClick={() => (isOver ? playTrial(session, protocol, trial) : session.nextMoment())}
+        onClick={() => (isOver ? playWhatIfTrial(session, protocol, trial) : session.nextMoment())}
       >
         {isOver ? 'Watch again' : 'Next'}
       </Button>

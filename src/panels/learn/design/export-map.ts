@@ -2,7 +2,11 @@ import { describeDesign } from '../../../course/design/describe-design.ts';
 import { INK, LINE_HEIGHT, label, path, type Shape, SOFT } from '../../../figures/shapes.ts';
 import { FONT, wrapText } from '../../../figures/text.ts';
 import { formatLatency } from '../../../narration/failures.ts';
-import { listRoutes, listServers, type RegionRoute } from '../../../session/design/map-view.ts';
+import {
+  listDesignServers,
+  listRegionRoutes,
+  type RegionRoute,
+} from '../../../session/design/map-view.ts';
 import type { DesignDraft } from '../../../session/design/workbench.ts';
 import { formatRegion } from '../../../sim/scenario/regions.ts';
 import { roundTripMicros, type WorldRegion } from '../../../sim/scenario/world-regions.ts';
@@ -63,14 +67,14 @@ export const exportMap = async (
   const [width, mapHeight] = [SCALE * outline.width, SCALE * outline.height];
   const description = wrapText(describeDesign(design), FONT.small, width);
   const linesOf = (region: WorldRegion): readonly string[] => [
-    ...listServers(design, built)
+    ...listDesignServers(design, built)
       .filter((server) => server.region === region)
       .map(({ id, role, showsRole }) => (showsRole && role ? `${id} (${role})` : id)),
     ...(users.includes(region) ? ['Users'] : []),
   ];
   const shapes = [
     drawLand(),
-    ...listRoutes(design, users, report).flatMap(drawRoute),
+    ...listRegionRoutes(design, users, report).flatMap(drawRoute),
     ...[...new Set([...design.servers, ...users])].flatMap((each) => drawSite(each, linesOf(each))),
     ...description.map((text, index) =>
       label(text, 0, mapHeight + (index + 2) * LINE_HEIGHT, { anchor: 'start', colour: INK }),

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useCourseContext } from '../../../session/course/context.ts';
-import type { Workbench, WorkbenchState } from '../../../session/design/workbench.ts';
-import { viewExit } from '../../../session/page/step-key.ts';
+import type { DesignWorkbench, DesignWorkbenchState } from '../../../session/design/workbench.ts';
+import { exitBeyondViewSteps } from '../../../session/page/step-key.ts';
 import { useViewKeys } from '../../common/use-view-keys.ts';
 import { watchingHandlers } from './WatchedStage.tsx';
 
@@ -11,8 +11,8 @@ import { watchingHandlers } from './WatchedStage.tsx';
  * is waiting for the design's verdicts.
  */
 export const useRemote = (
-  workbench: Workbench,
-  { draft: { design }, watched }: WorkbenchState,
+  workbench: DesignWorkbench,
+  { draft: { design }, watched }: DesignWorkbenchState,
   isJudging: boolean,
   watchFailure: (() => void) | undefined,
 ): boolean => {
@@ -23,7 +23,7 @@ export const useRemote = (
   if (watched && seen !== design) setSeen(design);
   const isWaiting = pressedAt === design && !watched;
   const next = (): void => {
-    const exit = viewExit();
+    const exit = exitBeyondViewSteps();
     const mustShow = seen !== design || !exit;
     const mustWait = mustShow && isJudging;
     setPressedAt(mustWait ? design : undefined);
@@ -38,7 +38,7 @@ export const useRemote = (
   useViewKeys({
     handlers: watched
       ? watchingHandlers(watched, workbench.stopWatching)
-      : { undo: workbench.undo, next, back: () => viewExit()?.('back') },
+      : { undo: workbench.undo, next, back: () => exitBeyondViewSteps()?.('back') },
   });
   return isWaiting;
 };

@@ -1,9 +1,9 @@
 import type { LinkedProblem } from '../../../course/design/address.ts';
 import { describeDesign } from '../../../course/design/describe-design.ts';
 import { describeRequirement } from '../../../course/design/problem.ts';
-import { introduce } from '../../../session/design/goal-view.ts';
-import { listServers } from '../../../session/design/map-view.ts';
-import { scoreDraft } from '../../../session/design/score-view.ts';
+import { problemIntroductionOf } from '../../../session/design/goal-view.ts';
+import { listDesignServers } from '../../../session/design/map-view.ts';
+import { scoreDesignDraft } from '../../../session/design/score-view.ts';
 import { Problem } from '../course/Frame.tsx';
 import { DesignMap } from '../design/DesignMap.tsx';
 import { useJudgement } from '../design/use-judgement.ts';
@@ -14,8 +14,8 @@ export const DesignStill = ({ attempt, problem }: LinkedProblem) => {
   const { design, dropped } = attempt ?? { design: problem.start, dropped: [] };
   const draft = { problem, design, dropped, source: 'link' } as const;
   const { built, error, report } = useJudgement(draft);
-  const score = scoreDraft(draft, report, undefined);
-  const { difficulty, task } = introduce(problem);
+  const score = scoreDesignDraft(draft, report, undefined);
+  const { difficulty, task } = problemIntroductionOf(problem);
   const shown = built?.design ?? design;
   const name = attempt ? 'proposed design' : 'starting design';
   return (
@@ -40,7 +40,7 @@ export const DesignStill = ({ attempt, problem }: LinkedProblem) => {
       <div className={styles['map']} inert>
         <DesignMap
           design={shown}
-          servers={listServers(shown, built)}
+          servers={listDesignServers(shown, built)}
           users={problem.users}
           report={report}
           onChange={() => {}}

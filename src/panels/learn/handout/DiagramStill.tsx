@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
 import { wholeHistoryOf } from '../../../session/history/run-history.ts';
-import { CLOCK_KINDS } from '../../../session/page/layout.ts';
+import { LOGICAL_CLOCK_KINDS } from '../../../session/page/layout.ts';
 import { useSession } from '../../../session/store.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -40,7 +40,7 @@ interface DiagramStillProps {
 /** The space-time diagram of a part of a run, as Export draws it. */
 export const DiagramStill = ({ run, times }: DiagramStillProps) => {
   const clock = useSession(({ linkedDrawers }) =>
-    CLOCK_KINDS.find((kind) => linkedDrawers?.includes(kind)),
+    LOGICAL_CLOCK_KINDS.find((kind) => linkedDrawers?.includes(kind)),
   );
   const { nodeIds } = run.world;
   const annotations = useAnnotations(run, nodeIds, clock ?? null);

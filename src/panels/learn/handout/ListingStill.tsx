@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
 import { loadListing } from '../../../kit/algorithm/parse.ts';
-import { listReadBlocks } from '../../../session/lecture/read-blocks.ts';
+import { listPseudocodeBlocksOfSlide } from '../../../session/lecture/read-blocks.ts';
 import { useContextSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { useAsync } from '../../common/use-async.ts';
@@ -18,7 +18,7 @@ export const ListingStill = ({ run }: { readonly run: Run }) => {
       <Problem text={error} />
       {value && (
         <StaticListing
-          blocks={listReadBlocks(value, run, store.getState())}
+          blocks={listPseudocodeBlocksOfSlide(value, run, store.getState())}
           {...{ changes, rulesOff }}
         />
       )}

@@ -1,5 +1,5 @@
 import { type SyntheticEvent, useEffect, useMemo } from 'react';
-import { currentRelease } from '../../../session/release.ts';
+import { currentAppVersion } from '../../../session/release.ts';
 import { focusHeading } from '../../../ui/focus-heading.ts';
 import { TopBar } from '../../shell/top-bar/TopBar.tsx';
 import styles from './Help.module.css';
@@ -29,7 +29,7 @@ export const Help = (address: HelpAddress) => {
         {/* biome-ignore lint/security/noDangerouslySetInnerHtml: rendered from the build's own Markdown */}
         <article onErrorCapture={removeMissingPicture} dangerouslySetInnerHTML={html} />
         <footer>
-          {`Version ${currentRelease()}. `}
+          {`Version ${currentAppVersion()}. `}
           <a href="notices.txt" target="_blank" rel="noopener">
             Licences
           </a>{' '}

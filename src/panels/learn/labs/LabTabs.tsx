@@ -1,6 +1,6 @@
 import { type ReactNode, useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
-import type { LabSession, LabView } from '../../../session/labs/lab-session.ts';
+import type { LabSession, LabTab } from '../../../session/labs/lab-session.ts';
 import { TabList, tabId } from '../../../ui/TabList.tsx';
 import { Checks } from './Checks.tsx';
 import { gradeLabel } from './grade-text.ts';
@@ -29,7 +29,7 @@ const GradeLabel = ({ session }: { readonly session: LabSession }) => {
 
 interface LabTabsProps extends Workspace {
   readonly session: LabSession;
-  readonly view: LabView;
+  readonly view: LabTab;
   readonly simulator: ReactNode;
   readonly onLine: (line: number) => void;
 }

@@ -1,5 +1,5 @@
 import type { Lab } from '../../../labs/lab.ts';
-import type { LabView } from '../../../session/labs/lab-session.ts';
+import type { LabTab } from '../../../session/labs/lab-session.ts';
 import type { Tab } from '../../../ui/TabList.tsx';
 
 /** The state of the page that decides which tabs a lab has. */
@@ -9,7 +9,7 @@ export interface Workspace {
   readonly isSplit: boolean;
 }
 
-const TABS: readonly Tab<LabView>[] = [
+const TABS: readonly Tab<LabTab>[] = [
   { id: 'task', label: 'Task' },
   { id: 'reference', label: 'Reference' },
   { id: 'hints', label: 'Hints' },
@@ -18,13 +18,13 @@ const TABS: readonly Tab<LabView>[] = [
   { id: 'run', label: 'Run' },
 ];
 
-const isOffered = (view: LabView, { hasRun, isSplit }: Workspace): boolean =>
+const isOffered = (view: LabTab, { hasRun, isSplit }: Workspace): boolean =>
   (view !== 'code' || !isSplit) && (view !== 'run' || hasRun);
 
 /** Lists a lab's tabs. */
-export const listTabs = ({ hints }: Lab, workspace: Workspace): readonly Tab<LabView>[] =>
+export const listTabs = ({ hints }: Lab, workspace: Workspace): readonly Tab<LabTab>[] =>
   TABS.filter(({ id }) => isOffered(id, workspace) && (id !== 'hints' || hints.length > 0));
 
 /** Returns the tab to show: `view`, or the task if that tab is no longer offered. */
-export const shownView = (view: LabView, workspace: Workspace): LabView =>
+export const shownView = (view: LabTab, workspace: Workspace): LabTab =>
   isOffered(view, workspace) ? view : 'task';

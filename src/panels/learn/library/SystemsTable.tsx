@@ -7,7 +7,7 @@ import {
 } from '../../../scenario/real-system-notes.ts';
 import { productSettingsOf } from '../../../scenario/real-system-settings.ts';
 import { REAL_SYSTEMS, type RealSystem } from '../../../scenario/real-systems.ts';
-import { systemAddress } from '../../../session/free-play/preset-address.ts';
+import { realSystemAddress } from '../../../session/free-play/preset-address.ts';
 import { onPlainClick } from '../../../ui/plain-click.ts';
 import entryStyles from './Cards.module.css';
 import styles from './SystemsTable.module.css';
@@ -30,7 +30,7 @@ const Row = ({
       <th scope="row">{system.name}</th>
       <td>
         {withdrawn === undefined && (
-          <a href={systemAddress(system)} onClick={onPlainClick(onFollow)} data-scenario="">
+          <a href={realSystemAddress(system)} onClick={onPlainClick(onFollow)} data-scenario="">
             Run {catalogue.find(({ id }) => id === system.protocol)?.title}
             <span className="unseen"> as a model of {system.name}</span>
           </a>

@@ -2,7 +2,7 @@ import { listings } from 'virtual:listings';
 import type { PseudocodeBlock, PseudocodeLine } from '../../../kit/algorithm/listing.ts';
 import { parseListing } from '../../../kit/algorithm/parse.ts';
 import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
-import { lineAddress } from '../../../session/free-play/preset-address.ts';
+import { pseudocodeLineAddress } from '../../../session/free-play/preset-address.ts';
 import type { SearchDocument } from './search-documents.ts';
 
 /** Titles for the search results of these pseudocode blocks, whose own headings mean little outside the listing. */
@@ -23,7 +23,7 @@ const blockDocument = (
   { id, title }: CatalogueProtocol,
   { heading, lines }: PseudocodeBlock,
 ): SearchDocument => ({
-  href: lineAddress(id, heading.id),
+  href: pseudocodeLineAddress(id, heading.id),
   title: BLOCK_TITLES[heading.text] ?? heading.text,
   summary: '',
   category: `Algorithm · ${title}`,
@@ -32,7 +32,7 @@ const blockDocument = (
   body: ['pseudocode', heading.comment ?? ''],
   passages: lines.map((line) => ({
     text: formatLine(line),
-    href: lineAddress(id, line.id),
+    href: pseudocodeLineAddress(id, line.id),
     isCode: true,
   })),
   weight: CODE_WEIGHT,
@@ -45,7 +45,7 @@ export const listAlgorithm = (protocol: CatalogueProtocol): readonly SearchDocum
     listings.find((each) => each.protocol === protocol.id) ?? {};
   return [
     ...rules.map(({ claim, id, title }) => {
-      const href = lineAddress(protocol.id, id);
+      const href = pseudocodeLineAddress(protocol.id, id);
       return {
         href,
         title,

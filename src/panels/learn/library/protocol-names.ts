@@ -1,7 +1,7 @@
 import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
 import { findPairAddress } from '../../../scenario/pairable.ts';
 import { REAL_SYSTEMS } from '../../../scenario/real-systems.ts';
-import { comparisonIn, libraryAddress } from '../../../session/routing/page-links.ts';
+import { comparisonStoryLink, libraryAddress } from '../../../session/routing/page-links.ts';
 import { contentWords, phraseKey, stem } from './query-words.ts';
 import type { Matches, TextIndex } from './ranking.ts';
 import type { SearchDocument } from './search-documents.ts';
@@ -129,7 +129,7 @@ export const compareProtocols = (named: readonly ProtocolName[]): readonly Searc
   const pair = findPairAddress(ids);
   return [
     {
-      href: pair ?? comparisonIn('leader-dies', ids.join(',')),
+      href: pair ?? comparisonStoryLink('leader-dies', ids.join(',')),
       title: protocols.map(({ title }) => title).join(' versus '),
       summary: protocols.map(({ summary, title }) => `${title}: ${summary}`).join(' '),
       category: pair ? 'Two clusters' : 'Comparison',

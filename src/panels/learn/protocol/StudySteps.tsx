@@ -1,6 +1,6 @@
 import { BookOpen, Check, ClipboardCheck, PencilLine, Play, Zap } from 'lucide-react';
 import { useCallback } from 'react';
-import { useWork } from '../../../session/course/use-work.ts';
+import { useStudentWork } from '../../../session/course/use-student-work.ts';
 import { useMigratedLabDrafts } from '../../../session/labs/migrate-drafts.ts';
 import { onPlainClick } from '../../../ui/plain-click.ts';
 import { useAsync } from '../../common/use-async.ts';
@@ -49,7 +49,7 @@ export const StudySteps = (props: ProtocolProps) => {
     useCallback(() => hasWatched(protocol.id), [protocol]),
   );
   useMigratedLabDrafts();
-  const steps = useWork(() => listStudySteps(protocol, isWatched));
+  const steps = useStudentWork(() => listStudySteps(protocol, isWatched));
   return (
     <ol className={styles['steps']} aria-label="Steps">
       {steps.map(({ id, links }) => {

@@ -1,7 +1,7 @@
 import type { FigurePart } from '../../../course/chapters/chapter.ts';
 import { NO_CONTROLS } from '../../../course/chapters/controls.ts';
 import type { ShownFigure } from '../../../session/course/changed-figure.ts';
-import { INTRODUCTION } from '../../../session/routing/page-links.ts';
+import { INTRODUCTION_STORY_ID } from '../../../session/routing/page-links.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { loadFigure } from '../chapter/load-figure.ts';
 
@@ -27,7 +27,7 @@ const findActiveStop = ({ run: { played, protocol }, stops }: ShownFigure): numb
 export const loadIntroduction = async (protocol: string) => {
   const part: FigurePart & { readonly line: number } = {
     kind: 'figure',
-    source: { kind: 'link', link: `${protocol}/${INTRODUCTION}` },
+    source: { kind: 'link', link: `${protocol}/${INTRODUCTION_STORY_ID}` },
     stops: [1, Number.POSITIVE_INFINITY],
     shows: DIAGRAMS.includes(protocol) ? 'diagram' : 'stage',
     isTall: false,

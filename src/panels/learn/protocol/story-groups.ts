@@ -3,8 +3,8 @@ import { listedStories } from '../../../protocols/superseded-stories.ts';
 import { pairAddress, preparedPairsOf } from '../../../scenario/prepared-pairs.ts';
 import { systemNotesOf } from '../../../scenario/real-system-notes.ts';
 import { REAL_SYSTEMS } from '../../../scenario/real-systems.ts';
-import { systemAddress } from '../../../session/free-play/preset-address.ts';
-import { INTRODUCTION, storyAddress } from '../../../session/routing/page-links.ts';
+import { realSystemAddress } from '../../../session/free-play/preset-address.ts';
+import { INTRODUCTION_STORY_ID, storyAddress } from '../../../session/routing/page-links.ts';
 import { orderStories } from '../../common/story-order.ts';
 
 interface StoryGroup {
@@ -40,7 +40,7 @@ export const groupStories = ({ id, scenarios }: CatalogueProtocol): readonly Sto
     ...Object.entries(TITLES).map(([group, title]) => ({
       title,
       cards: orderStories(listedStories(id, scenarios))
-        .filter((scenario) => scenario.id !== INTRODUCTION && groupOf(scenario) === group)
+        .filter((scenario) => scenario.id !== INTRODUCTION_STORY_ID && groupOf(scenario) === group)
         .map((scenario) => ({
           href: storyAddress(id, scenario.id),
           title: scenario.title,
@@ -61,7 +61,7 @@ export const groupStories = ({ id, scenarios }: CatalogueProtocol): readonly Sto
       cards: REAL_SYSTEMS.filter(
         (system) => system.protocol === id && systemNotesOf(system).withdrawn === undefined,
       ).map((system) => ({
-        href: systemAddress(system),
+        href: realSystemAddress(system),
         title: system.name,
         summary: systemNotesOf(system).summary,
       })),

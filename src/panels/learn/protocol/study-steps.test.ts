@@ -4,7 +4,7 @@ import { builtInChallenges } from '../../../course/challenges/entries.ts';
 import { exerciseKinds } from '../../../course/exercises/library.ts';
 import { LABS } from '../../../labs/catalogue.ts';
 import { listedStories } from '../../../protocols/superseded-stories.ts';
-import { recordCheck } from '../../../session/course/check-results.ts';
+import { recordQuizAttempt } from '../../../session/course/check-results.ts';
 import { finishChapter, recordExercise } from '../../../session/course/results.ts';
 import { loadChapter } from '../chapter/load-chapter.ts';
 import { groupStories } from './story-groups.ts';
@@ -60,7 +60,7 @@ it('ticks what the student has done', () => {
   finishChapter('chapter/paxos');
   recordExercise('paxos-value', 9, [], 1);
   recordExercise('chosen-value', 1, [], 0.5);
-  recordCheck('paxos', { score: 0.8, mistakes: [] });
+  recordQuizAttempt('paxos', { score: 0.8, mistakes: [] });
   expect(linksOf('paxos').flatMap(({ isDone, note }) => (isDone ? note : []))).toEqual([
     'Chapter 11',
     'Exercise',

@@ -12,12 +12,15 @@ import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
 import { FREE_PLAY, FREE_PLAY_TITLE } from '../../../protocols/free-play.ts';
 import { rolePlayAddress } from '../../../scenario/links/role-play-address.ts';
 import { capitalised } from '../../../scenario/wording.ts';
-import { isCheckComplete } from '../../../session/course/check-results.ts';
-import { measureListedProgress } from '../../../session/course/listed-progress.ts';
-import { loadResult } from '../../../session/course/results.ts';
-import { casesAddress, experimentAddress } from '../../../session/free-play/preset-address.ts';
+import { isQuizComplete } from '../../../session/course/check-results.ts';
+import { computeProgressWithoutLoading } from '../../../session/course/listed-progress.ts';
+import { loadStoredResult } from '../../../session/course/results.ts';
+import {
+  experimentAddress,
+  whatIfTableAddress,
+} from '../../../session/free-play/preset-address.ts';
 import { hasRolePlayLink } from '../../../session/role-play/offer.ts';
-import { INTRODUCTION, storyAddress } from '../../../session/routing/page-links.ts';
+import { INTRODUCTION_STORY_ID, storyAddress } from '../../../session/routing/page-links.ts';
 import { slugOf } from '../../../text/slug.ts';
 import { listPracticeOn } from '../course/practice/list-practice.ts';
 
@@ -47,7 +50,7 @@ const listExperiments = ({
   ...experiments.map((each) => ({ title: each.title, href: experimentAddress(id, each.id) })),
   ...(lacksCases
     ? []
-    : [{ title: 'What if a server crashes?', href: casesAddress(id), note: 'Table' }]),
+    : [{ title: 'What if a server crashes?', href: whatIfTableAddress(id), note: 'Table' }]),
 ];
 
 /**
@@ -90,21 +93,21 @@ const findInCourse = (protocol: string): Record<'read' | 'quiz', readonly StudyL
     (kind) => kind.chapter === chapter && kind.protocols.includes(protocol),
   );
   return {
-    read: [{ ...reading, isDone: loadResult(chapterItem(address).key) !== null }],
-    quiz: isAsked ? [{ ...quiz, isDone: isCheckComplete(chapter) }] : [],
+    read: [{ ...reading, isDone: loadStoredResult(chapterItem(address).key) !== null }],
+    quiz: isAsked ? [{ ...quiz, isDone: isQuizComplete(chapter) }] : [],
   };
 };
 
 /** Returns whether the student has finished a protocol's introduction, as the course counts it. */
 export const hasWatched = async (protocol: string): Promise<boolean> => {
-  const key = `${protocol}/${INTRODUCTION}`;
+  const key = `${protocol}/${INTRODUCTION_STORY_ID}`;
   if (!(key in storyIndex)) return false;
   const { items } = await listCourse(parseCourse(`# Course: Introduction\n- ${key}`), {
     stories: storyIndex,
     challenges: [],
     labs: [],
   });
-  return (await measureListedProgress(items)).done > 0;
+  return (await computeProgressWithoutLoading(items)).done > 0;
 };
 
 /** Lists the study steps that have at least one link for a protocol, with the student's stored progress. */
@@ -114,7 +117,7 @@ export const listStudySteps = (
 ): readonly StudyStep[] => {
   const { quiz, read } = findInCourse(protocol.id);
   const watch = protocol.scenarios
-    .filter(({ id }) => id === INTRODUCTION)
+    .filter(({ id }) => id === INTRODUCTION_STORY_ID)
     .map(({ id, title }) => ({ title, href: storyAddress(protocol.id, id), isDone: isWatched }));
   const steps: readonly StudyStep[] = [
     { id: 'watch', links: watch },

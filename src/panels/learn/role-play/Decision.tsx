@@ -1,15 +1,15 @@
 import { useStore } from 'zustand';
 import { MARKS } from '../../../hunt/role-play/marks.ts';
-import type { Knowledge } from '../../../session/role-play/knowledge.ts';
+import type { ServerKnowledgeAtDecision } from '../../../session/role-play/knowledge.ts';
 import { feedbackOf } from '../../../session/role-play/page-text.ts';
-import type { RolePlayer, RolePlayState } from '../../../session/role-play/player.ts';
+import type { RolePlayController, RolePlayState } from '../../../session/role-play/player.ts';
 import { Prose } from '../../common/Prose.tsx';
 import { Rows } from '../../inspect/variables/Rows.tsx';
 import { VariableBoxes } from '../../inspect/variables/VariableBoxes.tsx';
 import styles from './RolePlay.module.css';
 
 interface ServerKnowledgeProps {
-  readonly knowledge: Knowledge;
+  readonly knowledge: ServerKnowledgeAtDecision;
   readonly isBrief: boolean;
   readonly hasChosen: boolean;
 }
@@ -47,7 +47,7 @@ export const ServerKnowledge = ({ hasChosen, isBrief, knowledge }: ServerKnowled
  * The options of a decision. They stay enabled after a choice, so that a user who was right can still see what a wrong
  * option breaks.
  */
-export const Options = ({ player }: { readonly player: RolePlayer }) => {
+export const Options = ({ player }: { readonly player: RolePlayController }) => {
   const { index: number, question, shown, tried } = useStore(player.store);
   return (
     <section

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 import { MARKS } from '../../../hunt/role-play/marks.ts';
-import type { RolePlayer } from '../../../session/role-play/player.ts';
+import type { RolePlayController } from '../../../session/role-play/player.ts';
 import { ChevronIcon } from '../../../ui/icons.tsx';
 import type { MenuItem } from '../../../ui/Menu.tsx';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
 
-const listDecisions = ({ ask, decisions, store }: RolePlayer): readonly MenuItem[] => {
+const listDecisions = ({ ask, decisions, store }: RolePlayController): readonly MenuItem[] => {
   const { firstChoices, index: current } = store.getState();
   return decisions.map(({ title }, index) => {
     const first = firstChoices[index];
@@ -19,7 +19,7 @@ const listDecisions = ({ ask, decisions, store }: RolePlayer): readonly MenuItem
 };
 
 interface DecisionListProps {
-  readonly player: RolePlayer;
+  readonly player: RolePlayController;
   /** The present decision's number. */
   readonly children: ReactNode;
 }

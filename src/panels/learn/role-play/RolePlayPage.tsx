@@ -1,16 +1,16 @@
 import { type ReactNode, useCallback, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { MARKS } from '../../../hunt/role-play/marks.ts';
-import type { Direction } from '../../../session/page/controls.ts';
-import { viewExit } from '../../../session/page/step-key.ts';
+import type { RemoteDirection } from '../../../session/page/controls.ts';
+import { exitBeyondViewSteps } from '../../../session/page/step-key.ts';
 import { noteAtDecision, type OpenedRolePlay } from '../../../session/role-play/opened.ts';
 import {
-  captionOf,
   presenterActionOf,
   readerActionOf,
-  resultOf,
+  revealedChoiceOf,
+  rolePlayCaptionOf,
 } from '../../../session/role-play/page-text.ts';
-import type { RolePlayer, RolePlayState } from '../../../session/role-play/player.ts';
+import type { RolePlayController, RolePlayState } from '../../../session/role-play/player.ts';
 import { SessionProvider } from '../../../session/store.ts';
 import { directionOf } from '../../../text/direction.ts';
 import { whenIdle } from '../../../ui/when-idle.ts';
@@ -37,8 +37,8 @@ const MAX_EVENTS = { full: 6, embedded: 6, presenting: 4, small: 0 } as const;
  * a colour would reveal another server's epoch (its term, view or ballot).
  */
 const Caption = (state: RolePlayState) => {
-  const result = resultOf(state);
-  if (result === null) return <Prose text={captionOf(state)} />;
+  const result = revealedChoiceOf(state);
+  if (result === null) return <Prose text={rolePlayCaptionOf(state)} />;
   return (
     <>
       <b data-result={MARKS[result.kind].tone}>{result.heading}.</b>{' '}
@@ -48,7 +48,7 @@ const Caption = (state: RolePlayState) => {
 };
 
 /** Precomputes the consequence of each option while the user reads the question, one option in each idle period. */
-const usePreparation = (player: RolePlayer, { question }: RolePlayState): void => {
+const usePreparation = (player: RolePlayController, { question }: RolePlayState): void => {
   useAsync(
     useCallback(
       async (signal) => {
@@ -79,7 +79,8 @@ export const RolePlayPage = ({ leave, mode, note, player, stage, wayOut }: RoleP
   const showsClients = arrangement === 'wide' || !state.isAmongServers;
   const maxEvents = arrangement === 'wide' ? MAX_EVENTS[mode] : MAX_EVENTS.small;
   const title = `Be a server: ${player.title}`;
-  const step = (direction: Direction) => () => player.step(direction) || viewExit()?.(direction);
+  const step = (direction: RemoteDirection) => () =>
+    player.step(direction) || exitBeyondViewSteps()?.(direction);
   useViewKeys({
     handlers: {
       next: step('next'),

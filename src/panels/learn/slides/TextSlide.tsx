@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect } from 'react';
 import { useCourseContext } from '../../../session/course/context.ts';
 import { slidesOf, useSlideIndex } from '../../../session/lecture/slides.ts';
-import { pageLayout } from '../../../session/page/layout.ts';
-import { step } from '../../../session/page/step-key.ts';
+import { pageLayoutActions } from '../../../session/page/layout.ts';
+import { stepShownView } from '../../../session/page/step-key.ts';
 import { directionOf } from '../../../text/direction.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
@@ -62,10 +62,10 @@ export const TextSlide = ({
       <footer className={styles['buttons']}>
         {isGiven ? (
           <>
-            <Button large onClick={() => step('back')}>
+            <Button large onClick={() => stepShownView('back')}>
               Back
             </Button>
-            <Button large variant="accent" data-main-action onClick={() => step('next')}>
+            <Button large variant="accent" data-main-action onClick={() => stepShownView('next')}>
               Next
             </Button>
           </>
@@ -79,7 +79,7 @@ export const TextSlide = ({
                 large
                 variant="accent"
                 data-main-action
-                onClick={() => pageLayout.present(true)}
+                onClick={() => pageLayoutActions.present(true)}
               >
                 Present
               </Button>

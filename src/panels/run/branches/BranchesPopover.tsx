@@ -1,7 +1,7 @@
 import { Columns2, Pencil, Trash2 } from 'lucide-react';
 import { type FormEvent, useCallback, useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { branchOf, inTreeOrder, type PlacedBranch } from '../../../session/branches/branches.ts';
+import { type BranchWithDepth, branchOf, inTreeOrder } from '../../../session/branches/branches.ts';
 import { readCommandContext } from '../../../session/commands/find-command.ts';
 import { historyCommands } from '../../../session/commands/history.ts';
 import { keyNameOf } from '../../../session/keyboard/key-name.ts';
@@ -134,7 +134,7 @@ const BranchesPopover = () => {
 };
 
 interface RowProps {
-  readonly branch: PlacedBranch['branch'];
+  readonly branch: BranchWithDepth['branch'];
   /** Describes its parent and fork time. */
   readonly origin: string;
   readonly isCurrent: boolean;
@@ -181,7 +181,7 @@ const Row = ({ branch, origin, isCurrent, isOnly, onRename, onDelete }: RowProps
 );
 
 interface NameFormProps {
-  readonly branch: PlacedBranch['branch'];
+  readonly branch: BranchWithDepth['branch'];
   readonly onDone: () => void;
 }
 

@@ -1,7 +1,7 @@
 import { scriptedWrites } from '../../../scenario/scripted-writes.ts';
 import type { SessionState } from '../../../session/state.ts';
 import { clusterSummaryOf, colourOfValue } from '../../../session/view/cluster-summary.ts';
-import { findMentions, type Mention } from '../../../session/view/mentions.ts';
+import { type CaptionMention, findMentions } from '../../../session/view/mentions.ts';
 import { valueHues } from '../../../session/view/value-hues.ts';
 import {
   chooseHue,
@@ -18,7 +18,7 @@ export type MentionColourInputs = Pick<SessionState, 'run' | 'revision' | 'subje
 /**
  * A mention of a node, value or epoch in a caption, with its CSS colour. The colour is null if the stage gives it none.
  */
-export type ColouredMention = Mention & { readonly colour: string | null };
+export type ColouredMention = CaptionMention & { readonly colour: string | null };
 
 /** Returns the colours of the values on the stage. */
 export const paletteOf = (state: MentionColourInputs): ValueHues => {
@@ -42,7 +42,7 @@ export const colourMentions = (
   if (state.run === null || summary === null) return [];
   const { protocol, world } = state.run;
   const palette = paletteOf(state);
-  const colourOf = (mention: Mention): string | null => {
+  const colourOf = (mention: CaptionMention): string | null => {
     if (mention.kind === 'verbatim') return null;
     if (mention.kind === 'epoch') return epochColour(mention.epoch);
     if (mention.kind === 'value') {

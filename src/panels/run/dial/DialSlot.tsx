@@ -1,4 +1,4 @@
-import { useDial } from '../../../session/network/open-dial.ts';
+import { useNetworkDial } from '../../../session/network/open-dial.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import type { NetworkDialProps } from './NetworkDial.tsx';
 
@@ -9,4 +9,4 @@ const NetworkDial = lazyComponent<NetworkDialProps>(
 
 /** Shows an open dial in place of its children. */
 export const DialSlot = (props: NetworkDialProps) =>
-  useDial() ? <NetworkDial {...props} /> : props.children;
+  useNetworkDial() ? <NetworkDial {...props} /> : props.children;

@@ -1,7 +1,7 @@
 import { type FormEvent, useId, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { pageLayout } from '../../../session/page/layout.ts';
-import { restartWith } from '../../../session/setup/apply-setup.ts';
+import { pageLayoutActions } from '../../../session/page/layout.ts';
+import { restartWithSetupChange } from '../../../session/setup/apply-setup.ts';
 import { saveDraft, useDraft } from '../../../session/storage/drafts.ts';
 import { pageSession, useSession } from '../../../session/store.ts';
 import { hashOf } from '../../../sim/run/fingerprint.ts';
@@ -54,10 +54,10 @@ const StateForm = ({ protocol, scenario, onClose }: StateFormProps) => {
       // The error must exist before the focus moves, for a screen reader to read it.
       flushSync(() => setShowsErrors(true));
       document.getElementsByName(invalid)[0]?.focus();
-    } else if (restartWith(pageSession, { nodes, disks })) {
+    } else if (restartWithSetupChange(pageSession, { nodes, disks })) {
       saveDraft(draft, null);
       onClose();
-      pageLayout.closeSetup();
+      pageLayoutActions.closeSetup();
     }
   };
 

@@ -1,5 +1,5 @@
 import {
-  checkLimits,
+  checkOperationSizeLimits,
   formatRequest,
   parseWrites,
   type RequestParseError,
@@ -138,13 +138,13 @@ export const parseOperationForm = ({
   }
   if (kind === 'transaction') {
     const writes = parseWrites(text);
-    return 'wrong' in writes ? writes : checkLimits({ kind, writes });
+    return 'wrong' in writes ? writes : checkOperationSizeLimits({ kind, writes });
   }
   if (kind === 'administer') {
     const action = actionIn(text);
     return action === null
       ? { wrong: 'Enter a command such as members n1 n2 n3, or leader n2.' }
-      : checkLimits({ kind, action });
+      : checkOperationSizeLimits({ kind, action });
   }
   const operation = makeOperation(kind, {
     key: name,
@@ -156,7 +156,7 @@ export const parseOperationForm = ({
     amount: () => Number(text),
     sampled: () => source,
   });
-  return checkLimits(operation);
+  return checkOperationSizeLimits(operation);
 };
 
 /** Converts an operation to form values. */

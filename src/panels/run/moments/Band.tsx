@@ -4,14 +4,14 @@ import {
   groupAdjacent,
   momentBandCellAt,
 } from '../../../narration/moments.ts';
-import type { HeldAction } from '../../../session/moments/state.ts';
+import type { ActionBeingMoved } from '../../../session/moments/state.ts';
 import { focus } from '../../../ui/focus.ts';
 import styles from './Band.module.css';
 import { snapPointAtFraction, snapPointWidthsOf } from './band-layout.ts';
 import type { RulerView } from './ruler-view.ts';
 
 interface BandProps {
-  readonly held: HeldAction;
+  readonly held: ActionBeingMoved;
   readonly view: RulerView;
   readonly isWide: boolean;
 }

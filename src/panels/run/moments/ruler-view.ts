@@ -8,7 +8,7 @@ import {
 } from '../../../narration/moments.ts';
 import { formatSummaryInSentence } from '../../../narration/results.ts';
 import { capitalised } from '../../../scenario/wording.ts';
-import type { HeldAction } from '../../../session/moments/state.ts';
+import type { ActionBeingMoved } from '../../../session/moments/state.ts';
 
 /** The cells and the words of a ruler, with the handle at one snap point. */
 export interface RulerView {
@@ -28,7 +28,7 @@ const warnOf = ({ kind }: MovableAction, { busyClient, omitted }: JudgedSnapPoin
 
 /** Returns what the ruler of a held action shows, or null until it is filled. */
 export const rulerViewOf = (
-  { action, index, ruler }: HeldAction,
+  { action, index, ruler }: ActionBeingMoved,
   isWide: boolean,
 ): RulerView | null => {
   if (ruler === null) return null;

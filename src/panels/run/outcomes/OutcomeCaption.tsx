@@ -6,10 +6,10 @@ import {
   isWaitingForNarrator,
   pausedCaptionOf,
 } from '../../../narration/index.ts';
-import { explainOnce } from '../../../session/lecture/explain-once.ts';
+import { withoutRepeatedExplanation } from '../../../session/lecture/explain-once.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
-import { addressViewer } from '../../../session/text/address-viewer.ts';
+import { rewordCaptionForViewer } from '../../../session/text/address-viewer.ts';
 import { isWaitTab } from '../../../session/view/wait-tab.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { usePending } from '../../../ui/pending.ts';
@@ -44,9 +44,13 @@ export const OutcomeCaption = ({ fallback = '' }: { readonly fallback?: string }
     heldCaption ??
     playCaption ??
     (outcome && run
-      ? explainOnce((isMoving ? captionOfStop : pausedCaptionOf)(outcome, run), outcome, run)
+      ? withoutRepeatedExplanation(
+          (isMoving ? captionOfStop : pausedCaptionOf)(outcome, run),
+          outcome,
+          run,
+        )
       : fallback);
-  const text = useSession((state) => addressViewer(caption, outcome, state));
+  const text = useSession((state) => rewordCaptionForViewer(caption, outcome, state));
   const isPresenting = usePageLayout((layout) => layout.isPresenting);
   const showsWait = useSession(({ sideView }) => isPresenting && isWaitTab(sideView));
   return (

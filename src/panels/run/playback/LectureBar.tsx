@@ -1,9 +1,9 @@
 import { useCourseContext } from '../../../session/course/context.ts';
-import { mayTitleSpoil, promptOf } from '../../../session/lecture/item-title.ts';
+import { itemTitleAsPromptOf, mayTitleRevealAnswer } from '../../../session/lecture/item-title.ts';
 import { openSlide, resumeSlide, slidesOf } from '../../../session/lecture/slides.ts';
-import { pageLayout } from '../../../session/page/layout.ts';
+import { pageLayoutActions } from '../../../session/page/layout.ts';
 import { useSession } from '../../../session/store.ts';
-import { useIsAsking } from '../../../session/story/use-is-asking.ts';
+import { useIsQuestionOpen } from '../../../session/story/use-is-question-open.ts';
 import { type Slide, standalone } from '../../../standalone/page.ts';
 import { directionOf } from '../../../text/direction.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -38,7 +38,7 @@ export const LectureBar = ({ hasExit, index }: LectureBarProps) => {
   const context = useCourseContext();
   const slides = slidesOf(context);
   const { paragraphs, topic, ...slide } = slides[index] ?? { title: '', topic: '' };
-  const isAsking = useIsAsking();
+  const isAsking = useIsQuestionOpen();
   // True if the slide's title is hidden, because it could give away an answer or would repeat the prompt in the
   // caption. A What if table has no caption, so the second reason does not apply there.
   const isWithheld = useSession(
@@ -47,8 +47,8 @@ export const LectureBar = ({ hasExit, index }: LectureBarProps) => {
       state.isOpeningLink ||
       (state.run !== null &&
         (isAsking ||
-          mayTitleSpoil(state.run) ||
-          (state.sideView !== 'what-if' && promptOf(state) !== undefined))),
+          mayTitleRevealAnswer(state.run) ||
+          (state.sideView !== 'what-if' && itemTitleAsPromptOf(state) !== undefined))),
   );
   // Show the course's title instead of the slide's if the title is hidden, or if the page has its own heading. A text
   // slide does, and so does a detour (another page that the lecturer has opened).
@@ -69,7 +69,7 @@ export const LectureBar = ({ hasExit, index }: LectureBarProps) => {
         {`Slide ${index + 1} of ${slides.length}`}
       </MenuButton>
       {hasExit && (
-        <Button aria-label="Exit presentation" onClick={() => pageLayout.present(false)}>
+        <Button aria-label="Exit presentation" onClick={() => pageLayoutActions.present(false)}>
           Exit
         </Button>
       )}

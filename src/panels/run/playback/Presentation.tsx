@@ -2,7 +2,7 @@ import { useLayoutEffect, useState, useSyncExternalStore } from 'react';
 import { createPortal } from 'react-dom';
 import { presentCommands } from '../../../session/commands/present.ts';
 import { enterFullScreen } from '../../../session/page/full-screen.ts';
-import { pageLayout, usePageLayout } from '../../../session/page/layout.ts';
+import { pageLayoutActions, usePageLayout } from '../../../session/page/layout.ts';
 import { startPresentation } from '../../../session/page/presentation.ts';
 import { standalone } from '../../../standalone/page.ts';
 import { CANCEL } from '../../../text/standard-shortcuts.ts';
@@ -51,7 +51,7 @@ export const PresentButtons = () => {
         aria-label="Exit presentation"
         tip="Exit presentation"
         shortcut={CANCEL}
-        onClick={() => pageLayout.present(false)}
+        onClick={() => pageLayoutActions.present(false)}
       >
         Exit
       </Button>
@@ -70,7 +70,7 @@ export const Presentation = () => {
         type="button"
         className={styles['black']}
         aria-label="Restore the screen"
-        onClick={() => pageLayout.setBlack(false)}
+        onClick={() => pageLayoutActions.setBlack(false)}
       />,
       document.body,
     )

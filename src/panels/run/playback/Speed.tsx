@@ -1,6 +1,10 @@
 import type { ReactNode } from 'react';
 import { speedCommands } from '../../../session/commands/speed.ts';
-import { SPEED_SCALE, scaleOfSpeed, speedOfScale } from '../../../session/playback/player.ts';
+import {
+  SPEED_SLIDER_RANGE,
+  sliderPositionToSpeed,
+  speedToSliderPosition,
+} from '../../../session/playback/player.ts';
 import { pageSession, useSession } from '../../../session/store.ts';
 import { speedText } from '../../../session/text/format.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -23,12 +27,12 @@ const SpeedSlider = ({ speed, onChange, children }: SpeedSliderProps) => (
     <div className={styles['slider']}>
       <Slider
         label="Speed"
-        minimum={SPEED_SCALE.minimum}
-        maximum={SPEED_SCALE.maximum}
-        step={SPEED_SCALE.step}
-        value={scaleOfSpeed(speed)}
+        minimum={SPEED_SLIDER_RANGE.minimum}
+        maximum={SPEED_SLIDER_RANGE.maximum}
+        step={SPEED_SLIDER_RANGE.step}
+        value={speedToSliderPosition(speed)}
         valueText={speedText(speed)}
-        onChange={(place) => onChange(speedOfScale(place))}
+        onChange={(place) => onChange(sliderPositionToSpeed(place))}
       />
     </div>
   </div>

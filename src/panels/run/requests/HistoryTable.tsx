@@ -5,7 +5,7 @@ import type {
   FoldedRequestsEntry,
   WhatHappenedEntry,
 } from '../../../narration/results.ts';
-import { latestMicrosOf } from '../../../session/playback/step-through.ts';
+import { furthestReachedMicrosOf } from '../../../session/playback/step-through.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -126,7 +126,7 @@ export const HistoryTable = ({
   const servers = entries.some(showsHolders)
     ? world.nodeIds.filter((id) => isServerId(id) && world.node(id).status !== 'removed')
     : [];
-  const latestMicros = latestMicrosOf(run);
+  const latestMicros = furthestReachedMicrosOf(run);
   return (
     <table className={styles['table']} aria-label="What happened">
       <thead>

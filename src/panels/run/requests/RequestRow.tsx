@@ -8,7 +8,7 @@ import {
 import { useContextSession, useSession } from '../../../session/store.ts';
 import { useVerdicts } from '../../../session/verdicts/verdict-store.ts';
 import { clusterSummaryOf, colourOfValue } from '../../../session/view/cluster-summary.ts';
-import { chipStateOf, formatReply, holderStateOf } from '../../../session/view/request-rows.ts';
+import { chipStateOf, formatReply, serverChipStateOf } from '../../../session/view/request-rows.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -74,7 +74,7 @@ const Explanation = ({ row: { request, text }, run }: CellProps) => {
 };
 
 const Holder = ({ id, row, run }: CellProps & { readonly id: NodeId }) => {
-  const state = holderStateOf(run, row, id);
+  const state = serverChipStateOf(run, row, id);
   const isDown = run.world.node(id).status === 'down';
   const words = `${HOLDER_WORDS[state ?? 'none']}${isDown ? ', and is down' : ''}`;
   return (

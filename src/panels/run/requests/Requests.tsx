@@ -6,7 +6,7 @@ import { useSession } from '../../../session/store.ts';
 import {
   historyEntriesOf,
   omitsOlderRows,
-  selectHeldRows,
+  selectRowsOfMovedAction,
 } from '../../../session/view/request-rows.ts';
 import { isWaitTab } from '../../../session/view/wait-tab.ts';
 import { useArrangement, useIsSpacious } from '../../common/use-arrangement.ts';
@@ -43,7 +43,7 @@ export const Requests = ({ isCompact }: RequestsProps) => {
   if (all.length === 0 && !omitsOlder) return null;
   const rowCount = showsAll || isWaitTab(view) ? ROWS[size] : Math.min(ROWS[size], rowRoom);
   const latest = snapPoint
-    ? selectHeldRows(all, snapPoint)
+    ? selectRowsOfMovedAction(all, snapPoint)
     : shortenHistory(all, Math.max(1, rowCount - Number(omitsOlder)));
   const hiddenCount = all.filter((entry) => !latest.includes(entry)).length;
   return (

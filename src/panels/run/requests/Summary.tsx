@@ -1,14 +1,14 @@
 import { useEffect, useState } from 'react';
 import { currentCaptionStop, isWaitingForResults } from '../../../narration/index.ts';
 import { sentencesOmittedFromHeadline } from '../../../narration/results.ts';
-import { pageLayout, usePageLayout } from '../../../session/page/layout.ts';
+import { pageLayoutActions, usePageLayout } from '../../../session/page/layout.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
-import { addressViewer } from '../../../session/text/address-viewer.ts';
+import { rewordCaptionForViewer } from '../../../session/text/address-viewer.ts';
 import {
-  hasHistory,
+  hasUserActionsSoFar,
   historyEntriesOf,
   omitsOlderRows,
-  spokenAfter,
+  sentencesSpokenAfterHeadline,
 } from '../../../session/view/request-rows.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
@@ -20,7 +20,7 @@ import { useStepThrough } from './StepThrough.tsx';
 
 const Popover = lazyComponent(async () => (await import('../../../ui/Popover.tsx')).Popover);
 
-const close = (): void => pageLayout.setSummaryOpen(false);
+const close = (): void => pageLayoutActions.setSummaryOpen(false);
 
 /** The Summary button, which opens a popover with the full caption and the run's history. */
 export const SummaryButton = ({ className = '' }: { readonly className?: string | undefined }) => (
@@ -30,7 +30,7 @@ export const SummaryButton = ({ className = '' }: { readonly className?: string 
     tip="The whole caption, and what has happened so far"
     aria-haspopup="dialog"
     data-unspoken
-    onClick={() => pageLayout.setSummaryOpen(true)}
+    onClick={() => pageLayoutActions.setSummaryOpen(true)}
   >
     Summary
   </Button>
@@ -59,10 +59,11 @@ export const Summary = ({ hasButton }: { readonly hasButton: boolean }) => {
   const stepThrough = useStepThrough();
   if (run === null) return null;
   const stop = isSeeking ? null : currentCaptionStop(run);
-  const address = (text: string): string => addressViewer(text, stop, session.store.getState());
+  const address = (text: string): string =>
+    rewordCaptionForViewer(text, stop, session.store.getState());
   const omitted = stop ? sentencesOmittedFromHeadline(stop) : [];
-  const spoken = stop && !isPlaying ? spokenAfter(run, stop).map(address) : [];
-  if (omitted.length === 0 && !hasHistory(run)) return null;
+  const spoken = stop && !isPlaying ? sentencesSpokenAfterHeadline(run, stop).map(address) : [];
+  if (omitted.length === 0 && !hasUserActionsSoFar(run)) return null;
   const rows =
     anchor?.isConnected && !isSeeking && !isWaitingForResults(run) ? historyEntriesOf(run) : [];
   return (

@@ -1,9 +1,9 @@
 import type { RequestResultRow } from '../../../narration/results.ts';
-import { pageLayout } from '../../../session/page/layout.ts';
-import { showWait } from '../../../session/page/side-view.ts';
+import { pageLayoutActions } from '../../../session/page/layout.ts';
+import { showWaitDiagram } from '../../../session/page/side-view.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
 import { useWaitTime } from '../../../session/view/use-wait-time.ts';
-import { requestOfTab } from '../../../session/view/wait-tab.ts';
+import { requestOfWaitTab } from '../../../session/view/wait-tab.ts';
 import styles from './Requests.module.css';
 
 /** A row's time, which opens what its client waited for. */
@@ -11,7 +11,7 @@ export const WaitButton = ({ row: { name, request } }: { readonly row: RequestRe
   const session = useContextSession();
   const time = useWaitTime(request);
   const isShown = useSession(
-    ({ run, sideView }) => run !== null && requestOfTab(run, sideView) === request.id,
+    ({ run, sideView }) => run !== null && requestOfWaitTab(run, sideView) === request.id,
   );
   return (
     time !== null && (
@@ -22,8 +22,8 @@ export const WaitButton = ({ row: { name, request } }: { readonly row: RequestRe
         aria-current={isShown}
         data-tip={`What ${request.client} waited for`}
         onClick={() => {
-          pageLayout.setSummaryOpen(false);
-          showWait(session, request.id);
+          pageLayoutActions.setSummaryOpen(false);
+          showWaitDiagram(session, request.id);
         }}
       >
         {time}

@@ -9,7 +9,7 @@ import { violationToMarkAt } from '../../../narration/violations.ts';
 import { freePlayOf } from '../../../protocols/free-play.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { readRunnableFile } from '../../../scenario/files/read-file.ts';
-import { networkTagOf } from '../../../session/network/network-tags.ts';
+import { networkFaultLabelOf } from '../../../session/network/network-tags.ts';
 import { openFreePlay } from '../../../session/testing/open-free-play.ts';
 import { historyEntriesOf } from '../../../session/view/request-rows.ts';
 import { safetyLines } from '../../inspect/verdicts/summary.ts';
@@ -227,5 +227,5 @@ it('dates a passing condition without “for now”', async () => {
 
 it.each(['n1>n2', 'n2>n1'])('tags a link that is lossy only as %s', async (link) => {
   const { run } = await resultOf('abd', CLIENTS, `1 s link ${link} loss 30%`);
-  expect(networkTagOf(run, true).text).toMatch(/^n\d – n\d: 30%/);
+  expect(networkFaultLabelOf(run, true).text).toMatch(/^n\d – n\d: 30%/);
 });

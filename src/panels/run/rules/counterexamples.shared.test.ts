@@ -4,8 +4,8 @@ import { formatViolation } from '../../../narration/text.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
 import { stopsOf } from '../../../scenario/stories/story-stops.ts';
 import { pageSession } from '../../../session/store.ts';
-import { withAddedStops } from '../../../session/story/added-stops.ts';
-import { story } from '../../../session/story/story.ts';
+import { withComputedStops } from '../../../session/story/added-stops.ts';
+import { storyNavigation } from '../../../session/story/story.ts';
 import { propertyNameOf } from '../../../session/verdicts/criteria.ts';
 import { withoutAssumption } from '../../../sim/protocol/assumptions.ts';
 import { bandContentOf } from '../story/band-content.ts';
@@ -26,8 +26,8 @@ const hurry = () => {
   const seen = [look()];
   while (look().kind === 'stop' && seen.length < MAX_STOPS) {
     const { atMicros } = look();
-    story.next();
-    if (look().atMicros === atMicros) story.next();
+    storyNavigation.next();
+    if (look().atMicros === atMicros) storyNavigation.next();
     seen.push(look());
   }
   return seen;
@@ -42,7 +42,7 @@ export const tests: SharedTests = (protocol) => {
     'tells the deciding step without $rule, and then what breaks, once',
     async (entry) => {
       seeRuleBreak(protocol, entry);
-      await story.loadCommentary();
+      await storyNavigation.loadCommentary();
       if (look().isAtStop) expect(pageSession.playback.player.getSnapshot().value).toBe('waiting');
       const seen = hurry();
       const run = pageSession.playback.theRun();
@@ -59,7 +59,7 @@ export const tests: SharedTests = (protocol) => {
       expect(before, REMEDY).toContain('Without the rule, ');
       expect(told).not.toContain('The guarantee does not apply');
       expect(told, REMEDY).not.toMatch(/This setup allows that|would not do that here/);
-      const announced = withAddedStops(run, written).filter(({ pausesPlay }) => pausesPlay);
+      const announced = withComputedStops(run, written).filter(({ pausesPlay }) => pausesPlay);
       expect(announced.length).toBeLessThanOrEqual(2);
       const positions = seen.flatMap(({ position }) => (position >= 0 ? position : []));
       expect(positions).toEqual([...positions.keys()]);
@@ -69,7 +69,7 @@ export const tests: SharedTests = (protocol) => {
       );
       for (const stop of seen.filter(({ position }) => position >= 0).reverse()) {
         if (stop.isAtStop) expect(stop.text).toBe(written[stop.index].text);
-        story.back();
+        storyNavigation.back();
         expect(look()).toEqual(stop);
       }
     },

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadProtocol } from '../../../protocols/index.ts';
-import { recordRun } from '../../../session/comparison/record-run.ts';
+import { presimulateRun } from '../../../session/comparison/record-run.ts';
 import { loadShowWhy } from './load-show-why.ts';
 
 const playWithout = async (rule) => {
@@ -8,7 +8,7 @@ const playWithout = async (rule) => {
   const stored = protocol.ruleScenarios().find((each) => each.rule === rule);
   const { sides, untilMicros } = await loadShowWhy(protocol, stored);
   expect(sides[1].scenario.script).not.toEqual(stored.scenario.script);
-  return (await recordRun(protocol, sides[1].scenario, untilMicros)).run;
+  return (await presimulateRun(protocol, sides[1].scenario, untilMicros)).run;
 };
 
 const sendersTo = (run, node) => {

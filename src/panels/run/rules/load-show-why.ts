@@ -1,7 +1,7 @@
 import { judgeRun } from '../../../check/run/judge-run.ts';
 import { endMicrosOf } from '../../../hunt/safeguards/final-harm.ts';
 import { firstHarm } from '../../../hunt/safeguards/harm.ts';
-import { recordRun } from '../../../session/comparison/record-run.ts';
+import { presimulateRun } from '../../../session/comparison/record-run.ts';
 import type { RunComparison } from '../../../session/state.ts';
 import type { RuleScenario } from '../../../sim/protocol/parts/teaching.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
@@ -33,7 +33,12 @@ export const loadShowWhy = async (
   const { breaks, rule, scenario } =
     preferred.find((each) => each.rule === counterexample.rule) ?? counterexample;
   const whole = ruleComparisonOf(protocol, scenario, rule);
-  const { run } = await recordRun(protocol, whole.sides[1].scenario, scenario.untilMicros, signal);
+  const { run } = await presimulateRun(
+    protocol,
+    whole.sides[1].scenario,
+    scenario.untilMicros,
+    signal,
+  );
   const harm = firstHarm(judgeRun(run, { properties: [breaks] }));
   return harm ? { ...whole, untilMicros: endMicrosOf(harm) } : whole;
 };

@@ -7,7 +7,7 @@ import { comparisonLink } from '../../../scenario/links/comparison-link.ts';
 import { decodeLink } from '../../../scenario/links/link.ts';
 import { withRuleExplained } from '../../../session/comparison/describe-comparison.ts';
 import { openComparison } from '../../../session/comparison/open-comparison.ts';
-import { recordRun } from '../../../session/comparison/record-run.ts';
+import { presimulateRun } from '../../../session/comparison/record-run.ts';
 import { loadShowWhy } from './load-show-why.ts';
 
 /** The last step may wait this many message delays for the clients' replies. */
@@ -24,7 +24,9 @@ export const tests: SharedTests = (protocol) => {
     const { about, title } = comparison;
     expect(withRuleExplained(linked)).toMatchObject({ about, title });
     const [real, altered] = await Promise.all(
-      sides.map(async ({ scenario }) => (await recordRun(protocol, scenario, untilMicros)).run),
+      sides.map(
+        async ({ scenario }) => (await presimulateRun(protocol, scenario, untilMicros)).run,
+      ),
     );
     const statusOf = (run, id) => judgeRun(run, { properties: [id] })[0].status;
     if (statusOf(altered, entry.breaks) === 'not-seen') {

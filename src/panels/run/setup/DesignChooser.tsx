@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { type ComparableDesign, listComparableDesigns } from '../../../narration/pairs.ts';
 import { pageSession } from '../../../session/store.ts';
-import { compareWith } from '../../../session/two-clusters/choose-second-cluster.ts';
+import { setSecondCluster } from '../../../session/two-clusters/choose-second-cluster.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { canOpen } from '../../../standalone/page.ts';
 import { Popover } from '../../../ui/Popover.tsx';
@@ -11,7 +11,7 @@ interface DesignChooserProps {
   /** The cluster that stays. */
   readonly kept: Pick<Run, 'protocol' | 'scenario'>;
   readonly anchor: HTMLElement;
-  readonly choose?: typeof compareWith;
+  readonly choose?: typeof setSecondCluster;
   readonly onClose: () => void;
   readonly children?: ReactNode;
 }
@@ -20,7 +20,7 @@ interface DesignChooserProps {
 export const DesignChooser = ({
   anchor,
   children,
-  choose = compareWith,
+  choose = setSecondCluster,
   kept,
   onClose,
 }: DesignChooserProps) => {

@@ -1,11 +1,14 @@
-import { chooseObject, chosenObjectOf } from '../../../session/actions/chosen-object.ts';
+import {
+  chooseReplicatedObject,
+  chosenReplicatedObjectOf,
+} from '../../../session/actions/chosen-object.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
 import styles from './SetupLine.module.css';
 
 /** Chooses the object whose tools are shown, in a protocol that has several. */
 export const ObjectChoice = () => {
   const session = useContextSession();
-  const chosen = useSession(chosenObjectOf);
+  const chosen = useSession(chosenReplicatedObjectOf);
   const operations = useSession(({ run }) => run?.protocol.namedOperations);
   if (chosen === undefined) return null;
   return (
@@ -14,7 +17,7 @@ export const ObjectChoice = () => {
       <select
         className={styles['value']}
         value={chosen}
-        onChange={({ target }) => chooseObject(session, target.value)}
+        onChange={({ target }) => chooseReplicatedObject(session, target.value)}
       >
         {[...new Set(operations?.flatMap(({ object }) => object ?? []))].map((object) => (
           <option key={object} value={object}>

@@ -1,6 +1,6 @@
 import { findProductSetting } from '../../../scenario/real-system-settings.ts';
 import { findSystem } from '../../../scenario/real-systems.ts';
-import { spellParameter } from '../../../session/setup/product-settings.ts';
+import { formatParameterAsRealSystem } from '../../../session/setup/product-settings.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { UNTRANSLATED } from '../../../ui/translation/untranslated.ts';
@@ -16,7 +16,7 @@ interface ProductNameProps {
 export const ProductName = ({ parameter, protocol, scenario }: ProductNameProps) => {
   const setting = findProductSetting(scenario, parameter);
   if (setting === undefined) return null;
-  const spelling = spellParameter(protocol, scenario, parameter);
+  const spelling = formatParameterAsRealSystem(protocol, scenario, parameter);
   return (
     <span className={styles['product']}>
       In {findSystem(scenario.protocol, scenario.freePlay?.system)?.name}:{' '}

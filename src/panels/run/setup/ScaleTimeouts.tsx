@@ -4,7 +4,7 @@ import {
   scaledTimeoutsChange,
 } from '../../../narration/setup.ts';
 import { applySetup } from '../../../session/setup/apply-setup.ts';
-import { wantedScenarioOf } from '../../../session/setup/wanted-scenario.ts';
+import { scenarioWithPendingSetupOf } from '../../../session/setup/wanted-scenario.ts';
 import { pageSession, useSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 
@@ -15,7 +15,7 @@ export const ScaleTimeouts = ({
   readonly onScale?: (changes: ScenarioChanges) => void;
 }) => {
   const protocol = useSession(({ run }) => run?.protocol);
-  const scenario = useSession(wantedScenarioOf);
+  const scenario = useSession(scenarioWithPendingSetupOf);
   if (!protocol || !scenario || !needsLongerTimeouts(protocol, scenario)) return null;
   return (
     <Button

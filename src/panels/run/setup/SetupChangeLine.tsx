@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { describeChange } from '../../../session/setup/describe-change.ts';
+import { describeSetupChange } from '../../../session/setup/describe-change.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
 import { comparedUntil } from '../../analyse/comparison/compare-rule.ts';
 import { Prose } from '../../common/Prose.tsx';
@@ -17,7 +17,7 @@ export const SetupChangeLine = ({ isCaption = false }: { readonly isCaption?: bo
     ({ run, setupChange }) => (run?.nowMicros ?? 0) >= (setupChange?.endings?.[1].atMicros ?? 0),
   );
   const text = useMemo(
-    () => protocol && change && describeChange(protocol, change),
+    () => protocol && change && describeSetupChange(protocol, change),
     [protocol, change],
   );
   if (!protocol || !change || !text) return null;

@@ -1,5 +1,8 @@
-import { setTraffic } from '../../../session/free-play/actions.ts';
-import { hasTraffic, trafficVerbOf } from '../../../session/free-play/traffic.ts';
+import { setBackgroundTraffic } from '../../../session/free-play/actions.ts';
+import {
+  backgroundTrafficVerbOf,
+  hasBackgroundTraffic,
+} from '../../../session/free-play/traffic.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { Switch } from '../../../ui/Switch.tsx';
@@ -8,12 +11,14 @@ import styles from './TrafficSwitch.module.css';
 /** Shows whether a client issues requests by itself, and stops or resumes that. */
 export const TrafficSwitch = ({ protocol }: { readonly protocol: Protocol }) => {
   const session = useContextSession();
-  const isOn = useSession(({ run }) => run !== null && hasTraffic(run.scenario, run.nowMicros));
-  const label = `Keep ${trafficVerbOf(protocol)}`;
+  const isOn = useSession(
+    ({ run }) => run !== null && hasBackgroundTraffic(run.scenario, run.nowMicros),
+  );
+  const label = `Keep ${backgroundTrafficVerbOf(protocol)}`;
   return (
     <span className={styles['traffic']} data-tip="Let a client send requests by itself">
       <span aria-hidden="true">{label}</span>
-      <Switch label={label} on={isOn} onChange={(on) => setTraffic(session, on)} />
+      <Switch label={label} on={isOn} onChange={(on) => setBackgroundTraffic(session, on)} />
     </span>
   );
 };

@@ -2,11 +2,11 @@ import { useId } from 'react';
 import { formatCount } from '../../../kit/presentation/words.ts';
 import { listWaitingMessages } from '../../../narration/by-hand.ts';
 import {
-  holdClients,
-  holdsClients,
-  keepCrashedMessages,
-  letTimeRun,
-  listCrashDrops,
+  areClientMessagesHeld,
+  leaveByHandMode,
+  listMessagesDroppedByCrash,
+  restoreMessagesDroppedByCrash,
+  setClientMessagesHeld,
 } from '../../../session/by-hand/commands.ts';
 import { networkCommands } from '../../../session/commands/network.ts';
 import { listMessageChoices } from '../../../session/messages/message-choices.ts';
@@ -33,9 +33,9 @@ export const ByHandLine = () => {
   const session = useContextSession();
   const switchId = useId();
   const count = useSession(({ run }) => (run ? listWaitingMessages(run).length : 0));
-  const dropCount = useSession(({ run }) => (run ? listCrashDrops(run).length : 0));
+  const dropCount = useSession(({ run }) => (run ? listMessagesDroppedByCrash(run).length : 0));
   const hasClients = useSession(({ run }) => Boolean(run?.scenario.clients.length));
-  const isHoldingClients = useSession(({ run }) => run !== null && holdsClients(run));
+  const isHoldingClients = useSession(({ run }) => run !== null && areClientMessagesHeld(run));
   return (
     <>
       <span>
@@ -45,7 +45,7 @@ export const ByHandLine = () => {
         </span>
       </span>
       {dropCount > 0 && (
-        <Button onClick={() => keepCrashedMessages(session)}>
+        <Button onClick={() => restoreMessagesDroppedByCrash(session)}>
           {dropCount > 1 ? 'Keep its messages' : 'Keep its message'}
         </Button>
       )}
@@ -55,7 +55,7 @@ export const ByHandLine = () => {
       <Button
         data-unspoken
         shortcut={networkCommands.toggleByHand}
-        onClick={() => letTimeRun(session)}
+        onClick={() => leaveByHandMode(session)}
       >
         Let time run
       </Button>
@@ -65,7 +65,7 @@ export const ByHandLine = () => {
             id={switchId}
             label="Hold clients’ messages"
             on={isHoldingClients}
-            onChange={(isOn) => holdClients(session, isOn)}
+            onChange={(isOn) => setClientMessagesHeld(session, isOn)}
           />
           <label htmlFor={switchId}>
             Hold clients<span>’ messages</span>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { listWaitingMessages, nextByHandMoveOf } from '../../../narration/by-hand.ts';
 import { hasLaterAction } from '../../../narration/index.ts';
-import { takeNextMove } from '../../../session/by-hand/commands.ts';
+import { takeNextByHandMove } from '../../../session/by-hand/commands.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
 import { StepButton } from './StepButton.tsx';
 import { BACK, NEXT } from './step-choices.ts';
@@ -32,7 +32,7 @@ export const ByHandSteps = ({ children }: { readonly children?: ReactNode }) => 
         {...NEXT}
         label={label ?? 'Nothing waits'}
         aria-disabled={!label}
-        onClick={() => takeNextMove(session)}
+        onClick={() => takeNextByHandMove(session)}
         data-main-action
         data-wide
       />

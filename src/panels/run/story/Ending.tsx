@@ -1,5 +1,5 @@
 import { useCourseContext } from '../../../session/course/context.ts';
-import { useHasAudience } from '../../../session/page/layout.ts';
+import { useIsPresentedOrEmbedded } from '../../../session/page/layout.ts';
 import { useSession } from '../../../session/store.ts';
 import { LinkedText } from '../caption/LinkedText.tsx';
 import { splitAtStoryTitles, withNextStory } from './story-links.ts';
@@ -14,7 +14,7 @@ interface EndingProps {
 export const Ending = ({ next, text }: EndingProps) => {
   const protocol = useSession(({ run }) => run?.protocol);
   const isInCourse = useCourseContext((context) => context.next !== null);
-  const isShownAlone = useHasAudience();
+  const isShownAlone = useIsPresentedOrEmbedded();
   if (protocol === undefined) return null;
   return splitAtStoryTitles(
     withNextStory(text, isInCourse || isShownAlone ? null : next),

@@ -1,4 +1,4 @@
-import { setNoteStatus } from '../../../session/routing/shared-run.ts';
+import { setLinkNoteStatus } from '../../../session/routing/shared-run.ts';
 import type { LinkNote } from '../../../session/state.ts';
 import { pageSession } from '../../../session/store.ts';
 import { directionOf } from '../../../text/direction.ts';
@@ -13,7 +13,11 @@ export const NoteText = ({ status, text }: LinkNote) => (
     <small>
       From the person who shared this run
       {status === 'replaying' && (
-        <Button variant="link" data-unspoken onClick={() => setNoteStatus(pageSession, 'closed')}>
+        <Button
+          variant="link"
+          data-unspoken
+          onClick={() => setLinkNoteStatus(pageSession, 'closed')}
+        >
           Show captions
         </Button>
       )}

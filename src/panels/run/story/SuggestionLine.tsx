@@ -1,15 +1,15 @@
 import { useEffect } from 'react';
 import { rolePlayAddress } from '../../../scenario/links/role-play-address.ts';
-import { sendFromNewClient } from '../../../session/actions/send-from-new-client.ts';
+import { resendQueuedRequestFromNewClient } from '../../../session/actions/send-from-new-client.ts';
 import { toggleByHand } from '../../../session/by-hand/toggle.ts';
 import { networkCommands } from '../../../session/commands/network.ts';
 import {
-  dismissLaterActions,
+  dismissRepeatSuggestion,
   repeatLaterActions,
 } from '../../../session/corrections/repeat-later.ts';
 import type { Suggestion } from '../../../session/free-play/suggestions.ts';
 import { listMessageChoices } from '../../../session/messages/message-choices.ts';
-import { recordInvitation } from '../../../session/role-play/invitation.ts';
+import { recordRolePlaySuggested } from '../../../session/role-play/invitation.ts';
 import { type Session, useContextSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 import type { MenuGroups } from '../../../ui/Menu.tsx';
@@ -44,7 +44,7 @@ const deliveryMenu = (session: Session): MenuGroups => {
 
 const RolePlaySuggestion = () => {
   const session = useContextSession();
-  useEffect(() => recordInvitation(session), [session]);
+  useEffect(() => recordRolePlaySuggested(session), [session]);
   return (
     <span data-unspoken>
       <a href={rolePlayAddress('raft')}>Vote in an election yourself</a>, with only what one server
@@ -74,13 +74,15 @@ export const SuggestionLine = ({
           >
             Repeat my later actions
           </Button>
-          <Button data-unspoken onClick={() => dismissLaterActions(session)}>
+          <Button data-unspoken onClick={() => dismissRepeatSuggestion(session)}>
             Go on without them
           </Button>
         </>
       )}
       {suggestions.includes('add-client') && (
-        <Button onClick={() => sendFromNewClient(session)}>Add a client to send it now</Button>
+        <Button onClick={() => resendQueuedRequestFromNewClient(session)}>
+          Add a client to send it now
+        </Button>
       )}
       {suggestions.includes('role-play') && <RolePlaySuggestion />}
       {suggestions.includes('deliver') && (

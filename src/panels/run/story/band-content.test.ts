@@ -11,9 +11,9 @@ import {
 import { freePlayOf } from '../../../protocols/free-play.ts';
 import { gossip } from '../../../protocols/gossip/index.ts';
 import { raft } from '../../../protocols/raft/index.ts';
-import { takeStep } from '../../../session/free-play/take-step.ts';
+import { performFreePlayStep } from '../../../session/free-play/take-step.ts';
 import { createSession, pageSession } from '../../../session/store.ts';
-import { story } from '../../../session/story/story.ts';
+import { storyNavigation } from '../../../session/story/story.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { bandContentOf } from './band-content.ts';
 
@@ -114,7 +114,7 @@ describe('the band above the stage', () => {
       isPausePressed: true,
     });
     for (let frames = 0; frames < 2_000 && run()?.broken.length === 0; frames++) {
-      if (pageSession.store.getState().mode !== 'playing') story.next();
+      if (pageSession.store.getState().mode !== 'playing') storyNavigation.next();
       pageSession.frame(100);
     }
     expect(text()).toMatch(/^Paused: .* is violated\. /);
@@ -140,7 +140,7 @@ describe('the band above the stage', () => {
       text: `The end. Start. Open “${title}”.`,
       next: title,
     });
-    story.next();
+    storyNavigation.next();
     expect(run()?.scenario.title).toBe(title);
   });
 
@@ -209,7 +209,7 @@ describe('a user’s protocol that nobody has touched', () => {
     await define();
     session.seekTo(150_000);
     const [experiment] = loadedExperiments(session.playback.theRun().protocol);
-    takeStep(session, { kind: 'start', experiment });
+    performFreePlayStep(session, { kind: 'start', experiment });
     expect(session.playback.theRun().scenario.script).toMatchObject([
       { atMicros: 150_000, intervention: { kind: 'kill', node: 'n3' } },
     ]);

@@ -1,18 +1,18 @@
 import { currentCaptionStop } from '../../../narration/index.ts';
 import { parseSubject } from '../../../scenario/stories/subject.ts';
-import { borrowedStepOf } from '../../../session/story/story-state.ts';
-import type { SubjectSource } from '../../../session/view/follow-subject.ts';
+import { freePlayStepOfCaption } from '../../../session/story/story-state.ts';
+import type { CaptionSubjectSource } from '../../../session/view/follow-subject.ts';
 import { bandContentOf } from './band-content.ts';
 
 /** Returns the subject of the band's caption. In a drag, the last one stays until the next moment is reached. */
-export const bandSubjectOf: SubjectSource = (state) => {
+export const bandSubjectOf: CaptionSubjectSource = (state) => {
   const { mode, pendingSeek, run, subject } = state;
   if (mode === 'scrubbing' && pendingSeek !== null) return subject;
   const content = bandContentOf(state);
   if (run === null || content === null || content.kind === 'invitation') return undefined;
   if (content.kind === 'stop') return content.subject;
   if (content.kind === 'end') {
-    const step = content.isGenerated ? undefined : borrowedStepOf(run);
+    const step = content.isGenerated ? undefined : freePlayStepOfCaption(run);
     return step?.atMicros === run.nowMicros ? step.subject : parseSubject(content.text);
   }
   return content.explainsPause || pendingSeek !== null

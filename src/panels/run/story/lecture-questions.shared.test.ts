@@ -3,13 +3,13 @@ import { isRegistered } from '../../../protocols/testing/every-folder/selected.t
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
 import { solutionOf } from '../../../scenario/stories/run-question.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
-import { mayTitleSpoil } from '../../../session/lecture/item-title.ts';
+import { mayTitleRevealAnswer } from '../../../session/lecture/item-title.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { stepRun } from '../../../session/page/stepping.ts';
 import { openLink } from '../../../session/routing/open-link.ts';
 import { pageSession } from '../../../session/store.ts';
-import { markedQuestionAt, predictionsAt } from '../../../session/story/predictions.ts';
-import { story } from '../../../session/story/story.ts';
+import { questionWithFeedbackAt, visibleQuestionsAt } from '../../../session/story/predictions.ts';
+import { storyNavigation } from '../../../session/story/story.ts';
 import { storyPositionOf } from '../../../session/story/story-state.ts';
 import { bandContentOf } from './band-content.ts';
 
@@ -24,16 +24,16 @@ const walk = async (direction) => {
   const screens = [];
   const leave = vi.fn();
   while (leave.mock.calls.length === 0 && screens.length < MAX_PRESSES) {
-    await story.loadCommentary();
+    await storyNavigation.loadCommentary();
     while (getState().pendingSeek !== null || getState().mode === 'playing') pageSession.frame(100);
     const position = storyPositionOf(run());
     const { isGenerated, text } = bandContentOf(getState());
     screens.push({
       text,
       isGenerated,
-      asked: predictionsAt(position, {}).asked?.ask,
-      marked: markedQuestionAt(position),
-      hidesTitle: mayTitleSpoil(run()),
+      asked: visibleQuestionsAt(position, {}).asked?.ask,
+      marked: questionWithFeedbackAt(position),
+      hidesTitle: mayTitleRevealAnswer(run()),
       following: position.stops[position.index + 1]?.text,
     });
     stepRun(direction, leave);

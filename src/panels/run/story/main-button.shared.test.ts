@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { hasFreeActions } from '../../../protocols/free-play.ts';
 import { randomSearch } from '../../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
-import { requestStep } from '../../../session/free-play/suggest-action.ts';
-import { takeStep } from '../../../session/free-play/take-step.ts';
+import { sendRequestStep } from '../../../session/free-play/suggest-action.ts';
+import { performFreePlayStep } from '../../../session/free-play/take-step.ts';
 import { pageSession } from '../../../session/store.ts';
-import { createPick } from '../../../session/testing/walks.ts';
+import { createRandomPicker } from '../../../session/testing/walks.ts';
 import { streamKey } from '../../../sim/data/random.ts';
 import { serverIds } from '../../../sim/world/nodes.ts';
 import { visitFreePlay } from '../../testing/main-button.ts';
@@ -77,11 +77,11 @@ export const tests: SharedTests = (protocol) => {
     { count: 1, cost: 20 },
     async (seeds) => {
       for (const seed of seeds) {
-        const pick = createPick(streamKey(seed, protocol.id));
+        const pick = createRandomPicker(streamKey(seed, protocol.id));
         const visit = await visitFreePlay(protocol, { searchMillis: pick([100, 1_000, 4_000]) });
         await visit.wait(pick([100, 2_000]));
-        const request = requestStep(run());
-        if (request) takeStep(pageSession, request);
+        const request = sendRequestStep(run());
+        if (request) performFreePlayStep(pageSession, request);
         await visit.wait(pick([500, 3_000, 10_000]));
         pageSession.intervene({ kind: 'kill', node: pick(serverIds(run().scenario)) });
         await checkPresses(visit, 4);

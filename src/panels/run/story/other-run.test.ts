@@ -3,8 +3,12 @@ import { loadNarrator } from '../../../narration/index.ts';
 import { mayHaveIndistinguishableRun } from '../../../narration/local.ts';
 import { findIndistinguishableRun } from '../../../narration/run-indistinguishable-runs.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
-import { backToMyRun, isAsOffered, showOtherRun } from '../../../session/branches/other-run.ts';
-import { tellInCaption } from '../../../session/branches/tell-in-caption.ts';
+import {
+  isIndistinguishableRunUnchanged,
+  returnToUserRun,
+  showIndistinguishableRun,
+} from '../../../session/branches/other-run.ts';
+import { pauseAndShowCaption } from '../../../session/branches/tell-in-caption.ts';
 import { createSession } from '../../../session/store.ts';
 import { bandContentOf } from './band-content.ts';
 
@@ -25,17 +29,17 @@ it.each(['two-phase-commit', 'two-generals', 'byzantine-generals'])(
           isPausePressed: true,
         });
         const caption = readCaption();
-        tellInCaption(session, 'An answer.');
+        pauseAndShowCaption(session, 'An answer.');
         expect(readCaption()).toBe('An answer.');
         const twin =
           mayHaveIndistinguishableRun(session.playback.theRun(), observer) &&
           findIndistinguishableRun(protocol, { ...session.currentPlace(), observer });
         if (!twin) continue;
         suggestions++;
-        showOtherRun(session, twin);
+        showIndistinguishableRun(session, twin);
         expect(readCaption()).toContain(twin.claim);
-        expect(isAsOffered(session.store.getState(), observer)).toBe(true);
-        backToMyRun(session);
+        expect(isIndistinguishableRunUnchanged(session.store.getState(), observer)).toBe(true);
+        returnToUserRun(session);
         expect(readCaption()).toBe(caption);
       }
     expect(suggestions).toBeGreaterThan(0);

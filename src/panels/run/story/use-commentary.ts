@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { pageSession, useSession } from '../../../session/store.ts';
-import { story } from '../../../session/story/story.ts';
+import { storyNavigation } from '../../../session/story/story.ts';
 import { isStory, stopBefore } from '../../../session/story/story-state.ts';
 import { whenIdle } from '../../../ui/when-idle.ts';
 import { useAction } from '../../common/use-async.ts';
@@ -25,7 +25,7 @@ export const useCommentary = (): void => {
     };
     const load = (): void => {
       stopWaiting();
-      void story.loadCommentary();
+      void storyNavigation.loadCommentary();
     };
     if (isUrgent()) load();
     else run(whenIdle, load);

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { clusterMembersOf } from '../../../narration/cluster.ts';
 import {
-  behaviourChoices,
+  byzantineBehaviourChoices,
+  byzantineToleranceText,
   defaultServer,
-  toleranceText,
 } from '../../../session/actions/byzantine.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -31,7 +31,7 @@ export const ByzantinePopover = ({ run, anchor, onClose }: ByzantinePopoverProps
   };
   return (
     <Popover title="Make Byzantine" anchor={anchor} side="top" onClose={onClose}>
-      <Field label="Server" explanation={toleranceText(run)}>
+      <Field label="Server" explanation={byzantineToleranceText(run)}>
         <Select
           label="Server"
           choices={servers.map((id) => ({ value: id, label: id }))}
@@ -40,7 +40,7 @@ export const ByzantinePopover = ({ run, anchor, onClose }: ByzantinePopoverProps
         />
       </Field>
       <div role="group" aria-label={`Behaviour of ${node}`}>
-        {behaviourChoices(run.protocol).map(({ behaviour, label, explanation }) => (
+        {byzantineBehaviourChoices(run.protocol).map(({ behaviour, label, explanation }) => (
           <button
             key={label}
             type="button"

@@ -1,4 +1,4 @@
-import { interruptForm } from '../../../session/actions/interrupt-broadcast.ts';
+import { interruptBroadcastForm } from '../../../session/actions/interrupt-broadcast.ts';
 import { useContextSession } from '../../../session/store.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { Checklist } from '../../../ui/Checklist.tsx';
@@ -12,7 +12,7 @@ interface InterruptPopoverProps {
 
 /** Crashes a server partway through sending its messages. */
 export const InterruptPopover = ({ node, anchor, onClose }: InterruptPopoverProps) => {
-  const form = interruptForm(useContextSession(), node, onClose);
+  const form = interruptBroadcastForm(useContextSession(), node, onClose);
   if (form === null) return null;
   const cancel = (): void => {
     anchor.focus();

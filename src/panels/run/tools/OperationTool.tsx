@@ -1,12 +1,12 @@
 import { useRef, useState } from 'react';
-import { writeKindOf } from '../../../session/actions/arrange-tools.ts';
-import { selected, sendNamed } from '../../../session/actions/commands.ts';
+import { defaultWriteKindOf } from '../../../session/actions/arrange-tools.ts';
+import { selectedEndpointsOf, sendNamedOperation } from '../../../session/actions/commands.ts';
 import { defaultRequest } from '../../../session/actions/default-request.ts';
 import { formatRequest } from '../../../session/actions/parse-request.ts';
 import { defaultServerText } from '../../../session/actions/request-routing.ts';
-import { resolveRequest, typedFor } from '../../../session/actions/typed-request.ts';
+import { operationWithTypedData, typedTextFor } from '../../../session/actions/typed-request.ts';
 import { requestCommands } from '../../../session/commands/requests.ts';
-import type { RequestSide } from '../../../session/network/sides.ts';
+import type { PartitionSideWithServer } from '../../../session/network/sides.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
 import { type NamedOperation, operationText } from '../../../sim/clients/operation.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -20,7 +20,7 @@ import { iconOf, ToolIcon } from './tool-icons.tsx';
 interface OperationToolProps {
   readonly run: Run;
   readonly named: NamedOperation;
-  readonly sides: readonly RequestSide[];
+  readonly sides: readonly PartitionSideWithServer[];
   readonly hasField: boolean;
 }
 
@@ -30,11 +30,11 @@ interface OperationToolProps {
  */
 export const OperationTool = ({ run, named, sides, hasField }: OperationToolProps) => {
   const session = useContextSession();
-  // Re-render when the selection changes, because `selected` below reads it without subscribing.
+  // Re-render when the selection changes, because `selectedEndpointsOf` below reads it without subscribing.
   useSession((state) => state.selection);
-  const typed = useSession((state) => typedFor(state, named)?.text);
+  const typed = useSession((state) => typedTextFor(state, named)?.text);
   const button = useRef<HTMLButtonElement>(null);
-  const asked = selected(run, session);
+  const asked = selectedEndpointsOf(run, session);
   const node = asked.server ?? asked.client;
   const operation = defaultRequest(run, named, asked.server ?? sides[0]?.target ?? null);
   const argument = named.opensForm ? '' : (typed ?? argumentText(operation, named));
@@ -58,14 +58,14 @@ export const OperationTool = ({ run, named, sides, hasField }: OperationToolProp
   const route =
     asked.client === null ? `to ${node ?? defaultServerText(run, named.kind)}` : `from ${node}`;
   const asksForSide = node === null && sides.length > 1;
-  const hasShortcut = named.kind === 'get' || named.kind === writeKindOf(run, named.object);
+  const hasShortcut = named.kind === 'get' || named.kind === defaultWriteKindOf(run, named.object);
   const sender: ButtonProps = {
     tip: `Send ${typed ?? operationText(operation)} ${route}`,
     // The description omits the value. The Orca screen reader speaks a description that changes, so the next value
     // would be mistaken for the one just sent.
     'aria-description': `Send the request ${route}`,
     shortcut: hasShortcut ? shortcut : undefined,
-    onClick: () => sendNamed(run, named, asked, session),
+    onClick: () => sendNamedOperation(run, named, asked, session),
   };
   const tool = (
     <MenuButton
@@ -83,7 +83,7 @@ export const OperationTool = ({ run, named, sides, hasField }: OperationToolProp
     </MenuButton>
   );
   const send = (): boolean => {
-    const isValid = resolveRequest(session, run, named, asked.server) !== null;
+    const isValid = operationWithTypedData(session, run, named, asked.server) !== null;
     if (isValid) button.current?.click();
     return isValid;
   };

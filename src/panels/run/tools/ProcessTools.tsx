@@ -1,5 +1,5 @@
-import { selected } from '../../../session/actions/commands.ts';
-import { nextLocalEvent, nextSends } from '../../../session/actions/process-events.ts';
+import { selectedEndpointsOf } from '../../../session/actions/commands.ts';
+import { nextLocalEvent, possibleSendsOfProcess } from '../../../session/actions/process-events.ts';
 import { requestCommands } from '../../../session/commands/requests.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -12,8 +12,8 @@ const NOBODY = 'No process is running';
 export const ProcessTools = ({ run }: { readonly run: Run }) => {
   const session = useContextSession();
   useSession((state) => state.selection);
-  const { server } = selected(run, session);
-  const [send] = nextSends(run, server);
+  const { server } = selectedEndpointsOf(run, session);
+  const [send] = possibleSendsOfProcess(run, server);
   const local = nextLocalEvent(run, server);
   return (
     <>

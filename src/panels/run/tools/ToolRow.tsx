@@ -1,10 +1,10 @@
 import { useLayoutEffect, useRef, useState } from 'react';
 import { isFreePlay, isPrepared } from '../../../protocols/free-play.ts';
-import { arrangeTools } from '../../../session/actions/arrange-tools.ts';
-import { chosenObjectOf } from '../../../session/actions/chosen-object.ts';
-import { clearStaleRequest } from '../../../session/actions/typed-request.ts';
-import { authoredScript } from '../../../session/network/create-partition.ts';
-import { requestSides } from '../../../session/network/sides.ts';
+import { arrangeToolbar } from '../../../session/actions/arrange-tools.ts';
+import { chosenReplicatedObjectOf } from '../../../session/actions/chosen-object.ts';
+import { clearStaleTypedRequest } from '../../../session/actions/typed-request.ts';
+import { originalScenarioScript } from '../../../session/network/create-partition.ts';
+import { sidesWithRunningServer } from '../../../session/network/sides.ts';
 import type { SessionState } from '../../../session/state.ts';
 import { pageSession, useContextSession, useSession } from '../../../session/store.ts';
 import { behaviourNames } from '../../../sim/protocol/parts/byzantine.ts';
@@ -37,14 +37,14 @@ const SpeedPopover = lazyComponent(
 const setupScript = (state: SessionState): Run['scenario']['script'] => {
   const scenario = state.run?.scenario;
   const isExperiment = scenario && isFreePlay(scenario) && isPrepared(scenario);
-  return isExperiment ? scenario.script : authoredScript(state);
+  return isExperiment ? scenario.script : originalScenarioScript(state);
 };
 
 const Tools = ({ run }: { readonly run: Run }) => {
   const session = useContextSession();
   const loadCount = useSession((state) => state.loadCount);
   const script = useSession(setupScript);
-  const object = useSession(chosenObjectOf);
+  const object = useSession(chosenReplicatedObjectOf);
   const isWide = useArrangement() === 'wide';
   const more = useRef<HTMLButtonElement>(null);
   const [byzantineAnchor, setByzantineAnchor] = useState<HTMLElement | null>(null);
@@ -55,12 +55,12 @@ const Tools = ({ run }: { readonly run: Run }) => {
     label: 'Make Byzantine',
     onSelect: () => setByzantineAnchor(more.current),
   };
-  const sides = requestSides(run);
+  const sides = sidesWithRunningServer(run);
   const hasSteps = protocol.namedOperations?.some(({ isStep }) => isStep);
   // Arrange the tools from the prepared script only. With the run's full script, the user's own operations would add
   // buttons.
-  const tools = arrangeTools({ protocol, scenario: { ...scenario, script } }, !isWide, object);
-  useLayoutEffect(() => clearStaleRequest(session, tools.field));
+  const tools = arrangeToolbar({ protocol, scenario: { ...scenario, script } }, !isWide, object);
+  useLayoutEffect(() => clearStaleTypedRequest(session, tools.field));
   const requests = (
     <>
       {hasSteps && <StepTools run={run} isWide={isWide} />}

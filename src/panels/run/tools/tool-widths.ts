@@ -1,5 +1,5 @@
 import { operationForButton } from '../../../narration/cluster.ts';
-import type { ToolArrangement } from '../../../session/actions/arrange-tools.ts';
+import type { ToolbarArrangement } from '../../../session/actions/arrange-tools.ts';
 import type { NamedOperation } from '../../../sim/clients/operation.ts';
 import { behaviourNames } from '../../../sim/protocol/parts/byzantine.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -23,7 +23,7 @@ export const fieldLetters = ({ kind }: NamedOperation): number =>
   kind === 'transaction' ? 15 : 12;
 
 /** Estimates the toolbar's full width, as a multiple of the usual one. The first frame is drawn without measuring. */
-export const relativeWidth = (run: Run, { buttons, field }: ToolArrangement): number => {
+export const relativeWidth = (run: Run, { buttons, field }: ToolbarArrangement): number => {
   const { protocol } = run;
   const dataLetters = (named: NamedOperation): number => {
     if (named === field) return MONO_FACTOR * fieldLetters(named);

@@ -11,7 +11,7 @@ import {
   type WhatIfTable,
   whatIfCellsOf,
 } from '../../../narration/what-if.ts';
-import { chooseCase } from '../../../session/free-play/play-case.ts';
+import { whatIfCaseOfScenario } from '../../../session/free-play/play-case.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { CaseReason } from './CaseReason.tsx';
 import styles from './Cases.module.css';
@@ -55,7 +55,7 @@ export const Answers = ({ onPlay, scenario, ...props }: AnswersProps) => {
     if (!cell?.matches(':hover, :focus-within')) cell?.scrollIntoView({ block: 'nearest' });
   }, [lastRevealed, isShown]);
   if (table.rows.length === 0) return <p>{explainNoCases(table)}</p>;
-  const chosen = chooseCase(picked ?? scenario, table, revealed);
+  const chosen = whatIfCaseOfScenario(picked ?? scenario, table, revealed);
   const onChoose = (result: TrialsWithSameResult): void => {
     if (onPlay) onPlay(table, result);
     else setPicked(scenarioOfTrial(table, result.trials[0]));

@@ -5,7 +5,7 @@ import {
   formatWhetherPaperForcesResult,
   type WhatIfWorkerApi,
 } from '../../../narration/what-if.ts';
-import type { ChosenCase } from '../../../session/free-play/play-case.ts';
+import type { ChosenWhatIfCase } from '../../../session/free-play/play-case.ts';
 import { createJob, type LongComputation } from '../../../workers/job.ts';
 import { Prose } from '../../common/Prose.tsx';
 import { useKeptJob } from '../../common/use-job.ts';
@@ -26,7 +26,7 @@ export const CaseReason = ({
   repeatCount = 0,
   result,
   trial,
-}: ChosenCase & { readonly link: string | null; readonly repeatCount?: number }) => {
+}: ChosenWhatIfCase & { readonly link: string | null; readonly repeatCount?: number }) => {
   const job = useMemo(() => createJob(findStep), []);
   const hasClaim = trial.scenario.freePlay?.claim !== undefined;
   const { error, result: step } = useKeptJob(

@@ -4,7 +4,7 @@ import {
   type WhatIfTable,
   whatIfCellsOf,
 } from '../../../narration/what-if.ts';
-import { controls } from '../../../session/page/controls.ts';
+import { keyReceivers } from '../../../session/page/controls.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
 import { useAction } from '../../common/use-async.ts';
@@ -41,8 +41,8 @@ export const TableControls = (props: TableControlsProps) => {
       : Number.POSITIVE_INFINITY;
   const repeats = useMemo(() => (table ? listRepeatedCellIndices(table) : []), [table]);
   useLayoutEffect(() => {
-    controls.setState({ table: { title, cellCount, repeats } });
-    return () => controls.setState({ table: null });
+    keyReceivers.setState({ table: { title, cellCount, repeats } });
+    return () => keyReceivers.setState({ table: null });
   }, [title, cellCount, repeats]);
   if (cellCount === 0) return null;
   return (

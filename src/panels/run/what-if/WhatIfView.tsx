@@ -9,8 +9,8 @@ import {
   whatIfQuestionOf,
 } from '../../../narration/what-if.ts';
 import { registerGlobal } from '../../../runtime/stores.ts';
-import { playCase } from '../../../session/free-play/play-case.ts';
-import { pageLayout } from '../../../session/page/layout.ts';
+import { playWhatIfCase } from '../../../session/free-play/play-case.ts';
+import { pageLayoutActions } from '../../../session/page/layout.ts';
 import { revealedCells } from '../../../session/routing/shown-view.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -57,8 +57,8 @@ export const WhatIfView = memo(({ protocol, scenario }: Pick<Run, 'protocol' | '
         }}
         onPlay={(table, result) => {
           ask(question);
-          playCase(session, table, result);
-          pageLayout.showOnPhone('stage');
+          playWhatIfCase(session, table, result);
+          pageLayoutActions.showOnPhone('stage');
         }}
       >
         {(table) => <TableControls table={table} protocol={protocol} revealed={revealed} />}

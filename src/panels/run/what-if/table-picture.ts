@@ -12,7 +12,10 @@ import {
   type WhatIfTable,
   whatIfCellsOf,
 } from '../../../narration/what-if.ts';
-import { inProductWords, withProductSettings } from '../../../session/setup/product-settings.ts';
+import {
+  settingInRealSystemWords,
+  withRealSystemSettings,
+} from '../../../session/setup/product-settings.ts';
 import { shownSetupOf } from '../../../session/setup/shown-setup.ts';
 import type { FigureBox } from '../../../sim/protocol/figure.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
@@ -87,9 +90,9 @@ const layOutTable = (
 
 /** Returns a sentence that lists the settings and regions on which a table of failures depends. */
 const describeSetup = (protocol: Protocol, { setup }: WhatIfTable): string => {
-  const settings = withProductSettings(protocol, setup, shownSetupOf(protocol, setup).settings)
+  const settings = withRealSystemSettings(protocol, setup, shownSetupOf(protocol, setup).settings)
     .filter(({ kind }) => kind === 'parameter' || kind === 'leader')
-    .map((setting) => inProductWords(protocol, setup, setting))
+    .map((setting) => settingInRealSystemWords(protocol, setup, setting))
     .map(({ label, value }) => (label ? `${label}: ${value}` : value));
   const nodes = Object.entries(regionPlacementOf(setup)).map(
     ([id, region]) => `${id} in ${formatRegion(region)}`,

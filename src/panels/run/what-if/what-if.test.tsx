@@ -5,7 +5,7 @@ import { episodeOfLastActionAt } from '../../../narration/stops/narrator.ts';
 import { findDecidingStepCaption } from '../../../narration/what-if/deciding-step.ts';
 import { fillWhatIfTable } from '../../../narration/what-if/fill-table.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
-import { writeNow } from '../../../session/actions/instant-requests.ts';
+import { sendDefaultWrite } from '../../../session/actions/instant-requests.ts';
 import { applySetup } from '../../../session/setup/apply-setup.ts';
 import { SessionProvider, useSession } from '../../../session/store.ts';
 import { openFreePlay } from '../../../session/testing/open-free-play.ts';
@@ -55,7 +55,7 @@ describe('What if', () => {
 
   it('marks the case of a crash that leaves its messages in flight', async () => {
     const { next, page, session } = await openTable();
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     next();
     session.intervene({ kind: 'kill', node: 'n1' });
     const link = await page.findByRole('link', { current: true });
@@ -140,7 +140,7 @@ describe('What if', () => {
 describe('a crash that interrupts a broadcast', () => {
   it('returns the focus to its button when it is cancelled', async () => {
     const { next, session } = await openFreePlay(protocol);
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     next();
     const anchor = mount(<button type="button">Open</button>).getByText('Open');
     const page = mount(
@@ -155,7 +155,7 @@ describe('a crash that interrupts a broadcast', () => {
 
   it('lets only the chosen servers receive it', async () => {
     const { look, next, run, session } = await openFreePlay(protocol);
-    writeNow(undefined, session);
+    sendDefaultWrite(undefined, session);
     next();
     const page = mount(
       <SessionProvider value={session}>

@@ -1,4 +1,4 @@
-import { noteAtMoment, replayedQuestion } from '../../../session/routing/link-note.ts';
+import { linkNoteAtCurrentMoment, replayedQuestion } from '../../../session/routing/link-note.ts';
 import type { SessionState } from '../../../session/state.ts';
 import type { PageText } from './speech.ts';
 
@@ -24,7 +24,7 @@ export const readPage = (state: SessionState): PageText => {
   const alerts = actionError === null ? [] : [...document.querySelectorAll('[role="alert"]')];
   const isAlerted = alerts.some(({ textContent }) => textContent === actionError?.text);
   // Like the captions that it replaces, an announcement would answer a link's question.
-  const hasNote = noteAtMoment(state) ?? replayedQuestion(state);
+  const hasNote = linkNoteAtCurrentMoment(state) ?? replayedQuestion(state);
   return {
     announcement: isAlerted || hasNote ? '' : announcement,
     actionError: isAlerted ? null : actionError,

@@ -1,7 +1,10 @@
 import { COMMANDS_BY_HEADING } from '../../../session/commands/all-commands.ts';
 import type { LabelledShortcut } from '../../../session/commands/command.ts';
 import { editorShortcuts } from '../../../session/commands/editor.ts';
-import { setCharacterKeys, useShortcuts } from '../../../session/keyboard/character-keys.ts';
+import {
+  setCharacterKeysEnabled,
+  useCharacterKeySetting,
+} from '../../../session/keyboard/character-keys.ts';
 import { pageSession } from '../../../session/store.ts';
 import { formatShortcut } from '../../../text/shortcut.ts';
 import { Dialog } from '../../../ui/Dialog.tsx';
@@ -15,7 +18,7 @@ const SHORTCUTS_BY_HEADING: Readonly<Record<string, readonly LabelledShortcut[]>
 };
 
 const CharacterKeysSwitch = () => {
-  const isOn = useShortcuts((state) => state.hasCharacterKeys);
+  const isOn = useCharacterKeySetting((state) => state.hasCharacterKeys);
   const label = 'Single-key shortcuts';
   return (
     <div className={styles['switch']}>
@@ -24,7 +27,7 @@ const CharacterKeysSwitch = () => {
         htmlFor="character-keys"
         explanation="When they are off, letters, digits, punctuation and Space do not change the run. A screen reader passes these keys on only in its focus mode."
       >
-        <Switch id="character-keys" label={label} on={isOn} onChange={setCharacterKeys} />
+        <Switch id="character-keys" label={label} on={isOn} onChange={setCharacterKeysEnabled} />
       </Field>
     </div>
   );

@@ -1,6 +1,6 @@
 import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
 import type { LinkProblem } from '../../../scenario/links/link-problem.ts';
-import { INTRODUCTION, storyAddress } from '../../../session/routing/page-links.ts';
+import { INTRODUCTION_STORY_ID, storyAddress } from '../../../session/routing/page-links.ts';
 import { catalogue } from '../../common/catalogue.ts';
 import { ErrorMessage } from '../../common/ErrorMessage.tsx';
 import { PasteLink } from '../../common/PasteLink.tsx';
@@ -13,7 +13,10 @@ const takeFocus = (page: HTMLElement | null): void => page?.focus();
 
 /** Returns the link to a protocol's introduction, or to its playground if it has none. */
 const introductionAddress = ({ id, scenarios }: CatalogueProtocol): string =>
-  storyAddress(id, (scenarios.find((each) => each.id === INTRODUCTION) ?? scenarios[0])?.id ?? '');
+  storyAddress(
+    id,
+    (scenarios.find((each) => each.id === INTRODUCTION_STORY_ID) ?? scenarios[0])?.id ?? '',
+  );
 
 /** Explains why a link cannot be opened, and offers every protocol and the stories of the first. */
 const ProblemPage = ({ problem }: { readonly problem: LinkProblem }) => (

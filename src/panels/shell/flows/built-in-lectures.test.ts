@@ -11,7 +11,7 @@ import { preparedPairTourOf } from '../../../narration/pairs.ts';
 import { readView } from '../../../scenario/links/view.ts';
 import { secondClusterOf } from '../../../session/branches/branches.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
-import { isSlideRequested, openSlide, slidesOf } from '../../../session/lecture/slides.ts';
+import { mustReopenSlide, openSlide, slidesOf } from '../../../session/lecture/slides.ts';
 import { listLectures } from '../../../session/lecture/stored-lectures.ts';
 import { pageSession } from '../../../session/store.ts';
 import { lockQuestions } from '../../../session/story/lock-questions.ts';
@@ -36,7 +36,7 @@ const present = async ({ title }) => {
 const show = async (index) => {
   const { loadCount } = state();
   openSlide(index);
-  await eventually(() => isSlideRequested() || state().isOpeningLink).toBe(false);
+  await eventually(() => mustReopenSlide() || state().isOpeningLink).toBe(false);
   expect(state().route.kind).toBe('run');
   await eventually(() => state().loadCount !== loadCount && state().pendingSeek === null).toBe(
     true,

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, it, vi } from 'vitest';
-import { writeNow } from '../../../session/actions/instant-requests.ts';
+import { sendDefaultWrite } from '../../../session/actions/instant-requests.ts';
 import { pageSession } from '../../../session/store.ts';
-import { createPick } from '../../../session/testing/walks.ts';
+import { createRandomPicker } from '../../../session/testing/walks.ts';
 import { stubWorkers } from '../../testing/mount.tsx';
 import { eventually, find, openPage } from '../../testing/open-page.tsx';
 
@@ -26,10 +26,10 @@ it.each([
   ['two-phase-commit', 'paused', 3],
 ])('%s is still %s after any control is opened and closed (seed %i)', async (id, mode, seed) => {
   const page = await openPage(`#/${id}/free-play?t=1`);
-  const pick = createPick(seed);
+  const pick = createRandomPicker(seed);
   // The request then stays in flight, however long the walk takes.
   vi.spyOn(pageSession.playback, 'advanceFrame').mockImplementation(() => {});
-  writeNow(undefined, pageSession);
+  sendDefaultWrite(undefined, pageSession);
   if (mode === 'playing') await page.press('Play');
   await find('table', 'What happened');
   const visited = [];

@@ -4,7 +4,7 @@ import { courseAddress } from '../../../course/address.ts';
 import { parseCourse } from '../../../course/course-text.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
-import { readTable } from '../../../session/course/storage.ts';
+import { readWorkTable } from '../../../session/course/storage.ts';
 import { pageSession } from '../../../session/store.ts';
 import { all, eventually, find } from '../../testing/open-page.tsx';
 import { pageThrough, presentLecture } from '../../testing/remote.tsx';
@@ -21,7 +21,7 @@ const give = async (link) => {
   );
   const screens = await pageThrough('PageDown');
   expect(withoutCounts(await pageThrough('PageUp')).toReversed()).toEqual(withoutCounts(screens));
-  expect([...readTable('answers'), ...readTable('predictions')]).toEqual([]);
+  expect([...readWorkTable('answers'), ...readWorkTable('predictions')]).toEqual([]);
   expect(screens.join()).not.toMatch(/\bYour /);
   for (const screen of screens.filter((each) => each.includes('Question:')))
     expect(screen).not.toMatch(/Spoiler|Sides:/);

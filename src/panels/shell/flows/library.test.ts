@@ -4,9 +4,9 @@ import { expect, it } from 'vitest';
 import { stopsOf } from '../../../scenario/stories/story-stops.ts';
 import { planComparison } from '../../../session/comparison/plan-comparison.ts';
 import { pageSession } from '../../../session/store.ts';
-import { withAddedStops } from '../../../session/story/added-stops.ts';
-import { story as storyControls } from '../../../session/story/story.ts';
-import { RunJudge } from '../../../session/verdicts/history-judge.ts';
+import { withComputedStops } from '../../../session/story/added-stops.ts';
+import { storyNavigation } from '../../../session/story/story.ts';
+import { IncrementalHistoryChecker } from '../../../session/verdicts/history-judge.ts';
 import { stubWorkers } from '../../testing/mount.tsx';
 import {
   all,
@@ -102,16 +102,16 @@ it('leads from a typed question to the run that breaks without the rule', async 
 });
 
 it('narrates a counterexample, ends with what broke, and plays the run with the rule', async () => {
-  const judge = new RunJudge();
+  const judge = new IncrementalHistoryChecker();
   stubWorkers({
     judge: async (request) => judge.take(request),
     planComparison: (request) => planComparison(pageSession.playback.theRun().protocol, request),
   });
   const page = await openPage('#/zab/free-play?line=zab%2Faccept-in-order');
   await page.press('Play without this rule');
-  await storyControls.loadCommentary();
+  await storyNavigation.loadCommentary();
   const { run } = pageSession.store.getState();
-  expect(withAddedStops(run, stopsOf(run.scenario.captions)).length).toBeGreaterThan(4);
+  expect(withComputedStops(run, stopsOf(run.scenario.captions)).length).toBeGreaterThan(4);
   pageSession.seekTo(run.scenario.untilMicros);
   await expectText('region', 'Story').toMatch(/The end.*needs the rule/);
   await page.press('Play with the rule');

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, it, onTestFinished } from 'vitest';
-import { pageLayout, storedLayout } from '../../../session/page/layout.ts';
+import { pageLayoutActions, storedLayout } from '../../../session/page/layout.ts';
 import { eventually, openPage } from '../../testing/open-page.tsx';
 
 const FIGURE_8 = '#/raft/figure-8?t=0.43';
@@ -45,7 +45,7 @@ it.each(STORED_LAYOUTS)('opens each link at its own tab with %s', async (text, r
   const page = await openPage('#/raft', storedLayout());
   await expectTab(remembered);
   for (const [link, tab] of [...RELEASED_TABS, ...DEFAULT_TABS]) {
-    pageLayout.restore();
+    pageLayoutActions.restore();
     await page.go(link);
     await expectTab(tab);
   }

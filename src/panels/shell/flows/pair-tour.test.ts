@@ -4,13 +4,13 @@ import { createElement } from 'react';
 import { afterEach, expect, it } from 'vitest';
 import { PREPARED_PAIR_CAPTIONS } from '../../../narration/pairs/written-stops.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
-import { isSlideRequested, openSlide } from '../../../session/lecture/slides.ts';
-import { step } from '../../../session/page/step-key.ts';
-import { linkTo } from '../../../session/routing/address.ts';
+import { mustReopenSlide, openSlide } from '../../../session/lecture/slides.ts';
+import { stepShownView } from '../../../session/page/step-key.ts';
+import { linkToLocation } from '../../../session/routing/address.ts';
 import { sharedViewOf } from '../../../session/routing/shared-view.ts';
 import { applySetup } from '../../../session/setup/apply-setup.ts';
 import { pageSession } from '../../../session/store.ts';
-import { compareWith } from '../../../session/two-clusters/choose-second-cluster.ts';
+import { setSecondCluster } from '../../../session/two-clusters/choose-second-cluster.ts';
 import { lectureItem } from '../../author/share/lecture-item.ts';
 import { eventually, find, openPage } from '../../testing/open-page.tsx';
 
@@ -35,11 +35,11 @@ const fingerprints = () =>
 const settle = () =>
   eventually(() => {
     pageSession.frame(100);
-    return isSlideRequested() || state().isOpeningLink || pageSession.isBusy();
+    return mustReopenSlide() || state().isOpeningLink || pageSession.isBusy();
   }).toBe(false);
 
 const press = async (direction) => {
-  step(direction);
+  stepShownView(direction);
   await settle();
 };
 
@@ -110,7 +110,7 @@ it('outside a lecture the main button takes the repair, which Undo and links fol
   await page.press('Heal the network');
   await settle();
   await eventually(caption).toBe(answer);
-  const { hash } = await linkTo(pageSession.currentPlace());
+  const { hash } = await linkToLocation(pageSession.currentPlace());
   await expectCaptions('back', [question]);
   for (const run of [state().run, state().companion.clock.secondRun()])
     expect(run.world.cutLinks()).not.toEqual([]);
@@ -154,7 +154,7 @@ it('a rehearsed part has its introduction, but neither the repair nor the conclu
 it('the user’s own pair ends on its table, also if its second cluster takes longer', async () => {
   await open('#/multi-master/free-play?t=1.5', { isPresenting: true });
   pageSession.intervene({ kind: 'kill', node: 'n1' });
-  await compareWith(pageSession, { protocol: 'raft', title: 'Raft' });
+  await setSecondCluster(pageSession, { protocol: 'raft', title: 'Raft' });
   await settle();
   await lecture((await lectureItem('whole', sharedViewOf(pageSession))).link);
   for (let count = 0; count < 20 && !showsTable(); count++) await press('next');

@@ -14,7 +14,11 @@ import { drawReleasedPaper } from '../../../course/checks/released-paper.ts';
 import { readChapter } from '../../../course/testing/chapters.ts';
 import { sameData } from '../../../scenario/schema/same-data.ts';
 import { capitalised } from '../../../scenario/wording.ts';
-import { isOneRequest, labelOf, listOptions } from '../../../session/challenge/move-menu.ts';
+import {
+  allowsOnlyOneRequest,
+  listPossibleMoves,
+  moveLabelOf,
+} from '../../../session/challenge/move-menu.ts';
 import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
 
 const TIME_BUTTONS = { step: 'Next', finish: 'Run to end' };
@@ -27,13 +31,13 @@ const play = async (page, { challenge, run }, text) => {
   const index = challenge.allowances.findIndex((each) => permits(run.world, each, action));
   const toolbar = await find('toolbar', 'Allowed moves');
   await page.user.click(all('button', undefined, toolbar)[index]);
-  if (isOneRequest(challenge.allowances[index])) return;
-  const twins = listOptions(run, challenge.allowances[index]).filter(
-    (each) => labelOf(run, each) === labelOf(run, action),
+  if (allowsOnlyOneRequest(challenge.allowances[index])) return;
+  const twins = listPossibleMoves(run, challenge.allowances[index]).filter(
+    (each) => moveLabelOf(run, each) === moveLabelOf(run, action),
   );
-  await find('menuitem', labelOf(run, action));
+  await find('menuitem', moveLabelOf(run, action));
   await page.user.click(
-    all('menuitem', labelOf(run, action))[twins.findIndex((each) => sameData(each, action))],
+    all('menuitem', moveLabelOf(run, action))[twins.findIndex((each) => sameData(each, action))],
   );
 };
 

@@ -11,7 +11,7 @@ import { loadRolePlay } from '../../../protocols/load-role-play.ts';
 import { ROLE_PLAYS } from '../../../protocols/role-plays.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
 import { listLectures } from '../../../session/lecture/stored-lectures.ts';
-import { step } from '../../../session/page/step-key.ts';
+import { stepShownView } from '../../../session/page/step-key.ts';
 import { useOpenedRolePlay } from '../../../session/role-play/opened.ts';
 import { loadPrintedDecisions } from '../../../session/role-play/print.ts';
 import { forgetChoices } from '../../../session/role-play/progress.ts';
@@ -57,7 +57,7 @@ const walk = async (direction) => {
   pageSession.announce('');
   while (!pageSession.store.getState().announcement.endsWith('of the lecture.')) {
     expect(screens.push(screenNow())).toBeLessThan(100);
-    act(() => step(direction));
+    act(() => stepShownView(direction));
     await untilShown();
   }
   return screens;

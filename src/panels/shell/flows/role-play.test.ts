@@ -5,9 +5,9 @@ import { expect, it, onTestFinished } from 'vitest';
 import { checkProperties } from '../../../check/run/judge-run.ts';
 import { listVariants } from '../../../hunt/role-play/question.ts';
 import { ROLE_PLAYS } from '../../../protocols/role-plays.ts';
-import { shownHarm } from '../../../session/harm/shown-harm.ts';
+import { markedViolationOf } from '../../../session/harm/shown-harm.ts';
 import { connectHostPage } from '../../../session/page/host-page.ts';
-import { isInvitationDue } from '../../../session/role-play/invitation.ts';
+import { shouldSuggestRolePlay } from '../../../session/role-play/invitation.ts';
 import { useOpenedRolePlay } from '../../../session/role-play/opened.ts';
 import { pageSession } from '../../../session/store.ts';
 import { shownQuorums } from '../../../stage/quorums/shown-quorums.ts';
@@ -109,7 +109,7 @@ it('labels a deadlock on the stage, but no anomaly that the choice did not cause
   await page.go('#/dynamo/be-a-server?decision=5');
   await page.press('Reply now');
   expect(
-    shownHarm(
+    markedViolationOf(
       playerNow().session.store.getState(),
       checkProperties(playerNow().session.playback.theRun()),
     ),
@@ -242,7 +242,7 @@ it('is offered once, after the user’s first election', async () => {
   await expectText('region', 'Story').toContain('leads term');
   expect(all('link', OFFER)).toEqual([]);
   // A later visit has a new session.
-  expect(isInvitationDue(pageSession.playback.theRun(), null)).toBe(false);
+  expect(shouldSuggestRolePlay(pageSession.playback.theRun(), null)).toBe(false);
 });
 
 it('says so when a protocol has no role play', async () => {

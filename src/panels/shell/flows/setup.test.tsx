@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 
 import { expect, it } from 'vitest';
-import { linkHere } from '../../../session/routing/address.ts';
+import { linkToCurrentMoment } from '../../../session/routing/address.ts';
 import { pageSession } from '../../../session/store.ts';
 import {
   all,
@@ -61,7 +61,7 @@ const shareChangedRun = async () => {
   await page.press('Result', /^Setup/);
   await page.click('button', '3', await find('group', 'Servers'));
   await eventually(() => pageSession.store.getState().setupChange).not.toBeNull();
-  const { hash } = await linkHere();
+  const { hash } = await linkToCurrentMoment();
   await page.go('#/two-phase-commit/free-play?t=2');
   return { hash, page };
 };

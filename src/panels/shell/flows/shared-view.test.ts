@@ -4,15 +4,15 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { actionsToSetDial } from '../../../narration/dial.ts';
 import { isLookaheadPending, isWaitingForNarrator } from '../../../narration/stops/narrator.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
-import { openDial } from '../../../session/network/open-dial.ts';
+import { openNetworkDial } from '../../../session/network/open-dial.ts';
 import { openSetup, openWholeRun } from '../../../session/page/column.ts';
-import { pageLayout } from '../../../session/page/layout.ts';
+import { pageLayoutActions } from '../../../session/page/layout.ts';
 import { showSideView } from '../../../session/page/side-view.ts';
-import { linkTo } from '../../../session/routing/address.ts';
+import { linkToLocation } from '../../../session/routing/address.ts';
 import { sharedViewOf } from '../../../session/routing/shared-view.ts';
 import { pageSession } from '../../../session/store.ts';
 import { openFreePlay } from '../../../session/testing/open-free-play.ts';
-import { actAtRandom, createPick } from '../../../session/testing/walks.ts';
+import { actAtRandom, createRandomPicker } from '../../../session/testing/walks.ts';
 import { isSameValue } from '../../../sim/data/same-value.ts';
 import { messageIdOf } from '../../../sim/run/record.ts';
 import { loadPrintout } from '../../author/print/load-printout.ts';
@@ -76,7 +76,7 @@ const openSeededRun = async (id, seed) => {
   stubWorkers({ findTwin: () => null, fillTable: never, fillDial: never });
   onTestFinished(() => localStorage.clear());
   const play = await openFreePlay(await loadProtocol(id));
-  const pick = createPick(seed);
+  const pick = createRandomPicker(seed);
   for (let count = 0; count < 3; count++) {
     actAtRandom(play, pick);
     play.follow();
@@ -85,7 +85,7 @@ const openSeededRun = async (id, seed) => {
     actionsToSetDial(play.run(), { axis: 'extraDelayMicros', ends: [] }, 25_000),
   );
   play.follow();
-  const { hash } = await linkTo(play.session.currentPlace());
+  const { hash } = await linkToLocation(play.session.currentPlace());
   return { hash, page: await openPage(hash) };
 };
 
@@ -102,7 +102,7 @@ const expectToArrive = async (page) => {
   ]) {
     await page.go('#/slide/1');
     localStorage.setItem('quorate.layout', layout);
-    pageLayout.restore();
+    pageLayoutActions.restore();
     await page.go(link);
     await eventually(screen).toEqual(sent);
   }
@@ -192,7 +192,9 @@ it('prints the open figure, server or dial on each slide, and the figure for any
     expect(await printed(() => showSideView(tab))).toBe('figure');
   for (const [index, enter] of ENTRANCES.entries())
     expect(await printed(enter)).toBe({ 3: 'n2', 4: 'c1' }[index] ?? 'figure');
-  expect(await printed(() => openDial(pageSession, { axis: 'loss', ends: [] }))).toBe('loss');
+  expect(await printed(() => openNetworkDial(pageSession, { axis: 'loss', ends: [] }))).toBe(
+    'loss',
+  );
 });
 
 it.each([
@@ -209,5 +211,5 @@ it.each([
 it('leaves Setup out', async () => {
   await openPage('#/raft/free-play?t=1');
   openSetup();
-  expect((await linkTo(sharedViewOf(pageSession))).hash).toBe('#/raft/free-play?t=1');
+  expect((await linkToLocation(sharedViewOf(pageSession))).hash).toBe('#/raft/free-play?t=1');
 });

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, it, onTestFinished } from 'vitest';
 import { formatRequest } from '../../../session/actions/parse-request.ts';
-import { followMovable } from '../../../session/moments/follow.ts';
+import { keepMovableActionsUpdated } from '../../../session/moments/follow.ts';
 import { pageSession } from '../../../session/store.ts';
 import { createQueue } from '../../../workers/queue.ts';
 import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
@@ -79,7 +79,7 @@ it('says why a fault cannot be moved, until there is a request before one', asyn
   const page = await openPage('#/raft/free-play?t=1');
   const idleWorker = { call: () => new Promise(() => {}), stop: () => {} };
   onTestFinished(
-    followMovable(
+    keepMovableActionsUpdated(
       pageSession,
       createQueue(() => idleWorker),
     ),

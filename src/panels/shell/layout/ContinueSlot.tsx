@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useCourseContext } from '../../../session/course/context.ts';
-import { readTable } from '../../../session/course/storage.ts';
-import { useHasAudience } from '../../../session/page/layout.ts';
+import { readWorkTable } from '../../../session/course/storage.ts';
+import { useIsPresentedOrEmbedded } from '../../../session/page/layout.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 
 const ContinueCard = lazyComponent(
@@ -10,11 +10,11 @@ const ContinueCard = lazyComponent(
 
 const hasStudied = (): boolean =>
   useCourseContext.getState().scope === '' &&
-  readTable('results').size + readTable('unfinished').size > 0;
+  readWorkTable('results').size + readWorkTable('unfinished').size > 0;
 
 /** Offers Continue to a returning student. A first visit loads none of the course. */
 export const ContinueSlot = () => {
   const [isReturning] = useState(hasStudied);
-  const hasAudience = useHasAudience();
+  const hasAudience = useIsPresentedOrEmbedded();
   return isReturning && !hasAudience && <ContinueCard />;
 };

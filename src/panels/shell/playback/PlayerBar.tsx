@@ -1,6 +1,6 @@
-import { pageLayout, usePageLayout } from '../../../session/page/layout.ts';
-import { showInColumn } from '../../../session/page/side-view.ts';
-import { step } from '../../../session/page/step-key.ts';
+import { pageLayoutActions, usePageLayout } from '../../../session/page/layout.ts';
+import { showInSideColumn } from '../../../session/page/side-view.ts';
+import { stepShownView } from '../../../session/page/step-key.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { useHasCode, useIsCodeInView } from '../../common/use-code.ts';
 import { InvitationSlot } from '../../run/moments/RulerSlot.tsx';
@@ -14,8 +14,8 @@ const LABELS = { both: 'Both', stage: 'Cluster', side: 'Figure' } as const;
 const LABELS_WITH_CODE = { ...LABELS, side: 'Code' } as const;
 
 const showCode = (): void => {
-  showInColumn('code');
-  if (usePageLayout.getState().pictures === 'stage') pageLayout.showPictures('both');
+  showInSideColumn('code');
+  if (usePageLayout.getState().pictures === 'stage') pageLayoutActions.showPictures('both');
 };
 
 /** A button that switches the column beside the stage between the protocol's code and the side view. */
@@ -26,7 +26,7 @@ const CodeSwitch = () => {
       <Button
         variant="bare"
         tip={isInView ? 'Show States and the other views' : 'Follow the run in its code'}
-        onClick={isInView ? () => showInColumn('side-view') : showCode}
+        onClick={isInView ? () => showInSideColumn('side-view') : showCode}
       >
         {isInView ? 'Hide code' : 'Show code'}
       </Button>
@@ -62,8 +62,8 @@ export const PlayerBar = ({ hasSteps, mode }: PlayerBarProps) => {
     <footer className={styles['bar']}>
       {hasSteps ? (
         <div className={styles['steps']}>
-          <Button onClick={() => step('back')}>Back</Button>
-          <Button variant="accent" data-main-action onClick={() => step('next')}>
+          <Button onClick={() => stepShownView('back')}>Back</Button>
+          <Button variant="accent" data-main-action onClick={() => stepShownView('next')}>
             Next
           </Button>
         </div>
@@ -75,7 +75,11 @@ export const PlayerBar = ({ hasSteps, mode }: PlayerBarProps) => {
         </>
       )}
       {hasCode && <CodeSwitch />}
-      <StageOrSideViewSwitch labels={labels} shown={pictures} onChange={pageLayout.showPictures} />
+      <StageOrSideViewSwitch
+        labels={labels}
+        shown={pictures}
+        onChange={pageLayoutActions.showPictures}
+      />
       <PresentButtons />
     </footer>
   );

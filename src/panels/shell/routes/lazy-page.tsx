@@ -1,10 +1,10 @@
 import type { ComponentType } from 'react';
-import { useHasAudience } from '../../../session/page/layout.ts';
+import { useIsPresentedOrEmbedded } from '../../../session/page/layout.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { TopBar } from '../top-bar/TopBar.tsx';
 
 const LoadingPage = () => {
-  const hasBar = !useHasAudience();
+  const hasBar = !useIsPresentedOrEmbedded();
   return (
     <div data-loading>
       {hasBar && <TopBar />}

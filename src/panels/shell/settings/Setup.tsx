@@ -12,9 +12,17 @@ import { useStore } from 'zustand';
 import { shortTimeoutsOf } from '../../../scenario/timeout-notices.ts';
 import { secondClusterOf } from '../../../session/branches/branches.ts';
 import { openSetup } from '../../../session/page/column.ts';
-import { pageLayout, type SetupSection, usePageLayout } from '../../../session/page/layout.ts';
-import { canReset, listResets, pairBaseOf } from '../../../session/setup/reset.ts';
-import { listSections } from '../../../session/setup/sections.ts';
+import {
+  pageLayoutActions,
+  type SetupSection,
+  usePageLayout,
+} from '../../../session/page/layout.ts';
+import {
+  canReset,
+  listResetChanges,
+  resetSetupOfPairedCluster,
+} from '../../../session/setup/reset.ts';
+import { listSetupSections } from '../../../session/setup/sections.ts';
 import { pageSession, useContextSession, useSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -91,8 +99,12 @@ const SetupOfRun = ({ children, isSheet, name, run }: SetupProps & { readonly ru
   const secondCluster = useStore(pageSession.store, ({ tree }) => secondClusterOf(tree));
   const base =
     secondCluster &&
-    pairBaseOf(pageSession.playback.theRun().protocol, secondCluster, session !== pageSession);
-  const sections = listSections(protocol);
+    resetSetupOfPairedCluster(
+      pageSession.playback.theRun().protocol,
+      secondCluster,
+      session !== pageSession,
+    );
+  const sections = listSetupSections(protocol);
   const active = usePageLayout(({ setupSection }) =>
     sections.includes(setupSection) ? setupSection : 'cluster',
   );
@@ -104,7 +116,7 @@ const SetupOfRun = ({ children, isSheet, name, run }: SetupProps & { readonly ru
   const close = (): void => {
     if (!flush()) return;
     session.dismissError();
-    pageLayout.closeSetup();
+    pageLayoutActions.closeSetup();
     if (opener instanceof HTMLElement) opener.focus();
     // On a phone, Setup has taken the place of the line that opened it.
     if (document.activeElement !== opener)
@@ -136,7 +148,7 @@ const SetupOfRun = ({ children, isSheet, name, run }: SetupProps & { readonly ru
           variant="link"
           tip="Restore every setting, rule and formula. Your actions stay"
           disabled={!problem && !canReset(protocol, scenario, base)}
-          onClick={() => onChoose(...listResets(protocol, scenario, base))}
+          onClick={() => onChoose(...listResetChanges(protocol, scenario, base))}
         >
           Reset all
         </Button>

@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'react';
 import type { ScenarioChanges } from '../../../narration/setup.ts';
 import { applySetup } from '../../../session/setup/apply-setup.ts';
-import { withProductSettings } from '../../../session/setup/product-settings.ts';
+import { withRealSystemSettings } from '../../../session/setup/product-settings.ts';
 import { type ShownSetting, shownSetupOf } from '../../../session/setup/shown-setup.ts';
-import { wantedScenarioOf } from '../../../session/setup/wanted-scenario.ts';
+import { scenarioWithPendingSetupOf } from '../../../session/setup/wanted-scenario.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
 import { isSameValue } from '../../../sim/data/same-value.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -36,9 +36,9 @@ export interface SetupEditor extends Pick<Run, 'protocol' | 'scenario'> {
 export const useSetupEditor = (run: Run): SetupEditor => {
   const { protocol } = run;
   const session = useContextSession();
-  const scenario = useSession(wantedScenarioOf) ?? run.scenario;
+  const scenario = useSession(scenarioWithPendingSetupOf) ?? run.scenario;
   const settings = useMemo(
-    () => withProductSettings(protocol, scenario, shownSetupOf(protocol, scenario).settings),
+    () => withRealSystemSettings(protocol, scenario, shownSetupOf(protocol, scenario).settings),
     [protocol, scenario],
   );
   const applied = formOf(protocol, scenario);

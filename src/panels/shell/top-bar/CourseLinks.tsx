@@ -1,10 +1,10 @@
-import type { CourseBar } from '../../../session/course/bar.ts';
+import type { CourseTopBarState } from '../../../session/course/bar.ts';
 import { tipAttributes } from '../../../ui/Button.tsx';
 import { ArrowIcon } from '../../../ui/icons.tsx';
 import styles from './TopBar.module.css';
 
 /** The link from an item back to its course, with the item's position. */
-export const BackLink = ({ back, place }: CourseBar) => (
+export const BackLink = ({ back, place }: CourseTopBarState) => (
   <div className={styles['back']}>
     <a href={back.href} {...tipAttributes({ tip: back.tip })}>
       <ArrowIcon isBack />
@@ -18,7 +18,7 @@ export const BackLink = ({ back, place }: CourseBar) => (
 );
 
 /** The links to a unit's steps and to the next item, after any warning that work is not saved. */
-export const OnwardLinks = ({ next, problem, steps }: CourseBar) => (
+export const OnwardLinks = ({ next, problem, steps }: CourseTopBarState) => (
   <nav className={`${styles['navigation']} ${styles['course']}`} aria-label="Course">
     {problem !== null && (
       <b role="alert" data-tip={problem}>

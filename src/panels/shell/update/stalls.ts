@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand';
-import { useWayBack } from '../../../session/routing/opening.ts';
+import { useReturnToPreviousPage } from '../../../session/routing/opening.ts';
 import { pageSession } from '../../../session/store.ts';
 import { countPending } from '../../../ui/pending.ts';
 
@@ -45,7 +45,7 @@ export const watchForStalls = (): StoreApi<StalledDownload | null> => {
   const report = (leadsBack: boolean): StalledDownload => ({
     leadsBack,
     giveUp: () => {
-      if (leadsBack) useWayBack.getState()?.goBack();
+      if (leadsBack) useReturnToPreviousPage.getState()?.goBack();
       else pageSession.closeDialog();
       // The next check lowers this to the waits that are left.
       ignoredCount = Number.POSITIVE_INFINITY;
@@ -61,7 +61,7 @@ export const watchForStalls = (): StoreApi<StalledDownload | null> => {
     checks = count > ignoredCount ? checks + 1 : 0;
     isSinceLink &&= checks > 0;
     const isPageMissing = isOpeningLink || (isSinceLink && route.kind !== 'run');
-    const leadsBack = isPageMissing && useWayBack.getState() !== null;
+    const leadsBack = isPageMissing && useReturnToPreviousPage.getState() !== null;
     if (checks < MAX_CHECKS) stall.setState(null, true);
     else if (stall.getState()?.leadsBack !== leadsBack) stall.setState(report(leadsBack), true);
   };

@@ -9,13 +9,13 @@ import { loadProtocol } from '../../../protocols/index.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { secondClusterOf } from '../../branches/branches.ts';
 import { openFreePlay } from '../../testing/open-free-play.ts';
-import { compareWith } from '../choose-second-cluster.ts';
+import { setSecondCluster } from '../choose-second-cluster.ts';
 import { createSecondSession, linkSessions } from '../link-sessions.ts';
 import { nextResultMicros } from '../steps.ts';
 import { suggestForPair } from '../suggestions.ts';
 
 /** Opens a protocol's free play, ready for a second cluster. */
-export const openForPair = async (id: string, settings: Partial<Scenario> = {}) => {
+export const openFreePlayForPair = async (id: string, settings: Partial<Scenario> = {}) => {
   const protocol = await loadProtocol(id);
   if (protocol === null) throw new Error(`There is no protocol ${id}.`);
   const { session: first } = await openFreePlay(protocol, undefined, settings);
@@ -38,7 +38,7 @@ export const openForPair = async (id: string, settings: Partial<Scenario> = {}) 
     settle,
     caption: () => captionForPairRows(rows(), nameClusters(...runs()), runs()),
     async compare(other: string, parameters: ComparableDesign['parameters'] = {}): Promise<void> {
-      await compareWith(first, { protocol: other, parameters, title: other });
+      await setSecondCluster(first, { protocol: other, parameters, title: other });
       settle();
     },
     /** Takes the suggested action, goes to its results as the page does, and returns its label. */
@@ -61,4 +61,4 @@ export const openForPair = async (id: string, settings: Partial<Scenario> = {}) 
   };
 };
 
-export type TestPair = Awaited<ReturnType<typeof openForPair>>;
+export type TestPair = Awaited<ReturnType<typeof openFreePlayForPair>>;

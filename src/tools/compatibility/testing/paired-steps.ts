@@ -1,12 +1,12 @@
 import { openComparison } from '../../../session/comparison/open-comparison.ts';
-import { resolveRun } from '../../../session/lecture/last-run.ts';
+import { resolveLinkedRun } from '../../../session/lecture/last-run.ts';
 import { pinOf } from './run-pin.ts';
 
 /** Opens a link to two runs as a stored slide does. Returns each run's pin, and both runs' times at each step. */
 export const pinPairedLink = async (
   link: string,
 ): Promise<{ readonly runs: readonly string[]; readonly steps: readonly string[] }> => {
-  const { position, protocol, tree } = await resolveRun(link);
+  const { position, protocol, tree } = await resolveLinkedRun(link);
   const [one, other] =
     tree?.branches.map(({ name, scenario }) => ({ label: name, scenario })) ?? [];
   if (!one || !other) throw new Error(`${link} does not hold two runs.`);

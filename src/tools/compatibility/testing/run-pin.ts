@@ -5,7 +5,7 @@ import { decodeLink } from '../../../scenario/links/link.ts';
 import { resolveLink } from '../../../scenario/links/resolve-link.ts';
 import { hasSecondCluster } from '../../../scenario/links/view.ts';
 import { findPreparedPair } from '../../../scenario/prepared-pairs.ts';
-import { loadPreset } from '../../../session/free-play/preset.ts';
+import { loadPresetLink } from '../../../session/free-play/preset.ts';
 import { Run } from '../../../sim/run/run.ts';
 
 /** Returns a scenario's checksum and its fingerprint after five seconds. The checksum covers settings that a quiet run never uses. */
@@ -22,7 +22,7 @@ const openLink = async (link: string): Promise<readonly Setup[]> => {
     const pair = await loadPair(link, loadProtocol);
     if (pair.kind === 'scenario') return [pair, pair.secondCluster];
   } else if (/[?&](try|system)=/.test(link)) {
-    const preset = await loadPreset(link, loadProtocol);
+    const preset = await loadPresetLink(link, loadProtocol);
     if (typeof preset === 'object' && preset !== null) return [preset];
   } else {
     const resolved = await resolveLink(decodeLink(link), loadProtocol);

@@ -1,4 +1,4 @@
-import { goToLineRun } from '../../../../session/follow/walk-code.ts';
+import { goToStepRunningLine } from '../../../../session/follow/walk-code.ts';
 import { pageSession } from '../../../../session/store.ts';
 import type { EventRecord } from '../../../../sim/run/record.ts';
 import type { CodeMap } from '../../../editor/places/types.ts';
@@ -43,5 +43,7 @@ export const goToLine = (code: CodeMap, line: SourceRange): void => {
       'Choose a line of a transition, an action or a handler to go to its next run.',
     );
   else
-    goToLineRun(lineNumberAt(code.source, first.from), (record) => runsAny(code, places, record));
+    goToStepRunningLine(lineNumberAt(code.source, first.from), (record) =>
+      runsAny(code, places, record),
+    );
 };

@@ -1,7 +1,7 @@
 import type { EditorView } from '@codemirror/view';
 import { useEffect, useEffectEvent, useMemo, useRef } from 'react';
 import type { FollowedStep } from '../../../../session/follow/followed-step.ts';
-import { useHasAudience } from '../../../../session/page/layout.ts';
+import { useIsPresentedOrEmbedded } from '../../../../session/page/layout.ts';
 import { pageSession } from '../../../../session/store.ts';
 import type { CodeMap } from '../../../editor/places/types.ts';
 import { reveal } from '../../../editor/run/reveal.ts';
@@ -54,7 +54,7 @@ export const useRunInEditor = (
     else if (isRequested || step.isChange) reveal(view, rangesToReveal(shown));
   });
   const isShown = shown !== null;
-  const hasAudience = useHasAudience();
+  const hasAudience = useIsPresentedOrEmbedded();
   // biome-ignore lint/correctness/useExhaustiveDependencies: a pause reveals a step that Play has left out of view, and Present one that its larger type has pushed out
   useEffect(() => scrollToStep(), [marks, isRequested, isShown, hasAudience]);
   return shown;

@@ -1,6 +1,6 @@
 import { Fragment, memo } from 'react';
-import type { ContextItem } from '../../../../session/follow/describe-context.ts';
-import type { StepPart } from '../../../../session/inspector/describe-step.ts';
+import type { ContextVariableItem } from '../../../../session/follow/describe-context.ts';
+import type { StepTextPart } from '../../../../session/inspector/describe-step.ts';
 import type { Range } from '../../../editor/places/types.ts';
 import styles from './StepStrip.module.css';
 import type { FalseGuard, StripContent } from './strip-content.ts';
@@ -11,7 +11,7 @@ interface StepRowsProps {
 }
 
 /** An event or a message: its type, its fields, and the words after them. */
-export const Part = ({ fields, name, rest }: StepPart) => (
+export const Part = ({ fields, name, rest }: StepTextPart) => (
   <>
     <b translate="no">{name}</b> {fields && <code translate="no">{fields}</code>} {rest}
   </>
@@ -30,7 +30,13 @@ const Clause = ({ text }: { readonly text: string }) =>
     ),
   );
 
-const Outputs = ({ parts, verb }: { readonly parts: readonly StepPart[]; readonly verb: string }) =>
+const Outputs = ({
+  parts,
+  verb,
+}: {
+  readonly parts: readonly StepTextPart[];
+  readonly verb: string;
+}) =>
   parts.map((part) => (
     <span key={`${part.name} ${part.fields}`}>
       {verb} <Part {...part} />
@@ -63,7 +69,7 @@ const Guard = ({
   );
 };
 
-const Variable = ({ before, change, detail, name, value }: ContextItem) => (
+const Variable = ({ before, change, detail, name, value }: ContextVariableItem) => (
   <code translate="no" data-change={change} data-tip={detail}>
     {name}
     {change === 'none' || change === 'set' ? '=' : ` ${change}: `}

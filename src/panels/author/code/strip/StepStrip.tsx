@@ -1,8 +1,11 @@
 import { upperFirst } from 'es-toolkit/string';
 import { type CSSProperties, useEffect, useMemo, useRef } from 'react';
 import { nodeDescriptionOf } from '../../../../narration/cluster.ts';
-import type { FollowedStep, Following } from '../../../../session/follow/followed-step.ts';
-import type { StepDescription } from '../../../../session/inspector/describe-step.ts';
+import type {
+  FollowedStep,
+  FollowedStepOrReason,
+} from '../../../../session/follow/followed-step.ts';
+import type { NodeStepDescription } from '../../../../session/inspector/describe-step.ts';
 import { unsentEffectsOf } from '../../../../session/inspector/unsent-messages.ts';
 import { useSession } from '../../../../session/store.ts';
 import type { EventRecord } from '../../../../sim/run/record.ts';
@@ -17,7 +20,7 @@ import { stripContentOf } from './strip-content.ts';
 import { UnhandledEvents } from './UnhandledEvents.tsx';
 
 interface StepStripProps {
-  readonly following: Following;
+  readonly following: FollowedStepOrReason;
   /** Maps the run's steps to places in the protocol's source. Null if the protocol was not written in the page. */
   readonly code: CodeMap | null;
   /** Scrolls the editor to a guard. */
@@ -50,7 +53,7 @@ const Input = ({
   input,
   record,
 }: {
-  readonly input: StepDescription['input'];
+  readonly input: NodeStepDescription['input'];
   readonly record: EventRecord;
 }) =>
   record.kind === 'deliver' || record.kind === 'timer' ? (

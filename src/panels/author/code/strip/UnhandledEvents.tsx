@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { listUnhandledEvents } from '../../../../kit/diagnosis/trial.ts';
-import { useHasAudience } from '../../../../session/page/layout.ts';
+import { useIsPresentedOrEmbedded } from '../../../../session/page/layout.ts';
 import type { Protocol } from '../../../../sim/protocol/protocol.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import styles from './StepStrip.module.css';
@@ -12,7 +12,7 @@ import styles from './StepStrip.module.css';
 export const UnhandledEvents = ({ protocol }: { readonly protocol: Protocol }) => {
   const text = useMemo(() => listUnhandledEvents(protocol).join(' '), [protocol]);
   const [dismissed, setDismissed] = useState('');
-  const hasAudience = useHasAudience();
+  const hasAudience = useIsPresentedOrEmbedded();
   if (text === '' || text === dismissed || hasAudience) return null;
   return (
     <p className={styles['unhandled']}>

@@ -5,7 +5,7 @@ import { actionsToStopTime, deliveryActionOf } from '../../../../narration/by-ha
 import { captionOfStop, currentCaptionStop, loadNarrator } from '../../../../narration/index.ts';
 import { freePlayOf } from '../../../../protocols/free-play.ts';
 import { loadSource } from '../../../../sandbox/protocol/register.ts';
-import { goToLineRun } from '../../../../session/follow/walk-code.ts';
+import { goToStepRunningLine } from '../../../../session/follow/walk-code.ts';
 import { isServerStep } from '../../../../session/inspector/find-step.ts';
 import { usePageLayout } from '../../../../session/page/layout.ts';
 import { pageSession } from '../../../../session/store.ts';
@@ -146,7 +146,7 @@ it('follows a selected server, and names the guard for which it ignored a timer'
 
 it('follows nothing after an edit, and removes a caption that names a line', () => {
   const { rerender } = open(1_000);
-  perform(() => goToLineRun(11, (step) => step.kind === 'deliver'));
+  perform(() => goToStepRunningLine(11, (step) => step.kind === 'deliver'));
   expect(aside()).toMatch(/^n\d runs line 11\.$/);
   perform(() => recordEditedCode(SOURCE));
   rerender(<Strip isEdited />);
@@ -158,7 +158,7 @@ it('follows nothing after an edit, and removes a caption that names a line', () 
 
 it('shows the one server that ran a line at the very start', () => {
   open(20_000);
-  perform(() => goToLineRun(5, ({ kind, node }) => kind === 'start' && node === 'n1'));
+  perform(() => goToStepRunningLine(5, ({ kind, node }) => kind === 'start' && node === 'n1'));
   expect(aside()).toMatch(/n1 ran it last, at 0\.000\ss\.$/);
   expect(strip().textContent).toContain('n1 Start');
 });

@@ -5,14 +5,17 @@
 import { nounOf } from '../../../../kit/statechart/quorum.ts';
 import type { QuorumCount } from '../../../../kit/statechart/visits.ts';
 import { createVariableReader } from '../../../../narration/variables.ts';
-import { type ContextItem, describeContext } from '../../../../session/follow/describe-context.ts';
+import {
+  type ContextVariableItem,
+  describeServerVariables,
+} from '../../../../session/follow/describe-context.ts';
 import {
   CRASH_RESULT,
-  describeStep,
+  describeNodeStep,
+  type NodeStepDescription,
   narrateStep,
-  type StepDescription,
 } from '../../../../session/inspector/describe-step.ts';
-import { isCrash, statesAround } from '../../../../session/inspector/notable-steps.ts';
+import { isCrash, statesBeforeAndAfterStep } from '../../../../session/inspector/notable-steps.ts';
 import { formatFields } from '../../../../sim/data/format-value.ts';
 import type { AnyEffect } from '../../../../sim/machine/effect.ts';
 import type { EventRecord } from '../../../../sim/run/record.ts';
@@ -35,14 +38,14 @@ export interface FalseGuard {
 
 /** One step, as the strip shows it. */
 export interface StripContent {
-  readonly step: StepDescription;
+  readonly step: NodeStepDescription;
   /**
    * The step's results other than its messages and notes, such as `goes from “candidate” to “leader”` or `votes: 3 of
    * the 3 needed`.
    */
   readonly results: readonly string[];
   readonly guards: readonly FalseGuard[];
-  readonly context: readonly ContextItem[];
+  readonly context: readonly ContextVariableItem[];
   /** Explains why the highlights in the code are missing or inexact. Null if they are complete and exact. */
   readonly caveat: string | null;
   /** The whole content except the unchanged variables, as sentences for a screen reader. */
@@ -80,7 +83,7 @@ const caveatOf = (marks: readonly StepSourceMark[] | null): string | null => {
 const speakGuard = ({ condition, name, remark }: FalseGuard): string =>
   `False: ${[name, condition, remark].filter(Boolean).join(', ') || 'an unnamed guard'}.`;
 
-const speakChange = ({ change, name, value }: ContextItem): readonly string[] => {
+const speakChange = ({ change, name, value }: ContextVariableItem): readonly string[] => {
   if (change === 'none') return [];
   return [change === 'set' ? `${name} is now ${value}.` : `${name}: ${change} ${value}.`];
 };
@@ -96,7 +99,7 @@ export const stripContentOf = (
   unsent: readonly AnyEffect[] = [],
 ): StripContent => {
   const reader = createVariableReader(run.protocol);
-  const step = describeStep(reader, record, unsent, { hasAllFields: true });
+  const step = describeNodeStep(reader, record, unsent, { hasAllFields: true });
   const sentence = narrateStep(reader, record);
   if (isCrash(record))
     return {
@@ -110,7 +113,7 @@ export const stripContentOf = (
   const marks = code.marksOf(record);
   const guards = marks?.filter(({ kind }) => kind === 'false').map(toFalseGuard) ?? [];
   const counts = marks?.flatMap(({ kind, quorums }) => (kind === 'taken' ? quorums : [])) ?? [];
-  const context = describeContext(statesAround(run, record));
+  const context = describeServerVariables(statesBeforeAndAfterStep(run, record));
   const caveat = caveatOf(marks);
   // "stays in …" is left out if the machine has only one state, or if the event was ignored, since the Ignored row
   // already names the state.

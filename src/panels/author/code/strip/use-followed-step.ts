@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import { createVariableReader } from '../../../../narration/variables.ts';
-import type { Following } from '../../../../session/follow/followed-step.ts';
-import { changesServer } from '../../../../session/follow/step-changes.ts';
+import type { FollowedStepOrReason } from '../../../../session/follow/followed-step.ts';
+import { changesStateOrVariable } from '../../../../session/follow/step-changes.ts';
 import { useSession } from '../../../../session/store.ts';
-import { useIsAsking } from '../../../../session/story/use-is-asking.ts';
+import { useIsQuestionOpen } from '../../../../session/story/use-is-question-open.ts';
 import { selectedServerOf } from '../../../../session/view/selection.ts';
 import { useShownRun } from '../../../common/use-shown-run.ts';
 import { useShownStep } from '../../../common/use-shown-step.ts';
@@ -13,16 +13,16 @@ import { useShownStep } from '../../../common/use-shown-step.ts';
  * other panels do.
  * @param isEdited whether the editor's text differs from the code on the stage
  */
-export const useFollowedStep = (isEdited: boolean): Following => {
+export const useFollowedStep = (isEdited: boolean): FollowedStepOrReason => {
   const run = useShownRun();
   const server = useSession(selectedServerOf);
   const isRequested = useSession(({ mode }) => mode !== 'playing');
   // No step is followed while a story's question is open, because the highlights would give away the answer.
-  const isAsking = useIsAsking();
+  const isAsking = useIsQuestionOpen();
   const protocol = run?.protocol.code && !isEdited && !isAsking ? run.protocol : null;
   const reader = useMemo(() => protocol && createVariableReader(protocol), [protocol]);
   const record = useShownStep(run, reader, server);
-  const isChange = useMemo(() => record !== null && changesServer(record), [record]);
+  const isChange = useMemo(() => record !== null && changesStateOrVariable(record), [record]);
   if (!run?.protocol.code) return { status: 'none' };
   if (isAsking || isEdited) return { status: isAsking ? 'asking' : 'edited' };
   return { status: 'following', run, record, server, isRequested, isChange };

@@ -10,15 +10,15 @@ import {
 import { hasFreeActions, isFreePlay } from '../../../../protocols/free-play.ts';
 import type { View } from '../../../../scenario/links/view.ts';
 import { currentBranch } from '../../../../session/branches/branches.ts';
-import { otherRunCaption } from '../../../../session/branches/other-run-caption.ts';
+import { indistinguishableRunCaption } from '../../../../session/branches/other-run-caption.ts';
 import { playToEnding } from '../../../../session/lecture/enter-item.ts';
-import { openStill, openStills } from '../../../../session/lecture/open-still.ts';
-import { type RunStep, runStepsBackwards } from '../../../../session/lecture/run-steps.ts';
-import { isBefore } from '../../../../session/lecture/span.ts';
+import { openPausedSession, openPausedSessions } from '../../../../session/lecture/open-still.ts';
+import { type ComputedRunStep, runStepsBackwards } from '../../../../session/lecture/run-steps.ts';
+import { isMomentBefore } from '../../../../session/lecture/span.ts';
 import type { SharedView } from '../../../../session/routing/shared-view.ts';
 import type { RunMoment } from '../../../../session/state.ts';
 import type { Session } from '../../../../session/store.ts';
-import { addressViewer } from '../../../../session/text/address-viewer.ts';
+import { rewordCaptionForViewer } from '../../../../session/text/address-viewer.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import type { Page, Printout } from '../printout.ts';
 import { describeRunBefore, keepLatestActions, MAX_PAGES } from './latest-steps.ts';
@@ -32,8 +32,11 @@ const isPlayground = (run: Run): boolean =>
  * Returns a session's latest steps in time order. It returns at most `MAX_PAGES + 1`, so that the caller can tell
  * whether any are left out.
  */
-const listLatestSteps = async (played: Session, signal: AbortSignal): Promise<RunStep[]> => {
-  const steps: RunStep[] = [];
+const listLatestSteps = async (
+  played: Session,
+  signal: AbortSignal,
+): Promise<ComputedRunStep[]> => {
+  const steps: ComputedRunStep[] = [];
   for (const step of runStepsBackwards(played)) {
     if (steps.unshift(step) > MAX_PAGES) break;
     // Yields to the event loop, because listing the previous action's steps needs a lookahead (a copy of the run,
@@ -48,12 +51,12 @@ const listLatestSteps = async (played: Session, signal: AbortSignal): Promise<Ru
  * Returns a step for a moment that lies between two steps. Its caption is the latest outcome so far, even a routine one
  * such as a busy cluster's tenth commit.
  */
-const describeMoment = ({ playback, store }: Session, moment: RunMoment): RunStep => {
+const describeMoment = ({ playback, store }: Session, moment: RunMoment): ComputedRunStep => {
   const run = playback.theRun();
   const step = { ...moment, subject: undefined, isAction: false };
   const stop = stopsAroundPosition(run).findLast((each) => hasHappened(each, run));
   if (stop === undefined) return { ...step, text: run.protocol.summary };
-  const text = addressViewer(stop.text, stop, store.getState(), true);
+  const text = rewordCaptionForViewer(stop.text, stop, store.getState(), true);
   return stop.atMicros === run.nowMicros
     ? { ...step, text, subject: stop.subject }
     : { ...step, text: formatAsPastSentence(stop, text) };
@@ -69,10 +72,10 @@ const listSteps = async (run: Run, signal: AbortSignal) => {
   const end = endsNow
     ? { ...now, scenario }
     : playToEnding(protocol, { ...now, eventCount: null, scenario });
-  const played = await openStill(protocol, end, {}, signal);
+  const played = await openPausedSession(protocol, end, {}, signal);
   const steps = await listLatestSteps(played, signal);
   const last = steps.at(-1);
-  if (endsNow && (last === undefined || isBefore(last, now)))
+  if (endsNow && (last === undefined || isMomentBefore(last, now)))
     steps.push(describeMoment(played, now));
   return { scenario: end.scenario, steps: steps.length > 0 ? steps : [idle] };
 };
@@ -90,7 +93,7 @@ export const loadRunPages = async (
   const { scenario, steps } = await listSteps(run, signal);
   const kept = keepLatestActions(steps, ({ isAction }) => isAction);
   const entries = kept.map((step) => ({ ...step, scenario }));
-  const stills = await openStills(run.protocol, entries, shown, signal);
+  const stills = await openPausedSessions(run.protocol, entries, shown, signal);
   // True if the run is so long that only its recent outcomes were read. The earlier part is then reported as left out.
   const isUnread = !isSteppedByPhase(run) && run.eventCount > MAX_EVENTS_READ_BACK;
   return {
@@ -114,11 +117,12 @@ export const loadBothRunsPages = async (
   await loadNarrator(first.protocol);
   const { twin } = currentBranch(other.tree);
   const loadPage = async (shared: SharedView): Promise<Page> => {
-    const view = await openStill(shared.protocol, shared, shared.view, signal);
+    const view = await openPausedSession(shared.protocol, shared, shared.view, signal);
     const { text } = describeMoment(view, shared);
     const offer = twin?.claim && `For all ${twin.observer} knows, ${twin.claim}.`;
     const caption =
-      (shared === first ? offer : otherRunCaption(view.playback.theRun(), twin)) ?? text;
+      (shared === first ? offer : indistinguishableRunCaption(view.playback.theRun(), twin)) ??
+      text;
     const title = shared === first ? 'Your run' : 'Another run';
     return { atMicros: shared.atMicros, sides: [{ title, caption, subject: undefined, view }] };
   };

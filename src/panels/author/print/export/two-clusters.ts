@@ -2,7 +2,7 @@ import { formatCount } from '../../../../kit/presentation/words.ts';
 import { nameClusters, preparedPairTourOf, withTourRepair } from '../../../../narration/pairs.ts';
 import type { SecondCluster } from '../../../../scenario/links/second-cluster-link.ts';
 import type { ComparisonPlayer } from '../../../../session/comparison/player.ts';
-import { beginningOf } from '../../../../session/lecture/beginning.ts';
+import { firstActionMicrosOf } from '../../../../session/lecture/beginning.ts';
 import {
   listPairMoments,
   loadPairPages,
@@ -11,7 +11,7 @@ import {
 import {
   captionOfPair,
   concludingCaption,
-  writtenCaption,
+  preparedPairCaption,
 } from '../../../../session/two-clusters/pair-view.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import type { Printout } from '../printout.ts';
@@ -30,7 +30,8 @@ export const loadPairPrintout = async (
   const tour = preparedPairTourOf(secondCluster);
   const names = nameClusters(run, secondCluster);
   const titles = names.map(({ title }) => title);
-  const atMicros = tour?.stops[0]?.atMicros ?? beginningOf(run, run.nowMicros) ?? run.nowMicros;
+  const atMicros =
+    tour?.stops[0]?.atMicros ?? firstActionMicrosOf(run, run.nowMicros) ?? run.nowMicros;
   const all = await listPairMoments(run.protocol, secondCluster, { atMicros, eventCount: null });
   const moments = keepLatestActions(all, (moment) =>
     secondCluster.basis.script.some((entry) => entry.atMicros === moment.atMicros),
@@ -43,7 +44,7 @@ export const loadPairPrintout = async (
     pages: pages.map((page) => ({
       ...page,
       caption:
-        writtenCaption(tour, page.atMicros, false) ??
+        preparedPairCaption(tour, page.atMicros, false) ??
         captionOfPair(page.runs, page.rows, names, true),
     })),
     omission: moments.length < all.length ? describeRunBefore(moments) : undefined,

@@ -1,7 +1,11 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { KeyboardEvent } from 'react';
 import { formatTime } from '../../../../kit/presentation/words.ts';
-import { CLOCK_KINDS, type ClockKind, pageLayout } from '../../../../session/page/layout.ts';
+import {
+  LOGICAL_CLOCK_KINDS,
+  type LogicalClockKind,
+  pageLayoutActions,
+} from '../../../../session/page/layout.ts';
 import { pageSession } from '../../../../session/store.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { IconButton } from '../../../../ui/IconButton.tsx';
@@ -13,7 +17,7 @@ import type { AnnotationState } from './use-annotations.ts';
 
 interface TimestampBarProps {
   readonly state: AnnotationState;
-  readonly clock: ClockKind;
+  readonly clock: LogicalClockKind;
   readonly sheet: PaintedCanvasRange;
   readonly onReveal: (micros: number) => void;
 }
@@ -64,11 +68,11 @@ export const TimestampBar = (props: TimestampBarProps) => {
   };
   return (
     <div className={styles['bar']} role="group" aria-label="Logical timestamps">
-      {CLOCK_KINDS.map((kind) => (
+      {LOGICAL_CLOCK_KINDS.map((kind) => (
         <Button
           key={kind}
           aria-pressed={kind === clock}
-          onClick={() => pageLayout.showTimestamps(kind)}
+          onClick={() => pageLayoutActions.showTimestamps(kind)}
         >
           {kind === 'lamport' ? 'Lamport' : 'Vector'}
         </Button>

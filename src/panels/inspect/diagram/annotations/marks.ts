@@ -1,6 +1,6 @@
 import { happenedBefore, type StampedEvent } from '../../../../check/run/logical-clocks.ts';
 import { cutPath } from '../../../../figures/shapes.ts';
-import type { ClockKind } from '../../../../session/page/layout.ts';
+import type { LogicalClockKind } from '../../../../session/page/layout.ts';
 import type { Cut, SpaceTimePoint } from '../../../../sim/protocol/figure.ts';
 import type { PaintedCanvasRange } from '../painter.ts';
 import { xOf } from '../time-scale.ts';
@@ -18,7 +18,7 @@ export interface SvgElementData {
 /** Everything that is drawn over the lifelines. */
 export interface Annotations {
   readonly cuts: readonly Cut[];
-  readonly clock: ClockKind | null;
+  readonly clock: LogicalClockKind | null;
   readonly events: readonly StampedEvent[];
   readonly picked: readonly StampedEvent[];
   /** The event that the keyboard is on. */
@@ -132,7 +132,7 @@ export const labelRows = ({ lanes: { gap, ids } }: Area): number =>
 /** Labels events above their lifeline, or else below it. A label that would overlap an earlier one is omitted. */
 const timestampLabels = (
   events: readonly StampedEvent[],
-  clock: ClockKind,
+  clock: LogicalClockKind,
   area: Area,
 ): readonly SvgElementData[] => {
   const { ids } = area.lanes;

@@ -1,5 +1,5 @@
 import { happenedBefore, type StampedEvent } from '../../../../check/run/logical-clocks.ts';
-import type { ClockKind } from '../../../../session/page/layout.ts';
+import type { LogicalClockKind } from '../../../../session/page/layout.ts';
 import type { NodeId } from '../../../../sim/data/identifiers.ts';
 
 const MAX_ENTRIES = 12;
@@ -11,7 +11,7 @@ export const formatVector = (entries: readonly (string | number)[]): string =>
 /** Formats an event's timestamp. A vector has one entry for each of `nodes`. */
 export const formatTimestamp = (
   event: StampedEvent,
-  kind: ClockKind,
+  kind: LogicalClockKind,
   nodes: readonly NodeId[],
 ): string =>
   kind === 'lamport'
@@ -21,7 +21,7 @@ export const formatTimestamp = (
 /** Explains how the picked events, A and B, are ordered, or what to pick next. */
 export const describeOrder = (
   [a, b]: readonly StampedEvent[],
-  kind: ClockKind,
+  kind: LogicalClockKind,
   nodes: readonly NodeId[],
 ): string => {
   if (a === undefined)

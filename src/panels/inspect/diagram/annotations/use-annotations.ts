@@ -1,6 +1,6 @@
 import { useCallback, useState } from 'react';
 import { LogicalClocks, type StampedEvent } from '../../../../check/run/logical-clocks.ts';
-import type { ClockKind } from '../../../../session/page/layout.ts';
+import type { LogicalClockKind } from '../../../../session/page/layout.ts';
 import type { NodeId } from '../../../../sim/data/identifiers.ts';
 import type { Cut } from '../../../../sim/protocol/figure.ts';
 import type { FigureInput } from '../../../../sim/protocol/parts/presentation.ts';
@@ -34,7 +34,7 @@ export interface AnnotationState extends Annotations {
 export const useAnnotations = (
   run: Run,
   nodes: readonly NodeId[],
-  clock: ClockKind | null,
+  clock: LogicalClockKind | null,
 ): AnnotationState => {
   const input = useFigureInput(run, {});
   const readCuts = useCutReader(run.protocol);

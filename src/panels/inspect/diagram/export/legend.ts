@@ -1,4 +1,7 @@
-import { IS_COPY, IS_TOUCHED } from '../../../../session/history/message-table.ts';
+import {
+  DUPLICATE_ROW_FLAG,
+  RESCHEDULED_ROW_FLAG,
+} from '../../../../session/history/message-table.ts';
 import { densityOpacity } from '../density.ts';
 import { lifelineWidths } from '../lanes.ts';
 import { lifelinePieces } from '../lifeline-pieces.ts';
@@ -53,8 +56,8 @@ const occurringIn = (picture: DiagramPicture): Occurring => {
       if (!isShown[from] || !isShown[to]) return;
       if (!Number.isNaN(epoch)) epochs.add(epoch);
       marked.lost ||= lost;
-      marked.copies ||= (marks & IS_COPY) !== 0;
-      marked.touched ||= !lost && (marks & IS_TOUCHED) !== 0;
+      marked.copies ||= (marks & DUPLICATE_ROW_FLAG) !== 0;
+      marked.touched ||= !lost && (marks & RESCHEDULED_ROW_FLAG) !== 0;
     },
   );
   if (isDensityPlot(picture))

@@ -1,8 +1,8 @@
 import { type CSSProperties, memo } from 'react';
 import { explainUncommittedEntry } from '../../../../narration/text.ts';
-import { tellInCaption } from '../../../../session/branches/tell-in-caption.ts';
+import { pauseAndShowCaption } from '../../../../session/branches/tell-in-caption.ts';
 import { pageSession, useSession } from '../../../../session/store.ts';
-import { useIsAsking } from '../../../../session/story/use-is-asking.ts';
+import { useIsQuestionOpen } from '../../../../session/story/use-is-question-open.ts';
 import { isSameValue } from '../../../../sim/data/same-value.ts';
 import type {
   FigureBox,
@@ -62,12 +62,12 @@ interface CellProps {
 const explainEntry = ({ id, entry }: NonNullable<CellProps['subject']>): void => {
   const wait = explainUncommittedEntry(pageSession.playback.theRun(), id, entry);
   pageSession.select({ kind: 'node', id });
-  if (wait !== null) tellInCaption(pageSession, `${wait.question} ${wait.answer}`);
+  if (wait !== null) pauseAndShowCaption(pageSession, `${wait.question} ${wait.answer}`);
 };
 
 const Cell = memo(({ box, legend, isNarrow, subject }: CellProps) => {
   const { text, shortText, details = [], style = 'outlined', isMarked = false } = box;
-  const asks = !useIsAsking() && subject !== null && style === 'outlined';
+  const asks = !useIsQuestionOpen() && subject !== null && style === 'outlined';
   const Tag = asks ? 'button' : 'span';
   const tip = [
     style === 'tinted' ? legend.tinted : isNarrow && text,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createVariableReader } from '../../../../narration/variables.ts';
-import { plainProtocol } from '../../../../session/testing/records.ts';
+import { minimalTestProtocol } from '../../../../session/testing/records.ts';
 import { changedFields, describeEffect } from './event-text.ts';
 
 describe('describing a handler’s effects', () => {
@@ -13,14 +13,14 @@ describe('describing a handler’s effects', () => {
     [{ kind: 'cancelTimer', timer: 'heartbeatDue' }, 'cancel the heartbeat due timer'],
     [{ kind: 'note', text: 'its log is as new' }, 'because: its log is as new'],
   ] as const)('%j reads %s', (effect, text) => {
-    expect(describeEffect(plainProtocol, effect)).toBe(text);
+    expect(describeEffect(minimalTestProtocol, effect)).toBe(text);
   });
 });
 
 describe('what an event changed', () => {
   const protocol = {
     describeNode: ({ context }: { context: unknown }) => ({
-      ...plainProtocol.describeNode({ value: '', context: {} }),
+      ...minimalTestProtocol.describeNode({ value: '', context: {} }),
       fields: Object.entries(context as Record<string, string>).map(([name, value]) => ({
         name,
         value,

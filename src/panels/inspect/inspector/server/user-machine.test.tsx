@@ -4,9 +4,9 @@ import { assign, defineProtocol, setup } from '../../../../kit/index.ts';
 import { withStateChanges } from '../../../../kit/statechart/state-changes.ts';
 import { createVariableReader } from '../../../../narration/variables.ts';
 import { storyRun } from '../../../../protocols/testing/scenario-runs.ts';
-import { describeStep } from '../../../../session/inspector/describe-step.ts';
-import { followSteps } from '../../../../session/inspector/find-step.ts';
-import { isNotableFor } from '../../../../session/inspector/notable-steps.ts';
+import { describeNodeStep } from '../../../../session/inspector/describe-step.ts';
+import { createLastStepTracker } from '../../../../session/inspector/find-step.ts';
+import { notableStepPredicateFor } from '../../../../session/inspector/notable-steps.ts';
 import { Timers } from '../../knowledge/Timers.tsx';
 import { machineStatesOf } from './machine-states.ts';
 import { stateRowOf } from './state-row.ts';
@@ -28,7 +28,7 @@ const play = (chart: object, story: string, options = {}) => {
   const run = storyRun(protocol, story);
   const steps = [...run.records]
     .filter(({ kind, node }) => kind === 'timer' && node === 'n1')
-    .map((record) => describeStep(createVariableReader(protocol), record));
+    .map((record) => describeNodeStep(createVariableReader(protocol), record));
   return { run, steps };
 };
 
@@ -89,7 +89,7 @@ it('leaves the machine’s state out of its variables, and still counts a nested
   const { run } = play(OVEN, '# (ends 1 s)');
   const reader = createVariableReader(run.protocol);
   expect([...reader.read(run.world.node('n1').state).keys()]).toEqual(['count']);
-  const step = followSteps(run, isNotableFor(reader, 'n1'))();
+  const step = createLastStepTracker(run, notableStepPredicateFor(reader, 'n1'))();
   expect(
     stateRowOf({ run, node: run.world.node('n1'), charts: [], unused: [], step })[0].left,
   ).toBe('hot.rising');

@@ -2,7 +2,10 @@ import { useMemo } from 'react';
 import { useItemQuestion } from '../../../../session/lecture/item-question.ts';
 import { FRAME_BUDGET_MILLIS } from '../../../../session/playback/advance.ts';
 import { useContextSession, useSession } from '../../../../session/store.ts';
-import { useHasQuestions, useIsAsking } from '../../../../session/story/use-is-asking.ts';
+import {
+  useHasQuestions,
+  useIsQuestionOpen,
+} from '../../../../session/story/use-is-question-open.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { usePending } from '../../../../ui/pending.ts';
@@ -16,7 +19,7 @@ import { ScrollingRow } from './ScrollingRow.tsx';
 
 const Diagram = ({ run }: { readonly run: Run }) => {
   const session = useContextSession();
-  const isAsking = useIsAsking();
+  const isAsking = useIsQuestionOpen();
   const isPair = useSession(({ companion }) => companion !== null);
   const hasQuestions = useHasQuestions();
   const mayAsk = useItemQuestion() !== undefined || hasQuestions || isPair;

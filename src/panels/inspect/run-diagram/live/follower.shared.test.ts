@@ -4,7 +4,7 @@ import { randomRun } from '../../../../protocols/testing/every-folder/folders.ts
 import { randomSearch } from '../../../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../../../protocols/testing/every-folder/shared-runs.ts';
-import { createPick } from '../../../../session/testing/walks.ts';
+import { createRandomPicker } from '../../../../session/testing/walks.ts';
 import { Run } from '../../../../sim/run/run.ts';
 import { buildInSteps } from '../build.ts';
 import { readMoment } from '../moment.ts';
@@ -19,7 +19,7 @@ export const tests: SharedTests = (protocol) => {
     { count: 1, cost: 20 },
     (seeds) => {
       for (const seed of seeds) {
-        const pick = createPick(seed);
+        const pick = createRandomPicker(seed);
         const run = Run.start(protocol, randomRun(protocol, seed));
         run.advanceSome(run.scenario.untilMicros, 1_500);
         const events = Array.from({ length: run.eventCount }, (_, index) => index);
@@ -44,7 +44,7 @@ export const tests: SharedTests = (protocol) => {
     { count: 1, cost: 40 },
     (seeds) => {
       for (const seed of seeds) {
-        const pick = createPick(seed);
+        const pick = createRandomPicker(seed);
         const run = Run.start(protocol, randomRun(protocol, seed));
         const follower = new DiagramFollower(run, false);
         const grow = () => run.advanceSome(run.scenario.untilMicros, pick([1, 3, 10, 40, 150]));

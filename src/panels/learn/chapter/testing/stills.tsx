@@ -3,13 +3,13 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { layoutFigure } from '../../../../figures/layout.ts';
 import { Sections } from '../../../../figures/Sections.tsx';
 import { figureInput } from '../../../../kit/figures/input.ts';
-import type { SideView } from '../../../../session/state.ts';
+import type { SideViewTab } from '../../../../session/state.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { chooseSideView } from '../../../inspect/figure/choose-figure.ts';
 import { FigureText } from '../../../inspect/figure/FigureText.tsx';
 
 /** Draws the figure that opens beside a run, at the run's present moment, with its text alternative. */
-export const drawStill = async (run: Run, tab: SideView = 'figure'): Promise<ReactNode> => {
+export const drawStill = async (run: Run, tab: SideViewTab = 'figure'): Promise<ReactNode> => {
   const { figures } = (await run.protocol.loadFigure?.()) ?? {};
   const figure = chooseSideView(figures, figureInput(run), tab, false).draw();
   if (figure === null) throw new Error(`${run.protocol.title} has no figure to draw.`);

@@ -4,7 +4,7 @@ import { nounOf } from '../../../../course/lecture/omitted.ts';
 import { countSlides } from '../../../../course/lecture/text-slides.ts';
 import { formatCount } from '../../../../kit/presentation/words.ts';
 import type { CourseEditor } from '../../../../session/course/course-editor.ts';
-import { countMissing } from '../../../../session/course/other-version.ts';
+import { countMissingCourseBlocks } from '../../../../session/course/other-version.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { MenuButton } from '../../../../ui/MenuButton.tsx';
 import frame from '../Frame.module.css';
@@ -32,8 +32,8 @@ const describeVersion = (version: Course, missing: number, extra: number): strin
 export const OtherVersionNotice = ({ editor }: { readonly editor: CourseEditor }) => {
   const { course, offer } = useStore(editor.store);
   if (offer === undefined) return null;
-  const missing = countMissing(course, offer.course);
-  const extra = countMissing(offer.course, course);
+  const missing = countMissingCourseBlocks(course, offer.course);
+  const extra = countMissingCourseBlocks(offer.course, course);
   return (
     <Card title={offer.isLatest ? 'There is a newer version' : 'There is another version'}>
       <p data-spoken>{describeVersion(offer.course, missing, extra)}</p>

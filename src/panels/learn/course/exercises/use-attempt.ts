@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react';
 import { markExercise, responseProblem } from '../../../../course/exercises/exercise.ts';
 import { exerciseKey } from '../../../../course/work.ts';
-import { loadResult, recordExercise } from '../../../../session/course/results.ts';
-import { writeRow } from '../../../../session/course/storage.ts';
-import { useWork } from '../../../../session/course/use-work.ts';
-import { recordVisit } from '../../../../session/course/visits.ts';
+import { loadStoredResult, recordExercise } from '../../../../session/course/results.ts';
+import { writeWorkRow } from '../../../../session/course/storage.ts';
+import { useStudentWork } from '../../../../session/course/use-student-work.ts';
+import { recordCourseItemVisit } from '../../../../session/course/visits.ts';
 import type { LoadedExercise } from './load-exercise.ts';
 
 /**
@@ -13,9 +13,9 @@ import type { LoadedExercise } from './load-exercise.ts';
  */
 export const useAttempt = ({ exercise, kind, seed }: LoadedExercise) => {
   const key = exerciseKey(kind.id, seed);
-  useEffect(() => recordVisit({ key }), [key]);
-  const marked = useWork(() => loadResult(key))?.responses;
-  const typed = useWork(() => loadResult(key, 'unfinished'))?.responses;
+  useEffect(() => recordCourseItemVisit({ key }), [key]);
+  const marked = useStudentWork(() => loadStoredResult(key))?.responses;
+  const typed = useStudentWork(() => loadStoredResult(key, 'unfinished'))?.responses;
   const draft = exercise.fields.map((_, index) => typed?.[index] ?? '');
   // The responses of an attempt that was marked but not stored. This happens if a learning platform kept only the score
   // of the first attempt, and the student tries again.
@@ -28,7 +28,7 @@ export const useAttempt = ({ exercise, kind, seed }: LoadedExercise) => {
     isMarked,
     problems: showsProblems && !isMarked ? problems : [],
     respond: (index: number, response: string): void =>
-      writeRow('unfinished', key, { responses: draft.with(index, response) }),
+      writeWorkRow('unfinished', key, { responses: draft.with(index, response) }),
     check: (form: HTMLFormElement): void => {
       const unanswered = problems.findIndex((problem) => problem !== null);
       setShowsProblems(true);

@@ -1,4 +1,4 @@
-import { useWork } from '../../../../session/course/use-work.ts';
+import { useStudentWork } from '../../../../session/course/use-student-work.ts';
 import { useMigratedLabDrafts } from '../../../../session/labs/migrate-drafts.ts';
 import { CourseNavigation } from '../CourseNavigation.tsx';
 import frame from '../Frame.module.css';
@@ -59,7 +59,7 @@ export const PracticePage = ({ hash, error }: PracticePageProps) => {
     FILTERS.find((each) => hash.startsWith(`#/${each.id}`)) ?? FILTERS[0];
   const title = id === 'all' ? 'Practice' : label;
   useMigratedLabDrafts();
-  const groups = useWork(() => listPractice(id));
+  const groups = useStudentWork(() => listPractice(id));
   const entries = groups.flatMap((group) => group.entries);
   const next =
     entries.find(({ status }) => status === 'started') ??

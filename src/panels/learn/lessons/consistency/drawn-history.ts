@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { examples } from '../../../../course/lessons/consistency/examples.ts';
 import type { Bar } from '../../../../course/lessons/consistency/timeline.ts';
-import { loadValue, saveValue } from '../../../../session/storage/values.ts';
+import { loadStoredValue, saveStoredValue } from '../../../../session/storage/values.ts';
 import { useEditor } from './editor-store.ts';
 
 const STORAGE_KEY = 'quorate.drawn-history';
@@ -29,7 +29,7 @@ const isSame = (bars: readonly Bar[], stored: readonly Bar[] | undefined): boole
   JSON.stringify(v.parse(drawnSchema.entries.bars, bars)) === JSON.stringify(stored);
 
 const restore = (): void => {
-  const drawn = loadValue(STORAGE_KEY, drawnSchema);
+  const drawn = loadStoredValue(STORAGE_KEY, drawnSchema);
   const previous = useEditor.getState();
   if (drawn === null || isSame(previous.bars, drawn.bars)) return;
   const { bars, title } = drawn;
@@ -47,8 +47,8 @@ const restore = (): void => {
 export const keepDrawnHistory = (): (() => void) => {
   restore();
   const unsubscribe = useEditor.subscribe(({ bars, example }, before) => {
-    if (bars !== before.bars && !isSame(bars, loadValue(STORAGE_KEY, drawnSchema)?.bars))
-      saveValue(STORAGE_KEY, { title: example.title, bars });
+    if (bars !== before.bars && !isSame(bars, loadStoredValue(STORAGE_KEY, drawnSchema)?.bars))
+      saveStoredValue(STORAGE_KEY, { title: example.title, bars });
   });
   window.addEventListener('storage', restore);
   return () => {

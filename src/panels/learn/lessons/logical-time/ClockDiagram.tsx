@@ -5,7 +5,7 @@ import {
   LIFELINES,
   runTwoWrites,
 } from '../../../../course/lessons/logical-time/stamped-run.ts';
-import type { ClockKind } from '../../../../session/page/layout.ts';
+import type { LogicalClockKind } from '../../../../session/page/layout.ts';
 import { Stale } from '../../../../ui/Stale.tsx';
 import { Status } from '../../../../ui/Status.tsx';
 import { useAsync } from '../../../common/use-async.ts';
@@ -71,7 +71,7 @@ const Lines = ({ events }: { readonly events: readonly DiagramEvent[] }) => {
   );
 };
 
-const ClockDiagram = ({ clock }: { readonly clock: ClockKind }) => {
+const ClockDiagram = ({ clock }: { readonly clock: LogicalClockKind }) => {
   const [writeMillis, setWriteMillis] = useState(50);
   const [names, setNames] = useState<readonly string[]>([]);
   const { latest, isStale, error } = useAsync(

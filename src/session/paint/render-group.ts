@@ -22,7 +22,7 @@ export interface RenderGroup {
 }
 
 /** Creates a part, which passes changes on at once until it is held. */
-export const createPart = (): RenderGroup => {
+export const createRenderGroup = (): RenderGroup => {
   const feeds = new WeakMap<object, unknown>();
   const releaseListeners = new Set<() => void>();
   let isHeld = false;

@@ -3,7 +3,7 @@
  * details (timeout rings, the clock and the slider) do need one, so a device that drops frames draws them less often,
  * and all in the same frame.
  */
-export interface Strain {
+export interface FrameLag {
   /** The display's refresh period, estimated from the shortest frame so far. */
   readonly periodMillis: number;
   /** The moving average of a frame's length, in refresh periods. */
@@ -37,14 +37,14 @@ const MAX_PERIODS = 3.8;
 const FRAMES_PER_DETAIL = 3;
 
 /** The strain before the first frame. */
-export const NO_STRAIN: Strain = {
+export const NO_FRAME_LAG: FrameLag = {
   periodMillis: PERIOD_MILLIS.longest,
   average: 1,
   level: 'none',
   skipped: 0,
 };
 
-const levelAt = (average: number, before: Strain['level']): Strain['level'] => {
+const levelAt = (average: number, before: FrameLag['level']): FrameLag['level'] => {
   if (average < AVERAGES.none) return 'none';
   if (average > AVERAGES.slow) return 'slow';
   return before === 'none' && average > AVERAGES.strained ? 'strained' : before;
@@ -54,7 +54,11 @@ const levelAt = (average: number, before: Strain['level']): Strain['level'] => {
  * Returns the strain after a frame. Outside Play, no details are skipped and the average is not updated, because a long
  * frame there says nothing about the cost of drawing.
  */
-export const nextStrain = (before: Strain, elapsedMillis: number, isPlaying: boolean): Strain => {
+export const nextFrameLag = (
+  before: FrameLag,
+  elapsedMillis: number,
+  isPlaying: boolean,
+): FrameLag => {
   const periodMillis = Math.max(
     PERIOD_MILLIS.shortest,
     Math.min(before.periodMillis, elapsedMillis),

@@ -6,18 +6,18 @@ import {
   useState,
   useSyncExternalStore,
 } from 'react';
-import { PartContext, useContextSession } from '../store.ts';
-import { createPart } from './part.ts';
+import { RenderGroupContext, useContextSession } from '../store.ts';
+import { createRenderGroup } from './render-group.ts';
 
-interface AfterStageProps {
+interface RenderAfterStagePaintProps {
   /** True if the children render before the panels, as the caption and the stage's labels do. */
   readonly isEarly?: boolean;
   readonly children: ReactNode;
 }
 
-const DeferredPart = ({ children, isEarly = false }: AfterStageProps) => {
+const DeferredPart = ({ children, isEarly = false }: RenderAfterStagePaintProps) => {
   const { relay } = useContextSession();
-  const [part] = useState(createPart);
+  const [part] = useState(createRenderGroup);
   useLayoutEffect(() => relay.defer(part, isEarly), [isEarly, part, relay]);
   // While the part is waiting for its turn, keep its old elements, because new props would make the children render
   // too.
@@ -28,26 +28,30 @@ const DeferredPart = ({ children, isEarly = false }: AfterStageProps) => {
   useLayoutEffect(() => {
     last.current = shown;
   });
-  return <PartContext value={part}>{shown}</PartContext>;
+  return <RenderGroupContext value={part}>{shown}</RenderGroupContext>;
 };
 
 /**
  * Delays the rendering of its children until the stage has painted an action. This also works inside the stage.
  *
- * A nested `AfterStage` does nothing, and its children wait with the outer one. If it were released first, they would
+ * A nested `RenderAfterStagePaint` does nothing, and its children wait with the outer one. If it were released first, they would
  * render the new run with props that their parent had computed from the old one.
  */
-export const AfterStage = (props: AfterStageProps) => {
+export const RenderAfterStagePaint = (props: RenderAfterStagePaintProps) => {
   const { relay } = useContextSession();
-  const outer = useContext(PartContext);
+  const outer = useContext(RenderGroupContext);
   return outer === null || outer === relay.stage ? <DeferredPart {...props} /> : props.children;
 };
 
 /**
  * Renders its children with the stage, before an action is painted. Their rendering time therefore delays every click.
- * Inside `AfterStage`, it does nothing.
+ * Inside `RenderAfterStagePaint`, it does nothing.
  */
-export const BeforePaint = ({ children }: { readonly children: ReactNode }) => {
+export const RenderBeforePaint = ({ children }: { readonly children: ReactNode }) => {
   const { relay } = useContextSession();
-  return <PartContext value={useContext(PartContext) ?? relay.stage}>{children}</PartContext>;
+  return (
+    <RenderGroupContext value={useContext(RenderGroupContext) ?? relay.stage}>
+      {children}
+    </RenderGroupContext>
+  );
 };

@@ -1,18 +1,19 @@
 import { expect, it } from 'vitest';
 import {
-  advanceTicker,
-  forgetEnded,
-  readingMillisOf,
-  startTicker,
-  unreadMillisOf,
-} from './ticker.ts';
+  advanceCaptionQueue,
+  captionReadingMillisOf,
+  forgetResolvedConflicts,
+  queuedCaptionReadingMillisOf,
+  startCaptionQueue,
+} from './caption-queue.ts';
 
 const result = (text, gravity = 0) => ({ text, gravity, stop: {} });
 const action = (text) => ({ text, gravity: 0, stop: { action: {} } });
-const advance = (ticker, arrived, millis) => advanceTicker(ticker, arrived, millis, () => true);
+const advance = (ticker, arrived, millis) =>
+  advanceCaptionQueue(ticker, arrived, millis, () => true);
 const textOf = ({ shown }) => shown.playCaption.text;
-const READ = readingMillisOf(result('first'));
-const first = startTicker(result('first'));
+const READ = captionReadingMillisOf(result('first'));
+const first = startCaptionQueue(result('first'));
 
 it('keeps a caption until it has been read, and then tells the gravest result and what followed it', () => {
   const waiting = advance(first, [result('old'), result('grave', 4), result('new')], READ - 1);
@@ -26,7 +27,7 @@ it('keeps a caption until it has been read, and then tells the gravest result an
 it('tells the steps of an election in order, and counts them as unread', () => {
   const steps = ['asks', 'votes'].map((text) => ({ ...result(text, 1), step: 'election' }));
   const waiting = advance(first, steps, 500);
-  expect(unreadMillisOf(waiting)).toBe(3 * READ - 500);
+  expect(queuedCaptionReadingMillisOf(waiting)).toBe(3 * READ - 500);
   const second = advance(waiting, [], READ);
   expect([textOf(second), textOf(advance(second, [], READ))]).toEqual(['asks', 'votes']);
 });
@@ -39,7 +40,9 @@ it('answers an action at once, and keeps only the grave results from before it',
 
 it('replaces a caption that has become false, and skips a false result', () => {
   const arrived = [result('true'), result('false', 4)];
-  expect(textOf(advanceTicker(first, arrived, 1, ({ text }) => text === 'true'))).toBe('true');
+  expect(textOf(advanceCaptionQueue(first, arrived, 1, ({ text }) => text === 'true'))).toBe(
+    'true',
+  );
 });
 
 const ending = { ...result('ending'), stop: { ending: {}, event: 9 } };
@@ -60,19 +63,18 @@ it('returns to a grave ending after later news, unless other traffic has gone on
 
 it('tells a conflict once while it lasts, and again if it returns', () => {
   const conflicts = [{ ...result('conflict', 1), topics: ['x'] }];
-  const next = (ticker) => advanceTicker(ticker, [result('reply')], READ, () => true, conflicts);
+  const next = (ticker) =>
+    advanceCaptionQueue(ticker, [result('reply')], READ, () => true, conflicts);
   const told = next(first);
-  expect([told, next(told), next(forgetEnded(told, conflicts, []))].map(textOf)).toEqual([
-    'conflict',
-    'reply',
-    'conflict',
-  ]);
+  expect(
+    [told, next(told), next(forgetResolvedConflicts(told, conflicts, []))].map(textOf),
+  ).toEqual(['conflict', 'reply', 'conflict']);
 });
 
 it('replaces a request with its own result at once, but not with another’s', () => {
   const request = { client: 'c1', operation: { kind: 'get', key: 'x' }, invokedByEvent: 6 };
   const stop = { event: 5, action: { intervention: { kind: 'operation', ...request } } };
-  const asked = startTicker({ text: 'asks', gravity: 0, stop });
+  const asked = startCaptionQueue({ text: 'asks', gravity: 0, stop });
   const reply = (client) => [{ ...result('reads'), request: { ...request, client } }];
   expect(textOf(advance(asked, reply('c1'), 1))).toBe('reads');
   expect(textOf(advance(asked, reply('c2'), 1))).toBe('asks');

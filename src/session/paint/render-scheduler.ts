@@ -1,11 +1,11 @@
 import { createStore } from 'zustand';
 import { readClock } from '../../runtime/clock.ts';
 import type { SessionState } from '../state.ts';
-import { createPart, type RenderGroup } from './part.ts';
-import { createThrottle } from './throttle.ts';
+import { createRenderGroup, type RenderGroup } from './render-group.ts';
+import { createPanelThrottle } from './throttle.ts';
 
 /** The rendering functions that the page supplies to the relay. */
-export interface Renderer {
+export interface RenderSchedulerHost {
   /** Makes a change, and renders it synchronously. */
   readonly flush: (change: () => void) => void;
   /** Marks the page as not yet settled until the promise resolves. */
@@ -38,15 +38,15 @@ const INPUTS = ['pointerdown', 'keydown', 'beforeinput', 'click'];
  * A paused page must show a single moment, so its caption and panels render together. When Play stops, the stage
  * renders with them too, after its animations have been halted without React.
  */
-export const createRelay = (readMode: () => SessionState['mode']) => {
-  const stage = createPart();
-  const page = createPart();
+export const createRenderScheduler = (readMode: () => SessionState['mode']) => {
+  const stage = createRenderGroup();
+  const page = createRenderGroup();
   let isStop = false;
   // The page comes first, because it gives the other parts their props.
   let deferred: readonly RenderGroup[] = [page];
   let phase: 'idle' | 'acting' | 'painting' | 'following' = 'idle';
   let afterPaint: (() => void)[] = [];
-  let renderer: Renderer | null = null;
+  let renderer: RenderSchedulerHost | null = null;
   let idle = Promise.resolve();
   let settle: (() => void) | undefined;
   let timer = 0;
@@ -157,7 +157,7 @@ export const createRelay = (readMode: () => SessionState['mode']) => {
      * Tells panels when to read the run again during Play. It adds no delay while parts are held, since those are
      * waiting anyway.
      */
-    throttle: createThrottle(
+    throttle: createPanelThrottle(
       () => (phase === 'idle' && freezes === 0 ? readMode() : 'paused'),
       (change) => (renderer ? renderer.flush(change) : change()),
     ),
@@ -176,7 +176,7 @@ export const createRelay = (readMode: () => SessionState['mode']) => {
     },
 
     /** Sets the renderer. Until one is set, every change is passed on at once. */
-    setRenderer(given: Renderer | null): void {
+    setRenderer(given: RenderSchedulerHost | null): void {
       if (phase !== 'idle') releaseAll();
       renderer = given;
     },
@@ -256,4 +256,4 @@ export const createRelay = (readMode: () => SessionState['mode']) => {
   };
 };
 
-export type RenderScheduler = ReturnType<typeof createRelay>;
+export type RenderScheduler = ReturnType<typeof createRenderScheduler>;

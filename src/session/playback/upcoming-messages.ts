@@ -13,7 +13,7 @@ export const NO_MESSAGES: readonly MessageInFlight[] = [];
  * Simulates a copy of a run a little ahead of it, to learn which messages it is about to send. It is valid until
  * anything other than Play changes the run.
  */
-export class Scout {
+export class UpcomingMessagePredictor {
   /** The messages about to be sent, in the order of sending. The array is replaced only when its contents change. */
   messages: readonly MessageInFlight[] = NO_MESSAGES;
   #world: World | null = null;

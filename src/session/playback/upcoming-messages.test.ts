@@ -3,13 +3,13 @@ import { raft } from '../../protocols/raft/index.ts';
 import { scenarioOf } from '../../protocols/testing/scenario-runs.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
-import { Scout } from './scout.ts';
+import { UpcomingMessagePredictor } from './upcoming-messages.ts';
 
 it('lists exactly the messages that the run sends next, through its script, and leaves the run alone', () => {
   const scenario = scenarioOf(raft, 'wrong-side');
   const [run, whole] = [Run.start(raft, scenario), Run.start(raft, scenario)];
   whole.advanceTo(scenario.untilMicros);
-  const scout = new Scout();
+  const scout = new UpcomingMessagePredictor();
   let listed = 0;
   for (let micros = 0; micros < scenario.untilMicros - 3_000; micros += 1_000) {
     run.advanceTo(micros);

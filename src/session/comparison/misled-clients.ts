@@ -6,11 +6,11 @@ import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { criterionLabels } from '../verdicts/criteria.ts';
-import { calloutOf } from './harm-step.ts';
-import type { RunPair } from './record-run.ts';
+import { violationCalloutOf } from './harm-step.ts';
+import type { RunsWithAndWithoutRule } from './record-run.ts';
 
 /** A request whose reply has misled its client, and the consistency criterion that this violates. */
-export interface Victim {
+export interface MisledClientRequest {
   readonly request: OperationRecord;
   readonly property: 'no-lost-writes' | 'linearizable';
   /** The word on the request's tag, such as `lost` or `discarded`. */
@@ -18,10 +18,10 @@ export interface Victim {
 }
 
 /** Lists the requests that are tagged as lost, discarded or stale. */
-const listMisled = (run: Run): readonly Victim[] => {
+const listMisled = (run: Run): readonly MisledClientRequest[] => {
   const phases = loadedPhasesOf(run.protocol);
   const tags = phases && tagMisleadingReplies(run, phases, run.operations);
-  return run.operations.flatMap((request): Victim | [] => {
+  return run.operations.flatMap((request): MisledClientRequest | [] => {
     const { kind, label: word = '' } = tags?.get(request.id) ?? {};
     if (kind === 'stale') return { request, word, property: 'linearizable' };
     return kind === 'lost' || kind === 'discarded'
@@ -41,7 +41,9 @@ const hasSameReply = ({ operations }: Run, { id, result }: OperationRecord): boo
  * Returns a request whose client is misled only in the run without the rule, according to both its tag and a verdict. A
  * stale read does not count if the protocol allows stale reads anyway. The protocol's narrator must be loaded.
  */
-export const findVictim = ([real, altered]: RunPair): Victim | undefined => {
+export const findMisledClient = ([real, altered]: RunsWithAndWithoutRule):
+  | MisledClientRequest
+  | undefined => {
   const misled = listMisled(altered);
   if (misled.length === 0 || listMisled(real).length > 0) return undefined;
   const properties = ['no-lost-writes', 'linearizable'];
@@ -54,7 +56,7 @@ export const findVictim = ([real, altered]: RunPair): Victim | undefined => {
     ({ property, request }) =>
       promised.some(({ id }) => id === property) &&
       !(property === 'linearizable' && hasSameReply(real, request)) &&
-      calloutOf(altered, property)?.evidence?.at(-1)?.node === request.client,
+      violationCalloutOf(altered, property)?.evidence?.at(-1)?.node === request.client,
   );
 };
 
@@ -66,7 +68,7 @@ const tellRead = ({ client, operation, outcome, result }: OperationRecord): stri
 };
 
 const tellReplies = (
-  { property, request, word }: Victim,
+  { property, request, word }: MisledClientRequest,
   own: OperationRecord = { ...request, outcome: 'open' },
 ): readonly [string, string] => {
   const { client, operation } = request;
@@ -86,7 +88,10 @@ const tellReplies = (
 };
 
 /** Says what a client was told in each run, and what came of it. */
-export const tellVictim = ({ operations }: Run, victim: Victim): readonly [string, string] => {
+export const describeMisledClient = (
+  { operations }: Run,
+  victim: MisledClientRequest,
+): readonly [string, string] => {
   const [kept, broken] = tellReplies(
     victim,
     operations.find(({ id }) => id === victim.request.id),

@@ -2,19 +2,22 @@ import { useCallback, useLayoutEffect, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { usePageLayout } from '../page/layout.ts';
 import { pageSession, type Session, type SessionState } from '../store.ts';
-import { useIsAsking } from '../story/use-is-asking.ts';
-import { type InspectorPlace, inspectedOf } from './selection.ts';
+import { useIsQuestionOpen } from '../story/use-is-question-open.ts';
+import { type InspectorLocation, inspectedSelectionOf } from './selection.ts';
 
 /** Returns whether the selection's panel is on screen. */
 export const showsInspector = (state: SessionState): boolean =>
-  state.inspectorPlace !== null && inspectedOf(state) !== null;
+  state.inspectorPlace !== null && inspectedSelectionOf(state) !== null;
 
 /**
  * Registers where a layout shows the selection's panel, and returns whether to show the panel now. The panel could give
  * an answer away, so it is hidden while a question is open, and the stage uses menus instead.
  */
-export const useInspector = (place: InspectorPlace, session: Session = pageSession): boolean => {
-  const isAsking = useIsAsking();
+export const useInspectorLocation = (
+  place: InspectorLocation,
+  session: Session = pageSession,
+): boolean => {
+  const isAsking = useIsQuestionOpen();
   useLayoutEffect(() => {
     if (isAsking) return undefined;
     session.store.setState({ inspectorPlace: place });
@@ -38,6 +41,6 @@ export const useInspector = (place: InspectorPlace, session: Session = pageSessi
     (onChange: () => void) => session.store.subscribe(() => session.relay.whenPainted(onChange)),
     [session],
   );
-  const isOpen = (): boolean => inspectedOf(session.store.getState()) !== null;
+  const isOpen = (): boolean => inspectedSelectionOf(session.store.getState()) !== null;
   return useSyncExternalStore(subscribe, isOpen, isOpen) && !isAsking;
 };

@@ -7,7 +7,7 @@ import { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
-import { advanceWithin, READ_BUDGET_MILLIS } from '../playback/advance.ts';
+import { advanceWithinBudget, EVENT_READ_BUDGET_MILLIS } from '../playback/advance.ts';
 import { isStory } from '../story/story-state.ts';
 
 /**
@@ -45,7 +45,7 @@ const knownClearMicros = (known: Run, { eventCount }: Run): number =>
  * Simulates a copy of a run, with its monitors, ahead of the run. It stops the stage's animations from passing a
  * violation at which Play will pause.
  */
-export class Lookout {
+export class ViolationPredictor {
   #watched: { readonly scenario: Scenario; readonly mayPause: boolean } | null = null;
   #copy: Run | null = null;
   #goalMicros = 0;
@@ -69,7 +69,7 @@ export class Lookout {
     if (this.#goalMicros < nowMicros + LEAD_MICROS) this.#goalMicros = nowMicros + 2 * LEAD_MICROS;
     if (this.#clearMicros >= this.#goalMicros) return;
     try {
-      if (advanceWithin(copy, this.#goalMicros, readClock, READ_BUDGET_MILLIS))
+      if (advanceWithinBudget(copy, this.#goalMicros, readClock, EVENT_READ_BUDGET_MILLIS))
         this.#clearMicros = this.#goalMicros;
     } catch (error) {
       // The run itself reports the error when it gets there, and stops.

@@ -5,7 +5,7 @@ import { isChanged } from '../../sim/changes/changes.ts';
 import type { Run } from '../../sim/run/run.ts';
 
 /** Returns the request at which a changed algorithm has stopped answering by the moment shown, or null. */
-export const useStall = (run: Run): UnservedRequest | null => {
+export const useUnservedRequest = (run: Run): UnservedRequest | null => {
   const { nowMicros, protocol, scenario } = run;
   // Finding a stall needs replays, so try only after the last action, and only if a request has failed or is blocked.
   const isSuspect =

@@ -1,16 +1,19 @@
 import { expect, it } from 'vitest';
-import { NO_STRAIN, nextStrain, type Strain } from './strain.ts';
+import { type FrameLag, NO_FRAME_LAG, nextFrameLag } from './frame-lag.ts';
 
 const FAST = 1_000 / 60;
 const frames = (count: number, millis: number): number[] => Array(count).fill(millis);
-const play = (lengths: readonly number[], start = nextStrain(NO_STRAIN, FAST, false)): Strain[] => {
+const play = (
+  lengths: readonly number[],
+  start = nextFrameLag(NO_FRAME_LAG, FAST, false),
+): FrameLag[] => {
   let strain = start;
   return lengths.map((millis) => {
-    strain = nextStrain(strain, millis, true);
+    strain = nextFrameLag(strain, millis, true);
     return strain;
   });
 };
-const keepsAllMotion = ({ level, skipped }: Strain): boolean => level === 'none' && skipped === 0;
+const keepsAllMotion = ({ level, skipped }: FrameLag): boolean => level === 'none' && skipped === 0;
 
 it.each([FAST, FAST / 2])(
   'keeps all motion through a slow moment among frames of %d ms',
@@ -21,7 +24,7 @@ it.each([FAST, FAST / 2])(
 );
 
 it('keeps all motion on a display of 30 Hz', () => {
-  expect(play(frames(300, 2 * FAST), NO_STRAIN).every(keepsAllMotion)).toBe(true);
+  expect(play(frames(300, 2 * FAST), NO_FRAME_LAG).every(keepsAllMotion)).toBe(true);
 });
 
 it('draws details in every third frame of a slow device, and stills its figures', () => {
@@ -40,11 +43,11 @@ it('gives all motion back within two seconds of fast frames', () => {
 });
 
 it('draws every frame outside Play, and ignores the long frames of a seek', () => {
-  const slow = play(frames(4, 100)).at(-1) ?? NO_STRAIN;
-  expect([slow.skipped, nextStrain(slow, 100, false).skipped]).toEqual([1, 0]);
+  const slow = play(frames(4, 100)).at(-1) ?? NO_FRAME_LAG;
+  expect([slow.skipped, nextFrameLag(slow, 100, false).skipped]).toEqual([1, 0]);
   const sought = frames(200, 100).reduce(
-    (now, millis) => nextStrain(now, millis, false),
-    NO_STRAIN,
+    (now, millis) => nextFrameLag(now, millis, false),
+    NO_FRAME_LAG,
   );
   expect(play(frames(10, FAST), sought).every(keepsAllMotion)).toBe(true);
 });

@@ -1,13 +1,13 @@
 import { expect, it, vi } from 'vitest';
 import { createStore } from 'zustand';
-import { createPart } from './part.ts';
+import { createRenderGroup } from './render-group.ts';
 
 it('reports the whole of a held change that an earlier listener has answered with another', () => {
   const store = createStore(() => ({ revision: 0, derived: 0 }));
   store.subscribe(
     ({ derived, revision }) => derived !== revision && store.setState({ derived: revision }),
   );
-  const part = createPart();
+  const part = createRenderGroup();
   const listener = vi.fn();
   part.feedOf(store).subscribe(listener);
   part.hold();

@@ -5,13 +5,17 @@ import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { prefersReducedMotion } from '../page/reduced-motion.ts';
 import type { SessionState } from '../state.ts';
-import type { Lookout } from '../verdicts/lookout.ts';
-import type { ClockLink } from './clock-link.ts';
-import { awaitsNarration, CONSTANT_SPEED_FROM, ROUTINE_FACTOR } from './pace.ts';
-import type { Pace } from './pacer.ts';
-import type { Player } from './player.ts';
-import { NO_MESSAGES, Scout } from './scout.ts';
-import { type Basis, Helm } from './trajectory.ts';
+import type { ViolationPredictor } from '../verdicts/violation-predictor.ts';
+import type { PairClockLink } from './clock-link.ts';
+import {
+  CONSTANT_SPEED_THRESHOLD,
+  isWaitingForNarration,
+  ROUTINE_TRAFFIC_SPEED_UP,
+} from './pace.ts';
+import type { PlaybackPace } from './pacer.ts';
+import type { PlayerActor } from './player.ts';
+import { TrajectoryHolder, type TrajectoryInputs } from './trajectory.ts';
+import { NO_MESSAGES, UpcomingMessagePredictor } from './upcoming-messages.ts';
 
 /**
  * The most messages in flight for which the clock publishes a trajectory (its predicted course, which the compositor
@@ -20,8 +24,8 @@ import { type Basis, Helm } from './trajectory.ts';
 const MAX_STEERED_MESSAGES = 60;
 
 /** Play's current pace, and the time up to which it may continue. */
-export interface Leg {
-  readonly pace: Pace;
+export interface PlaybackDestination {
+  readonly pace: PlaybackPace;
   /** The runs that determine the pace. The slowest of them sets it. */
   readonly pacesetters: readonly Run[];
   /**
@@ -41,7 +45,7 @@ const mayCopy = ({ protocol }: Run): boolean =>
   Boolean(protocol.builtInId) && !('submission' in protocol);
 
 /** Returns the last time at which a message is in flight, or infinity if it is not in flight now. */
-export const lastFlyingMicros = ({ world }: Run, id: string): number => {
+export const lastInFlightMicros = ({ world }: Run, id: string): number => {
   const message = world.messages().find((each) => messageIdOf(each) === id);
   return message ? (message.diesAtMicros ?? message.arrivesAtMicros) - 1 : Number.POSITIVE_INFINITY;
 };
@@ -50,30 +54,31 @@ export const lastFlyingMicros = ({ world }: Run, id: string): number => {
  * Publishes the clock's trajectory: its predicted course, along which the stage animates without waiting for frames.
  * Also tracks how far ahead of the run the stage may therefore be.
  */
-export class Steering {
-  readonly helm: Helm;
+export class TrajectoryPublisher {
+  readonly helm: TrajectoryHolder;
   readonly #store: StoreApi<SessionState>;
-  readonly #player: Player;
-  readonly #clockLink: () => ClockLink;
-  #scouting: { readonly basis: Basis; readonly scout: Scout } | null = null;
-  #lookout: Lookout | null = null;
+  readonly #player: PlayerActor;
+  readonly #clockLink: () => PairClockLink;
+  #scouting: { readonly basis: TrajectoryInputs; readonly scout: UpcomingMessagePredictor } | null =
+    null;
+  #lookout: ViolationPredictor | null = null;
   #loading: Promise<void> | null = null;
 
   /** `isTakenOver` returns true while a seek or an animation such as Next moves the run in place of the clock. */
   constructor(
     store: StoreApi<SessionState>,
-    player: Player,
-    clockLink: () => ClockLink,
+    player: PlayerActor,
+    clockLink: () => PairClockLink,
     isTakenOver: () => boolean,
   ) {
     this.#store = store;
     this.#player = player;
     this.#clockLink = clockLink;
-    this.helm = new Helm(() => {
+    this.helm = new TrajectoryHolder(() => {
       const { run } = store.getState();
       const { context, value } = player.getSnapshot();
       const isOn = value === 'playing' && run !== null && !clockLink().isFollower;
-      const isFree = isOn && !isTakenOver() && !awaitsNarration(run);
+      const isFree = isOn && !isTakenOver() && !isWaitingForNarration(run);
       const mode = isFree ? 'free' : isOn ? 'held' : 'off';
       return { run, scenario: run?.scenario, jumpCount: context.jumpCount, mode };
     });
@@ -103,7 +108,7 @@ export class Steering {
    * Publishes the trajectory from the player's position. If `frameMillis`, the frame's timestamp, is null, clears the
    * trajectory instead.
    */
-  steer(run: Run, leg: Leg, frameMillis: number | null): void {
+  steer(run: Run, leg: PlaybackDestination, frameMillis: number | null): void {
     if (!this.isFreeRunning) return;
     if (frameMillis === null || prefersReducedMotion()) {
       this.helm.steer(null);
@@ -111,15 +116,16 @@ export class Steering {
       return;
     }
     const basis = this.helm.currentBasis();
-    if (this.#scouting?.basis !== basis) this.#scouting = { basis, scout: new Scout() };
+    if (this.#scouting?.basis !== basis)
+      this.#scouting = { basis, scout: new UpcomingMessagePredictor() };
     const { scout } = this.#scouting;
     const state = this.#store.getState();
     const { positionMicros, speed, strideSpeed } = this.#player.getSnapshot().context;
     const runs = leg.pacesetters;
     const flying = runs.reduce((sum, { world }) => sum + world.messages().length, 0);
-    // Publish no moving trajectory in these cases. From `CONSTANT_SPEED_FROM` upwards, a message arrives within a few
+    // Publish no moving trajectory in these cases. From `CONSTANT_SPEED_THRESHOLD` upwards, a message arrives within a few
     // frames anyway.
-    if (flying > MAX_STEERED_MESSAGES || speed >= CONSTANT_SPEED_FROM || leg.isLeaping) {
+    if (flying > MAX_STEERED_MESSAGES || speed >= CONSTANT_SPEED_THRESHOLD || leg.isLeaping) {
       this.helm.stand();
       scout.predictUntil(run, null);
       return;
@@ -127,7 +133,7 @@ export class Steering {
     const { isInWait, lastingFactor } = leg.pace;
     // End the trajectory where a silence or a hurried wait ends, so that a late frame cannot continue at that high
     // speed. A disk write is too short to count as a silence.
-    const isSilent = flying === 0 && lastingFactor > ROUTINE_FACTOR;
+    const isSilent = flying === 0 && lastingFactor > ROUTINE_TRAFFIC_SPEED_UP;
     const turns = runs.map((each) => {
       if (!isSilent && !isInWait) return null;
       // While the lookahead is running, use the next event. Asking for the next stop would force the lookahead to
@@ -141,7 +147,7 @@ export class Steering {
       ...turns.filter((micros) => micros !== null),
       this.#clearUntilMicros(run),
       // The message under the pointer must still be there when it is pressed.
-      state.hover?.kind === 'message' ? lastFlyingMicros(run, state.hover.id) : leg.lastMicros,
+      state.hover?.kind === 'message' ? lastInFlightMicros(run, state.hover.id) : leg.lastMicros,
     );
     const rate = 1_000 * (strideSpeed ?? speed * lastingFactor);
     this.helm.steer({ atMillis: frameMillis, micros: positionMicros, rate, untilMicros });
@@ -152,9 +158,9 @@ export class Steering {
 
   /** Loads the code that looks ahead for violations. Until it has loaded, every trajectory ends at the next event. */
   load(): Promise<void> {
-    this.#loading ??= import('../verdicts/lookout.ts').then(
-      ({ Lookout }) => {
-        this.#lookout = new Lookout();
+    this.#loading ??= import('../verdicts/violation-predictor.ts').then(
+      ({ ViolationPredictor }) => {
+        this.#lookout = new ViolationPredictor();
       },
       (error: unknown) => reportError(error),
     );

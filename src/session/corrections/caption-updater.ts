@@ -9,8 +9,8 @@ import {
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { borrowSteps } from '../story/edited-run.ts';
-import { type CorrectedScript, keepTimes, repeatByPhase } from './correct-script.ts';
+import { attachFreePlayStepsToStops } from '../story/edited-run.ts';
+import { type CorrectedScript, keepActionTimes, repeatActionsByPhase } from './correct-script.ts';
 
 /**
  * The number of narrated runs that are cached. An edit needs the runs before and after it, and dragging an action uses
@@ -25,7 +25,7 @@ const lastStepMicrosOf = ({ captions = [], script }: Scenario): Micros =>
  * Creates the record of which stories have outdated captions, and which captions their author should check. It is kept
  * for each version of a story, so that it is still correct after Undo, Redo or a change of branch.
  */
-export const createReteller = () => {
+export const createCaptionUpdater = () => {
   /** For each story with outdated captions, the earlier scenario that those captions describe. */
   const described = new WeakMap<Scenario, Scenario>();
   const current = new WeakSet<Scenario>();
@@ -74,8 +74,8 @@ export const createReteller = () => {
     /** Returns an outdated story's new script, including the actions that come after the edit. */
     correct(protocol: Protocol, story: Scenario): InterruptibleTask<CorrectedScript> {
       return corrected.has(story)
-        ? repeatByPhase(protocol, story, described.get(story) ?? story)
-        : keepTimes(protocol, story);
+        ? repeatActionsByPhase(protocol, story, described.get(story) ?? story)
+        : keepActionTimes(protocol, story);
     },
 
     /** Returns true if a story is an edited run: free play whose computed captions its author has taken over. */
@@ -99,10 +99,10 @@ export const createReteller = () => {
       const untilMicros = Math.max(ownEndMicros, lastStepMicrosOf({ ...edited, captions }) + 1);
       const retold = { ...edited, captions, untilMicros };
       markCurrent(retold, [...new Set([...toCheckIn(story), ...toCheck])]);
-      borrowSteps(retold, after);
+      attachFreePlayStepsToStops(retold, after);
       return retold;
     },
   };
 };
 
-export type Reteller = ReturnType<typeof createReteller>;
+export type CaptionUpdater = ReturnType<typeof createCaptionUpdater>;

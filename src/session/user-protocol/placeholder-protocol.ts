@@ -30,7 +30,7 @@ const KEPT = [
  * once. Such code has no run, but its link must still open with the code and the actions, so that the user can correct
  * it.
  */
-export const standInFor = (
+export const placeholderProtocolFor = (
   protocol: Protocol,
   { cause, node: failed }: ProtocolError,
 ): Protocol => ({

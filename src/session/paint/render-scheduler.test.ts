@@ -1,15 +1,15 @@
 // @vitest-environment happy-dom
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createStore } from 'zustand';
-import { createPart } from './part.ts';
-import { createRelay } from './relay.ts';
+import { createRenderGroup } from './render-group.ts';
+import { createRenderScheduler } from './render-scheduler.ts';
 
 const setUp = (isPaused = false) => {
   vi.useFakeTimers();
   const heard: string[] = [];
   /** What had been heard at the end of each render. */
   const flushes: string[][] = [];
-  const relay = createRelay(() => (isPaused ? 'paused' : 'playing'));
+  const relay = createRenderScheduler(() => (isPaused ? 'paused' : 'playing'));
   relay.setRenderer({
     flush: (change) => {
       change();
@@ -22,7 +22,7 @@ const setUp = (isPaused = false) => {
     vi.useRealTimers();
   });
   const store = createStore(() => ({ count: 0 }));
-  const parts = { panel: createPart(), marks: createPart(), stage: relay.stage };
+  const parts = { panel: createRenderGroup(), marks: createRenderGroup(), stage: relay.stage };
   const removePanel = relay.defer(parts.panel, false);
   relay.defer(parts.marks, true);
   for (const [name, part] of Object.entries(parts))

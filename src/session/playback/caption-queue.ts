@@ -26,7 +26,7 @@ interface Timed {
 }
 
 /** The queue of captions during Play: the caption shown, and those waiting for their turn, oldest first. */
-export interface Ticker {
+export interface CaptionQueue {
   readonly shown: Timed | null;
   readonly waiting: readonly Timed[];
   /** The topics of the results that have been shown, so that later captions do not repeat them. */
@@ -36,7 +36,7 @@ export interface Ticker {
 }
 
 /** Returns the real time for which a caption stays, unless the user acts, its result arrives or it stops being true. */
-export const readingMillisOf = ({ step, text }: PlayCaption): number =>
+export const captionReadingMillisOf = ({ step, text }: PlayCaption): number =>
   clamp(
     text.split(' ').length * (step ? MILLIS_PER_WORD_OF_STEP : MILLIS_PER_WORD),
     MIN_READING_MILLIS,
@@ -47,25 +47,25 @@ export const readingMillisOf = ({ step, text }: PlayCaption): number =>
  * Returns the real time needed to finish reading the caption shown and the queued steps. An ending needs no time,
  * because its caption stays on screen.
  */
-export const unreadMillisOf = ({ shown, waiting }: Ticker): number =>
+export const queuedCaptionReadingMillisOf = ({ shown, waiting }: CaptionQueue): number =>
   waiting.reduce(
-    (sum, { playCaption }) => sum + (playCaption.step ? readingMillisOf(playCaption) : 0),
+    (sum, { playCaption }) => sum + (playCaption.step ? captionReadingMillisOf(playCaption) : 0),
     shown && !shown.playCaption.stop.ending
-      ? Math.max(0, readingMillisOf(shown.playCaption) - shown.millis)
+      ? Math.max(0, captionReadingMillisOf(shown.playCaption) - shown.millis)
       : 0,
   );
 
 /** Ends the reading time of the caption shown. */
-export const markRead = ({ shown, ...ticker }: Ticker): Ticker => ({
+export const markCaptionRead = ({ shown, ...ticker }: CaptionQueue): CaptionQueue => ({
   ...ticker,
-  shown: shown && { ...shown, millis: readingMillisOf(shown.playCaption) },
+  shown: shown && { ...shown, millis: captionReadingMillisOf(shown.playCaption) },
 });
 
 const isEchoOf = ({ echoes }: PlayCaption, shown: Timed | null): boolean =>
   echoes !== undefined && shown !== null && captionTopicsIn(shown.playCaption).includes(echoes);
 
 /** Returns true if the caption of a step, an election's result or an ending is still waiting in the queue. */
-export const isBehind = ({ shown, waiting }: Ticker): boolean =>
+export const hasQueuedCaption = ({ shown, waiting }: CaptionQueue): boolean =>
   waiting.some(({ playCaption }) =>
     playCaption.stop.ending
       ? !isEchoOf(playCaption, shown)
@@ -76,11 +76,11 @@ export const isBehind = ({ shown, waiting }: Ticker): boolean =>
  * Returns a queue that shows `playCaption`, if there is one, and then `steps`. The topics in `told` count as already
  * shown.
  */
-export const startTicker = (
+export const startCaptionQueue = (
   playCaption: PlayCaption | undefined,
   told: readonly CaptionTopic[] = [],
   steps: readonly PlayCaption[] = [],
-): Ticker => ({
+): CaptionQueue => ({
   shown: playCaption ? { playCaption, millis: 0 } : null,
   waiting: steps.map((step) => ({ playCaption: step, millis: 0 })),
   told: new Set(told),
@@ -91,11 +91,11 @@ export const startTicker = (
  * Removes the conflicts that have ended from the topics already shown, so that a new conflict at the same key or index
  * gets a caption.
  */
-export const forgetEnded = (
-  ticker: Ticker,
+export const forgetResolvedConflicts = (
+  ticker: CaptionQueue,
   before: readonly PlayCaption[],
   now: readonly PlayCaption[],
-): Ticker => {
+): CaptionQueue => {
   const open = now.flatMap(captionTopicsIn);
   const ended = before.flatMap(captionTopicsIn).filter((topic) => !open.includes(topic));
   return ended.length === 0
@@ -119,7 +119,7 @@ const holdsBackConflict = (
  * Returns the ending whose caption stays once the queue is empty. Returns undefined if background traffic has sent a
  * request since that ending.
  */
-const findRest = ({ rest }: Ticker, news: readonly Timed[]): PlayCaption | undefined => {
+const findRest = ({ rest }: CaptionQueue, news: readonly Timed[]): PlayCaption | undefined => {
   const ending = news.findLast(({ playCaption }) => playCaption.stop.ending)?.playCaption ?? rest;
   const isOvertaken = news.some(
     ({ playCaption: { request } }) =>
@@ -147,13 +147,13 @@ const indexOfNext = (news: readonly PlayCaption[]): number => {
  * has been read, the most serious result is shown. `conflicts` are the conflicts between replicas that exist now. They
  * are not queued, and so are never out of date or skipped.
  */
-export const advanceTicker = (
-  ticker: Ticker,
+export const advanceCaptionQueue = (
+  ticker: CaptionQueue,
   arrived: readonly PlayCaption[],
   elapsedMillis: number,
   isCurrent: (playCaption: PlayCaption) => boolean,
   conflicts: readonly PlayCaption[] = [],
-): Ticker => {
+): CaptionQueue => {
   const { told } = ticker;
   const age = (each: Timed): Timed => ({ ...each, millis: each.millis + elapsedMillis });
   const all = [
@@ -176,12 +176,12 @@ export const advanceTicker = (
     };
   const shown = ticker.shown && age(ticker.shown);
   const stays = ({ playCaption, millis }: Timed): boolean =>
-    millis < readingMillisOf(playCaption) &&
+    millis < captionReadingMillisOf(playCaption) &&
     isCurrent(playCaption) &&
     !all.some((each) => isResultOfAnnouncedRequest(each.playCaption, playCaption));
   const rest = findRest(ticker, all);
   if (shown && stays(shown)) return { shown, waiting: all, told, rest };
-  const show = (playCaption: PlayCaption, waiting: readonly Timed[]): Ticker => ({
+  const show = (playCaption: PlayCaption, waiting: readonly Timed[]): CaptionQueue => ({
     shown: { playCaption, millis: 0 },
     waiting,
     rest,

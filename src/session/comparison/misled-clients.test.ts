@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { loadNarrator } from '../../narration/index.ts';
 import { primaryBackup } from '../../protocols/primary-backup/index.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
-import { findVictim } from './victims.ts';
+import { findMisledClient } from './misled-clients.ts';
 
 await loadNarrator(primaryBackup);
 
@@ -19,7 +19,7 @@ ${actions}`,
 const losing = runWith('140 ms crash n1\n2 s c2 get x to n2\n2500 ms heal, restart n1');
 
 it('names the client whose write only the altered run loses', () => {
-  expect(findVictim([runWith('140 ms heal'), losing])).toMatchObject({
+  expect(findMisledClient([runWith('140 ms heal'), losing])).toMatchObject({
     property: 'no-lost-writes',
     request: { client: 'c1' },
   });
@@ -28,5 +28,5 @@ it('names the client whose write only the altered run loses', () => {
 it('names nobody if the original run misleads a client too, even in a way that it allows', () => {
   const stale = runWith('130 ms c2 get x to n2\n160 ms heal');
   expect(stale.operations[1].result).toEqual({ kind: 'value', value: null });
-  expect(findVictim([stale, losing])).toBeUndefined();
+  expect(findMisledClient([stale, losing])).toBeUndefined();
 });

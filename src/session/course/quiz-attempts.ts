@@ -2,12 +2,12 @@ import * as v from 'valibot';
 import type { Responses } from '../../course/checks/marks.ts';
 import { EDITION, openPaperSchema, paperVersionOf } from '../../course/work.ts';
 import { readClock } from '../../runtime/clock.ts';
-import { loadResult } from './results.ts';
-import { readTable, writeRow } from './storage.ts';
-import { recordVisit } from './visits.ts';
+import { loadStoredResult } from './results.ts';
+import { readWorkTable, writeWorkRow } from './storage.ts';
+import { recordCourseItemVisit } from './visits.ts';
 
 /** One attempt at a quiz's paper (its set of questions, generated from `seed`). */
-export interface Sitting {
+export interface QuizAttempt {
   readonly version?: number;
   readonly seed: number;
   readonly responses: Responses;
@@ -27,10 +27,10 @@ const storedSchema = v.object({
  */
 const markedKey = (seed: number): string => `marked/${seed}`;
 
-const isBlank = ({ responses }: Sitting): boolean => Object.keys(responses).length === 0;
+const isBlank = ({ responses }: QuizAttempt): boolean => Object.keys(responses).length === 0;
 
 const readSitting = (key: string): v.InferOutput<typeof storedSchema> | null => {
-  const row = readTable('unfinished', key).get(key);
+  const row = readWorkTable('unfinished', key).get(key);
   return v.is(storedSchema, row) ? row : null;
 };
 
@@ -38,12 +38,12 @@ const readSitting = (key: string): v.InferOutput<typeof storedSchema> | null => 
  * Returns the attempt to continue at a quiz: this device's, or else one that came with the student's imported work. A
  * marked paper stays until a reload, so that the student can open a run or a chapter and return to it.
  */
-export const loadSitting = (key: string): Sitting | null => {
+export const loadQuizAttempt = (key: string): QuizAttempt | null => {
   const own = readSitting(key);
-  const paper = loadResult(key)?.paper;
+  const paper = loadStoredResult(key)?.paper;
   const isSamePaper = paper?.seed === own?.seed;
   const shared =
-    paper && !readTable('unfinished', key).has(markedKey(paper.seed))
+    paper && !readWorkTable('unfinished', key).has(markedKey(paper.seed))
       ? { ...paper, isMarked: false }
       : null;
   if (own === null) return shared;
@@ -54,10 +54,10 @@ export const loadSitting = (key: string): Sitting | null => {
 };
 
 /** Stores an attempt on the device. */
-export const saveSitting = (key: string, sitting: Sitting): void => {
-  recordVisit({ key });
-  if (sitting.isMarked) writeRow('unfinished', markedKey(sitting.seed), 1, key);
-  writeRow('unfinished', key, {
+export const saveQuizAttempt = (key: string, sitting: QuizAttempt): void => {
+  recordCourseItemVisit({ key });
+  if (sitting.isMarked) writeWorkRow('unfinished', markedKey(sitting.seed), 1, key);
+  writeWorkRow('unfinished', key, {
     ...sitting,
     savedAtMillis: Math.ceil(performance.timeOrigin + readClock()),
     isShared: false,
@@ -68,11 +68,11 @@ export const saveSitting = (key: string, sitting: Sitting): void => {
  * Copies an unmarked attempt into the quiz's stored result, so that it is exported and sent to a learning platform with
  * that result.
  */
-export const shareSitting = (key: string): void => {
+export const copyQuizAttemptToResult = (key: string): void => {
   const own = readSitting(key);
   if (own === null || own.isMarked || own.isShared || isBlank(own)) return;
   const { responses, savedAtMillis, seed } = own;
   const paper = { version: paperVersionOf(own), seed, responses, savedAtMillis };
-  writeRow('results', key, { ...(loadResult(key) ?? { edition: EDITION }), paper });
-  writeRow('unfinished', key, { ...own, isShared: true });
+  writeWorkRow('results', key, { ...(loadStoredResult(key) ?? { edition: EDITION }), paper });
+  writeWorkRow('unfinished', key, { ...own, isShared: true });
 };
