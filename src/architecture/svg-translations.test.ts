@@ -37,7 +37,7 @@ it('lets the styles of pictures translate by a length only HTML elements', () =>
       /translate\w*[:(][^;]*(?:var\(|\d(?:px|r?em))/.test(readFileSync(folder + path, 'utf8')),
     );
   expect(sheets).toEqual([
-    'stage/by-hand/ByHand.module.css',
+    'stage/by-hand/ByHandOverlay.module.css',
     'stage/messages/MessageCard.module.css',
   ]);
 });

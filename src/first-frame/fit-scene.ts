@@ -1,20 +1,20 @@
-import { TRAY_HEIGHT } from '../stage/chips/chip-geometry.ts';
-import { cardFrameOf } from '../stage/clients/card-frame.ts';
-import { centreWithin, ROLE_TYPE, textWidth } from '../stage/labels/text-fit.ts';
-import { arrangeStage, frameStage } from '../stage/layout/arrange-stage.ts';
+import { CHIP_TRAY_HEIGHT } from '../stage/chips/chip-geometry.ts';
+import { cardFrameAttributesOf } from '../stage/clients/card-frame.ts';
+import { labelCentreWithinSpan, ROLE_FONT_SIZE, textWidth } from '../stage/labels/text-fit.ts';
+import { chooseStageBounds, defaultNodePositions } from '../stage/layout/arrange-stage.ts';
 import type { Size } from '../stage/layout/geometry.ts';
-import { labelSpans } from '../stage/layout/label-spans.ts';
+import { nodeLabelSpans } from '../stage/layout/label-spans.ts';
 import { layoutStage, type StageLayout } from '../stage/layout/layout.ts';
-import { fitEpoch, type NodeMetrics } from '../stage/layout/node-metrics.ts';
-import { rolePoint, rowTopOf } from '../stage/layout/row-slots.ts';
+import { fitEpochLabel, type NodeMetrics } from '../stage/layout/node-metrics.ts';
+import { roleLabelPoint, rowTopOf } from '../stage/layout/row-slots.ts';
 import { lanePath, lineBetween } from '../stage/links/lanes.ts';
 import {
-  baselines,
+  discTextBaselines,
   HALO_PIXELS,
-  MIN_FOR_TWO_LINES,
-  nameSize,
-  ringPath,
-  ringPixels,
+  MIN_RADIUS_FOR_TWO_LINES,
+  nameFontSize,
+  timeoutRingPath,
+  timeoutRingWidth,
 } from '../stage/nodes/glyph-geometry.ts';
 
 const valuesOf = (scene: Element, selector: string, attribute: string): readonly string[] =>
@@ -31,20 +31,20 @@ const resizeServers = (scene: Element, metrics: NodeMetrics): void => {
     for (const part of parts(name)) part.setAttribute(attribute, `${value}`);
   };
   const { radius } = metrics;
-  const inner = radius - ringPixels(metrics) / 2;
-  const lines = baselines(radius);
+  const inner = radius - timeoutRingWidth(metrics) / 2;
+  const lines = discTextBaselines(radius);
   set('halo', 'r', radius + HALO_PIXELS);
   set('plate', 'r', radius);
   set('disc', 'r', inner);
   set('gaps', 'r', inner);
-  set('ring', 'd', ringPath(inner));
+  set('ring', 'd', timeoutRingPath(inner));
   set('name', 'y', lines.name);
   set('epoch', 'y', lines.epoch);
-  for (const name of parts('name')) name.style.fontSize = nameSize(radius);
+  for (const name of parts('name')) name.style.fontSize = nameFontSize(radius);
   for (const label of parts('epoch')) {
     label.dataset['whole'] ??= label.textContent;
     const [word = '', epoch] = label.dataset['whole'].split(' ');
-    const { text, length } = fitEpoch(word, Number(epoch), radius, lines.epoch);
+    const { text, length } = fitEpochLabel(word, Number(epoch), radius, lines.epoch);
     label.textContent = text;
     if (length === undefined) label.removeAttribute('textLength');
     else label.setAttribute('textLength', `${length}`);
@@ -53,7 +53,7 @@ const resizeServers = (scene: Element, metrics: NodeMetrics): void => {
 
 const resizeClients = (scene: Element, { clients }: StageLayout): void => {
   for (const [id, place] of clients)
-    for (const [name, attributes] of Object.entries(cardFrameOf(place))) {
+    for (const [name, attributes] of Object.entries(cardFrameAttributesOf(place))) {
       const part = scene.querySelector(`[data-node="${id}"] .ClientGlyph-${name}`);
       for (const [attribute, value] of Object.entries(attributes))
         part?.setAttribute(attribute, `${value}`);
@@ -63,17 +63,17 @@ const resizeClients = (scene: Element, { clients }: StageLayout): void => {
 const moveLabels = (scene: Element, layout: StageLayout): void => {
   // These invisible click targets lead to where the labels were.
   for (const bridge of scene.querySelectorAll('.Chips-bridge')) bridge.remove();
-  for (const [id, span] of labelSpans(layout)) {
+  for (const [id, span] of nodeLabelSpans(layout)) {
     const part = (selector: string) =>
       scene.querySelector<SVGElement>(`[data-node="${id}"] ${selector}`);
     const role = part('.NodeGlyph-role');
-    const { x, y } = rolePoint(layout, id, textWidth(role?.textContent ?? '', ROLE_TYPE));
+    const { x, y } = roleLabelPoint(layout, id, textWidth(role?.textContent ?? '', ROLE_FONT_SIZE));
     role?.setAttribute('x', `${x}`);
     role?.setAttribute('y', `${y}`);
     part('.Chips-row')?.setAttribute('transform', `translate(0 ${rowTopOf(layout, id)})`);
     const tray = part('[data-tray-width]');
-    const centre = centreWithin(span, Number(tray?.dataset['trayWidth']));
-    tray?.setAttribute('transform', `translate(${centre} ${TRAY_HEIGHT / 2})`);
+    const centre = labelCentreWithinSpan(span, Number(tray?.dataset['trayWidth']));
+    tray?.setAttribute('transform', `translate(${centre} ${CHIP_TRAY_HEIGHT / 2})`);
   }
 };
 
@@ -87,9 +87,9 @@ export const fitScene = (scene: SVGSVGElement, pixels: Size): boolean => {
   const links = valuesOf(scene, '[data-link]', 'data-link').map(endsOf);
   const homes = new Map(valuesOf(scene, '[data-home]', 'data-home').map(endsOf));
   const nodes = { planned: { servers, clients }, clients, homes, positions: {} };
-  const frame = frameStage(pixels, nodes, { hasOverlay: false });
-  const layout = layoutStage(arrangeStage(nodes, frame), {}, frame.covered);
-  if (layout.metrics.radius < MIN_FOR_TWO_LINES) return false;
+  const frame = chooseStageBounds(pixels, nodes, { hasOverlay: false });
+  const layout = layoutStage(defaultNodePositions(nodes, frame), {}, frame.covered);
+  if (layout.metrics.radius < MIN_RADIUS_FOR_TWO_LINES) return false;
   scene.setAttribute('viewBox', `0 0 ${frame.size.width} ${frame.size.height}`);
   for (const [id, { x, y }] of layout.points)
     scene.querySelector(`[data-node="${id}"]`)?.setAttribute('transform', `translate(${x} ${y})`);

@@ -3,10 +3,10 @@ import { raft } from '../protocols/raft/index.ts';
 import { sendDefaultWrite } from '../session/actions/instant-requests.ts';
 import { partitionServers } from '../session/network/create-partition.ts';
 import { openFreePlay } from '../session/testing/open-free-play.ts';
-import { isIdleRetry } from './messages/idle-retry.ts';
+import { isRetryOverCutLinkAfterEnding } from './messages/idle-retry.ts';
 import { laggingReplicas } from './nodes/marked-replicas.ts';
 import { shownQuorums } from './quorums/shown-quorums.ts';
-import { stageViewOf } from './use-stage.ts';
+import { stageViewModelOf } from './use-stage.ts';
 
 /** Commits a write, cuts off the leader n3 with n4, and goes to the majority's election. */
 const electAnother = async () => {
@@ -30,13 +30,14 @@ it('shows the earlier quorum at the election, and not after the next action', as
 
 it('tags a server that lacks only a no-op when paused, but not during Play', async () => {
   const { run, state } = await electAnother();
-  expect(laggingReplicas(run(), stageViewOf(state()), false)).toEqual(['n3', 'n4']);
-  expect(laggingReplicas(run(), stageViewOf(state()), true)).toEqual([]);
+  expect(laggingReplicas(run(), stageViewModelOf(state()), false)).toEqual(['n3', 'n4']);
+  expect(laggingReplicas(run(), stageViewModelOf(state()), true)).toEqual([]);
 });
 
 it('quietens the messages into a cut only once Play has passed the ending', async () => {
   const { follow, run, session, state, writeToMinority } = await electAnother();
-  const isQuiet = () => isIdleRetry(state(), { ...run().world.messages()[0], lossReason: 'cut' });
+  const isQuiet = () =>
+    isRetryOverCutLinkAfterEnding(state(), { ...run().world.messages()[0], lossReason: 'cut' });
   writeToMinority();
   session.play();
   expect(isQuiet()).toBe(false);

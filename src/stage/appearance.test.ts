@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeDescription } from '../sim/protocol/descriptions.ts';
 import type { NodeView } from '../sim/protocol/world-view.ts';
-import { nodeAccessibleName, nodeAppearance, reuseIfEqual, staleness } from './appearance.ts';
+import {
+  leaderStalenessOf,
+  nodeAccessibleName,
+  nodeAppearance,
+  reuseIfEqual,
+} from './appearance.ts';
 
 const view: NodeView = {
   id: 'n1',
@@ -39,7 +44,7 @@ const protocol = { ringTimer: 'electionTimeout' };
 it('calls a round’s coordinator stale once a majority has committed more', () => {
   const own = { ...description, role: 'Chair', leads: false };
   const among = (...lengths: number[]) =>
-    staleness(
+    leaderStalenessOf(
       own,
       lengths.map((committedLength) => ({
         id: 'n1',

@@ -6,9 +6,9 @@ import { isRegistered } from '../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../protocols/testing/every-folder/shared-runs.ts';
 import { tryEveryIntervention } from '../protocols/testing/every-intervention.ts';
 import type { StageLayout } from './layout/layout.ts';
-import { StageViewBuilder } from './stage-view.ts';
-import { dataFaults } from './testing/chip-faults.ts';
-import { layOut, SCREENS } from './testing/screens.ts';
+import { StageViewModelBuilder } from './stage-view.ts';
+import { listChipDataErrors } from './testing/chip-faults.ts';
+import { layOutRunAsPage, STORY_STAGE_SIZES } from './testing/screens.ts';
 
 export const appliesTo = isRegistered;
 
@@ -18,15 +18,18 @@ export const tests: SharedTests = (protocol) => {
     { count: 2, regressions: regressionSeedsOf(protocol, 'moments') },
     (seeds) => {
       for (const seed of seeds) {
-        const watcher = new StageViewBuilder();
+        const watcher = new StageViewModelBuilder();
         let layout: StageLayout | undefined;
         let laidOut: ClusterMembers | undefined;
         tryEveryIntervention(protocol, seed, (run) => {
           const view = watcher.build(run);
           expect([...view.nodes.keys()]).toEqual(view.members.servers);
-          if (!layout || laidOut !== view.members) layout = layOut(run, view, SCREENS[0]).layout;
+          if (!layout || laidOut !== view.members)
+            layout = layOutRunAsPage(run, view, STORY_STAGE_SIZES[0]).layout;
           laidOut = view.members;
-          expect(dataFaults(view, layout), `seed ${seed} at ${run.nowMicros} µs`).toEqual([]);
+          expect(listChipDataErrors(view, layout), `seed ${seed} at ${run.nowMicros} µs`).toEqual(
+            [],
+          );
         });
       }
     },

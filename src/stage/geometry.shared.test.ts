@@ -12,27 +12,27 @@ import { presetPartitions } from '../session/network/sides.ts';
 import type { NodeId } from '../sim/data/identifiers.ts';
 import { underRules } from '../sim/protocol/under-rules.ts';
 import { Run } from '../sim/run/run.ts';
-import { boxesOverlap, convexHull, insideBox, insidePolygon } from './layout/geometry.ts';
+import { boxesOverlap, convexHull, isBoxInside, isInsidePolygon } from './layout/geometry.ts';
 import { obstaclesOf, type StageLayout } from './layout/layout.ts';
-import { serverParts } from './layout/row-slots.ts';
+import { serverBoxesOf } from './layout/row-slots.ts';
 import { textBoxesOf } from './layout/text-boxes.ts';
 import { laneBetween } from './links/lanes.ts';
-import { linksWithin } from './links/link-lines.ts';
-import { boundaryFraction } from './partitions/boundaries.ts';
-import { partitionZones } from './partitions/partition-zones.ts';
-import { withLinksInZones } from './partitions/route-links.ts';
-import { gatherClients } from './partitions/stray-clients.ts';
+import { linksWithinPartitionSides } from './links/link-lines.ts';
+import { laneFractionAtBoundary } from './partitions/boundaries.ts';
+import { computePartitionZones } from './partitions/partition-zones.ts';
+import { withLinksRoutedInsideZones } from './partitions/route-links.ts';
+import { moveClientsToTheirSide } from './partitions/stray-clients.ts';
 import { placeZoneLabels } from './partitions/zone-labels.ts';
-import { StageViewBuilder, sideStatus } from './stage-view.ts';
-import { layOut, SCREENS } from './testing/screens.ts';
+import { StageViewModelBuilder, sideStatus } from './stage-view.ts';
+import { layOutRunAsPage, STORY_STAGE_SIZES } from './testing/screens.ts';
 
 export const appliesTo = isRegistered;
 
-type Picture = ReturnType<typeof layOut>;
+type Picture = ReturnType<typeof layOutRunAsPage>;
 
 const boxesOf = (layout: StageLayout, id: NodeId) => {
   const client = layout.clients.get(id);
-  return client ? [client.box] : serverParts(layout, id);
+  return client ? [client.box] : serverBoxesOf(layout, id);
 };
 
 const nodeFaults = ({ layout, members }: Picture, { scenario }: Run): readonly string[] => {
@@ -42,8 +42,8 @@ const nodeFaults = ({ layout, members }: Picture, { scenario }: Run): readonly s
     const boxes = boxesOf(layout, id);
     const isPlaced = layout.clients.has(id) && scenario.positions?.[id] === undefined;
     return [
-      ...(boxes.every((box) => insideBox(box, stage)) ? [] : [`${id} leaves the stage`]),
-      ...(isPlaced && insidePolygon(point, hull) ? [`${id} is inside the cluster`] : []),
+      ...(boxes.every((box) => isBoxInside(box, stage)) ? [] : [`${id} leaves the stage`]),
+      ...(isPlaced && isInsidePolygon(point, hull) ? [`${id} is inside the cluster`] : []),
       ...[...layout.points.keys()]
         .slice(0, index)
         .filter((other) =>
@@ -59,15 +59,15 @@ const partitionFaults = (
   parts: readonly NetworkComponent[],
   run: Run,
 ): readonly string[] => {
-  const layout = gatherClients(
+  const layout = moveClientsToTheirSide(
     whole,
     parts,
     Object.keys(run.scenario.positions ?? {}),
     frame.covered,
   );
-  const zones = partitionZones(layout, parts, [], homes);
+  const zones = computePartitionZones(layout, parts, [], homes);
   if (zones === null) return [];
-  const routed = withLinksInZones(layout, parts, zones);
+  const routed = withLinksRoutedInsideZones(layout, parts, zones);
   const protocol = underRules(run.protocol, run.scenario);
   const stateOf = (id: NodeId) => run.world.node(id).state;
   const boxes = textBoxesOf(layout, widths);
@@ -77,14 +77,15 @@ const partitionFaults = (
     {
       boxes: [...obstaclesOf(layout), ...boxes],
       tightBoxes: boxes,
-      links: linksWithin(parts, layout),
+      links: linksWithinPartitionSides(parts, layout),
     },
     layout.size,
   );
   const faults = parts.flatMap((part, side) => {
     const outlines = zones.outlines.get(side) ?? [];
     const isInZone = (id: NodeId): boolean =>
-      outlines.filter((outline) => insidePolygon(layout.points.get(id)!, outline)).length % 2 === 1;
+      outlines.filter((outline) => isInsidePolygon(layout.points.get(id)!, outline)).length % 2 ===
+      1;
     const label = labels[side];
     const others = [
       ...boxes,
@@ -96,7 +97,9 @@ const partitionFaults = (
         .map((id) => `${id} is outside its zone`),
       ...undirectedLinksOf(part)
         .flatMap(([one, other]) => [[one, other] as const, [other, one] as const])
-        .filter((ends) => boundaryFraction(laneBetween(routed, ...ends), zones.boundaries) !== null)
+        .filter(
+          (ends) => laneFractionAtBoundary(laneBetween(routed, ...ends), zones.boundaries) !== null,
+        )
         .map(([from, to]) => `${from}>${to} crosses a boundary`),
       ...(label ? [] : [`the side of ${part.servers[0]} has no label`]),
       ...(label && others.some((box) => boxesOverlap(box, label.box))
@@ -128,15 +131,15 @@ const splitOff = (picture: Picture, servers: readonly NodeId[]) => {
 };
 
 export const tests: SharedTests = (protocol, runs) => {
-  describe.each(SCREENS)('the stage on $name', (screen) => {
+  describe.each(STORY_STAGE_SIZES)('the stage on $name', (screen) => {
     it('shows each of the toolbar’s partitions clearly, and an added client moves nothing', () => {
       const { scenario, opensAtMicros = 0 } = freePlayOf(protocol);
       const run = Run.start(protocol, scenario);
       run.advanceTo(opensAtMicros);
-      const view = new StageViewBuilder().build(run);
-      const opened = layOut(run, view, screen);
+      const view = new StageViewModelBuilder().build(run);
+      const opened = layOutRunAsPage(run, view, screen);
       const faults = presetPartitions(run, null).flatMap(({ servers }) => {
-        const joined = layOut(run, view, screen, servers.at(-1));
+        const joined = layOutRunAsPage(run, view, screen, servers.at(-1));
         expect([...joined.layout.points].slice(0, -1)).toEqual([...opened.layout.points]);
         return [opened, joined].flatMap((picture) => [
           ...nodeFaults(picture, run),
@@ -153,7 +156,7 @@ export const tests: SharedTests = (protocol, runs) => {
         );
         if (partitions.length === 0) return [];
         const run = runs.of(scenario);
-        const picture = layOut(run, new StageViewBuilder().build(run), screen);
+        const picture = layOutRunAsPage(run, new StageViewModelBuilder().build(run), screen);
         return [
           ...nodeFaults(picture, run),
           ...partitions.flatMap((groups) =>

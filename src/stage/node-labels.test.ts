@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { loadProtocol } from '../protocols/index.ts';
 import { scenarioOf } from '../protocols/testing/scenario-runs.ts';
 import { Run } from '../sim/run/run.ts';
-import { StageViewBuilder } from './stage-view.ts';
+import { StageViewModelBuilder } from './stage-view.ts';
 
 const labelsAt = async (id: string, millis: number) => {
   const protocol = await loadProtocol(id);
   const run = Run.start(protocol, scenarioOf(protocol, 'first-visit'), { monitors: false });
   run.advanceTo(millis * 1_000);
-  return [...new StageViewBuilder().build(run).labels.values()];
+  return [...new StageViewModelBuilder().build(run).labels.values()];
 };
 
 it('marks a suspicion on the suspect, not on the accuser', async () => {
@@ -44,7 +44,7 @@ it('leaves out the role that most servers have in a large cluster', async () => 
   const protocol = await loadProtocol('gossip');
   const run = Run.start(protocol, scenarioOf(protocol, 'playground'), { monitors: false });
   run.advanceTo(805_000);
-  const { labels, nodes } = new StageViewBuilder().build(run);
+  const { labels, nodes } = new StageViewModelBuilder().build(run);
   expect([...nodes.values()].filter(({ role }) => role === 'Infective').length).toBeGreaterThan(12);
   expect([...labels.values()].map(({ role }) => role)).not.toContain('Infective');
 });
@@ -64,7 +64,7 @@ it('names the groups in which a leader is stale', async () => {
   };
   const run = Run.start(protocol, scenario, { monitors: false });
   run.advanceTo(1_500_000);
-  const roleOfN3 = () => new StageViewBuilder().build(run).labels.get('n3')?.role;
+  const roleOfN3 = () => new StageViewModelBuilder().build(run).labels.get('n3')?.role;
   expect(roleOfN3()).toBe('Leads G3');
   run.advanceTo(1_850_000);
   expect(roleOfN3()).toMatch(/^Leads .*stale\)$/);

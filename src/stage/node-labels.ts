@@ -10,7 +10,7 @@ import type { Copy } from '../sim/protocol/copies.ts';
 import type { Topology } from '../sim/protocol/topology.ts';
 import { cssColour, type ValueHues } from '../ui/epoch.ts';
 import type { NodeAppearance } from './appearance.ts';
-import { copyText } from './chips/chip-text.ts';
+import { describeStoredCopy } from './chips/chip-text.ts';
 
 /** The words around a server, which depend on the rest of the cluster. */
 export interface NodeLabels {
@@ -79,7 +79,9 @@ const describeData = (id: NodeId, columns: readonly StorageColumn[]): string =>
     .filter(({ cells }) => cells.has(id))
     .slice(0, MAX_SLOTS_PER_ROW)
     .sort((a, b) => a.order - b.order)
-    .flatMap(({ cells }) => cells.get(id)?.copies.slice(-MAX_SLOTS_PER_ROW).map(copyText) ?? [])
+    .flatMap(
+      ({ cells }) => cells.get(id)?.copies.slice(-MAX_SLOTS_PER_ROW).map(describeStoredCopy) ?? [],
+    )
     .join(', ');
 
 const findColumn = (
@@ -93,7 +95,7 @@ const isWarning = ({ colour }: Copy): boolean => colour === 'caution' || colour 
  * Returns the roles that a topology gives to servers. They are the only part of the topology on which the labels
  * depend.
  */
-export const graphRolesOf = (
+export const topologyRolesOf = (
   topology: Topology | null,
 ): Readonly<Record<NodeId, string>> | undefined =>
   topology?.kind === 'graph' ? topology.roles : undefined;
@@ -109,7 +111,7 @@ export const labelNodes = (
   const crowdRole = crowdRoleOf(looks);
   const suspecting = accusersOf(summary, 'suspects');
   const declaring = accusersOf(summary, 'declaredFailed');
-  const graphRoles = graphRolesOf(topology);
+  const graphRoles = topologyRolesOf(topology);
   const tinting =
     findColumn(summary, ({ content }) => content !== '') ??
     findColumn(summary, ({ copies }) => copies.some(isWarning));

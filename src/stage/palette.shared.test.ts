@@ -6,7 +6,7 @@ import { colourOfCopy, valueThatColoursCopy } from '../session/view/cluster-summ
 import { draw, pick } from '../sim/data/random.ts';
 import { Run } from '../sim/run/run.ts';
 import { cssColour } from '../ui/epoch.ts';
-import { type StageView, StageViewBuilder } from './stage-view.ts';
+import { type StageViewModel, StageViewModelBuilder } from './stage-view.ts';
 
 const WORDS =
   'tea milk cocoa juice water soda cider coffee mate chai kefir lassi cola tonic punch broth'.split(
@@ -16,7 +16,7 @@ const FRAME_MICROS = 20_000;
 const FRAMES_PER_WRITE = 6;
 
 /** Lists each value at a server, on a card or in a message, with its colour. */
-const coloursIn = (run: Run, { clients, messages, palette, summary }: StageView) =>
+const coloursIn = (run: Run, { clients, messages, palette, summary }: StageViewModel) =>
   [
     ...summary.servers.flatMap(({ holdings }) => holdings.copies),
     ...[...clients.values()].flatMap(({ screen }) => screen?.copies ?? []),
@@ -30,7 +30,7 @@ const coloursIn = (run: Run, { clients, messages, palette, summary }: StageView)
 
 /** Returns a check that no value has changed its colour since the last frame. */
 const watchColours = (run: Run) => {
-  const builder = new StageViewBuilder();
+  const builder = new StageViewModelBuilder();
   let last = new Map<string, string>();
   return () => {
     const colours = new Map(coloursIn(run, builder.build(run)));

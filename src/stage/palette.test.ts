@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { loadProtocol } from '../protocols/index.ts';
 import { storyRun } from '../protocols/testing/scenario-runs.ts';
 import { Run } from '../sim/run/run.ts';
-import { StageViewBuilder } from './stage-view.ts';
+import { StageViewModelBuilder } from './stage-view.ts';
 
 const play = async (id: string, lines: readonly string[]) =>
   storyRun(await loadProtocol(id), ['# (ends 4 s)', 'with nodes 3', ...lines].join('\n'));
 
 const paletteAt = (run: Run, millis: number) => {
   run.seekTo(1_000 * millis);
-  return new StageViewBuilder().build(run).palette;
+  return new StageViewModelBuilder().build(run).palette;
 };
 
 it('tells each of many writes from the five before it, and from another key’s value', async () => {
@@ -27,7 +27,7 @@ it('gives a set the hue of its newest element', async () => {
   const run = await play('crdt', ['1 ms c1 insert cart=tea', '1 s c1 insert cart=milk']);
   const hues = [900, 2_000].map((millis) => {
     run.seekTo(1_000 * millis);
-    const { clients, palette, summary } = new StageViewBuilder().build(run);
+    const { clients, palette, summary } = new StageViewModelBuilder().build(run);
     const [onCard, atServer] = [
       clients.get('c1')?.screen?.copies[0],
       summary.servers[2]?.holdings.copies[0],

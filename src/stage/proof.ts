@@ -11,7 +11,7 @@ import { isSameValue } from '../sim/data/same-value.ts';
  * Returns the stop (a narrated moment of the run, such as a commit) that the current caption describes, or null. A
  * caption that an author wrote counts only if it is at the moment when a quorum decides, and names the deciding node.
  */
-export const describedOutcome = ({
+export const outcomeOfCaption = ({
   pendingSeek,
   run,
   subject,
@@ -31,7 +31,7 @@ export const describedOutcome = ({
  */
 export const isAtNarratedStop = (state: SessionState): boolean => {
   if (state.mode === 'playing' || state.subject.words !== undefined) return false;
-  const outcome = describedOutcome(state);
+  const outcome = outcomeOfCaption(state);
   // Two runs side by side choose their own stops, so a stop may have no outcome.
   return outcome === null || outcome.atMicros === state.run?.nowMicros;
 };
@@ -40,8 +40,8 @@ export const isAtNarratedStop = (state: SessionState): boolean => {
  * Returns the proof (the replies that formed a deciding quorum) whose messages the stage draws as arrows, or null. They
  * are drawn only at the instant of the decision.
  */
-export const drawnProof = (state: SessionState): DecidingQuorumProof | null => {
-  const outcome = describedOutcome(state);
+export const drawnQuorumProof = (state: SessionState): DecidingQuorumProof | null => {
+  const outcome = outcomeOfCaption(state);
   // A selection draws its own arrows, unless it is a node. A server stays selected for as long as its panel is open,
   // and must not hide the proof.
   const hasOtherArrows = state.selection !== null && state.selection.kind !== 'node';

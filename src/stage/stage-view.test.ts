@@ -6,8 +6,8 @@ import { storyRun } from '../protocols/testing/scenario-runs.ts';
 import { milliseconds } from '../sim/data/time.ts';
 import { Run } from '../sim/run/run.ts';
 import type { Intervention } from '../sim/scenario/intervention.ts';
-import { LOSS_SHOWN_MICROS } from './messages/progress.ts';
-import { type StageView, StageViewBuilder } from './stage-view.ts';
+import { LOST_MESSAGE_FADE_MICROS } from './messages/progress.ts';
+import { type StageViewModel, StageViewModelBuilder } from './stage-view.ts';
 
 const put = (client: string, value: string): Intervention => ({
   kind: 'operation',
@@ -25,13 +25,13 @@ const start = (): Run =>
     script: [],
   });
 
-const leaderOf = (watcher: StageViewBuilder, run: Run): string => {
+const leaderOf = (watcher: StageViewModelBuilder, run: Run): string => {
   const leader = [...watcher.build(run).nodes.values()].find(({ leads }) => leads);
   if (leader === undefined) throw new Error('No leader yet.');
   return leader.id;
 };
 
-const asData = (view: StageView) => ({
+const asData = (view: StageViewModel) => ({
   ...view,
   palette: view.summary.colouredValues.map(view.palette.get),
 });
@@ -39,33 +39,33 @@ const asData = (view: StageView) => ({
 describe('the world as the stage draws it', () => {
   it('is the same whether built incrementally or at once', () => {
     const run = start();
-    const watcher = new StageViewBuilder();
+    const watcher = new StageViewModelBuilder();
     for (let step = 0; step < 400; step++) {
       run.stepForward();
       if (step === 200) run.intervene(put('c1', '7'));
       if (step === 260) run.intervene({ kind: 'kill', node: leaderOf(watcher, run) });
       if (step === 300) run.intervene({ kind: 'pause', node: 'n2' });
       if (step === 330) run.intervene({ kind: 'partition', groups: [['n4', 'n5', 'c2'], ['c1']] });
-      expect(asData(watcher.build(run))).toEqual(asData(new StageViewBuilder().build(run)));
+      expect(asData(watcher.build(run))).toEqual(asData(new StageViewModelBuilder().build(run)));
     }
   });
 
   it('is the same after going back and forth', () => {
     const run = start();
-    const watcher = new StageViewBuilder();
+    const watcher = new StageViewModelBuilder();
     run.advanceTo(milliseconds(400));
     run.intervene(put('c1', '7'));
     for (const millis of [900, 100, 405, 407, 402, 700, 0]) {
       run.seekTo(milliseconds(millis));
       expect(asData(watcher.build(run)), `${millis} ms`).toEqual(
-        asData(new StageViewBuilder().build(run)),
+        asData(new StageViewModelBuilder().build(run)),
       );
     }
   });
 
   it('keeps the appearance objects of unchanged nodes', () => {
     const run = start();
-    const watcher = new StageViewBuilder();
+    const watcher = new StageViewModelBuilder();
     run.advanceTo(milliseconds(500));
     const before = watcher.build(run);
     run.advanceTo(milliseconds(620));
@@ -80,7 +80,7 @@ describe('the world as the stage draws it', () => {
 
   it('calls a leader stale as soon as a majority knows a later term, and not before', () => {
     const run = start();
-    const watcher = new StageViewBuilder();
+    const watcher = new StageViewModelBuilder();
     run.advanceTo(milliseconds(500));
     const leader = leaderOf(watcher, run);
     run.intervene({ kind: 'partition', groups: [[leader, 'c1', 'c2']] });
@@ -100,7 +100,7 @@ describe('the world as the stage draws it', () => {
     const run = Run.start(raft, { ...start().scenario, rulesOff: ['raft/majority'] });
     run.advanceTo(milliseconds(500));
     run.intervene({ kind: 'partition', groups: [['n4', 'n5']] });
-    const { sideStatuses } = new StageViewBuilder().build(run);
+    const { sideStatuses } = new StageViewModelBuilder().build(run);
     expect(sideStatuses.map(({ sentence }) => sentence)).toEqual([
       '3 of 5: can elect and commit',
       '2 of 5: can elect and commit',
@@ -109,7 +109,7 @@ describe('the world as the stage draws it', () => {
 
   it('calls a leader stale once another leads a later term', () => {
     const run = start();
-    const watcher = new StageViewBuilder();
+    const watcher = new StageViewModelBuilder();
     run.advanceTo(milliseconds(500));
     const leader = leaderOf(watcher, run);
     run.intervene({ kind: 'partition', groups: [[leader, 'c1', 'c2']] });
@@ -123,7 +123,7 @@ describe('the world as the stage draws it', () => {
 
   it('reports each side’s availability, counting live servers only', () => {
     const run = start();
-    const watcher = new StageViewBuilder();
+    const watcher = new StageViewModelBuilder();
     run.advanceTo(milliseconds(500));
     run.intervene({ kind: 'partition', groups: [['n4', 'n5']] });
     expect(watcher.build(run).sideStatuses).toMatchObject([
@@ -139,7 +139,7 @@ describe('the world as the stage draws it', () => {
 
   it('briefly shows losses, both from a new cut and from sending on a cut link', () => {
     const run = start();
-    const watcher = new StageViewBuilder();
+    const watcher = new StageViewModelBuilder();
     run.advanceTo(milliseconds(500));
     const leader = leaderOf(watcher, run);
     while (watcher.build(run).messages.length === 0) run.stepForward();
@@ -149,18 +149,18 @@ describe('the world as the stage draws it', () => {
     expect(losses).toHaveLength(inFlight);
     for (const loss of losses)
       expect(loss).toMatchObject({ atMicros: run.nowMicros, atCut: false });
-    run.advanceTo(run.nowMicros + LOSS_SHOWN_MICROS + milliseconds(40));
+    run.advanceTo(run.nowMicros + LOST_MESSAGE_FADE_MICROS + milliseconds(40));
     const later = watcher.build(run).losses;
     expect(later.length).toBeGreaterThan(0);
     for (const { atCut, atMicros } of later) {
       expect(atCut).toBe(true);
-      expect(atMicros).toBeGreaterThanOrEqual(run.nowMicros - LOSS_SHOWN_MICROS);
+      expect(atMicros).toBeGreaterThanOrEqual(run.nowMicros - LOST_MESSAGE_FADE_MICROS);
     }
   });
 
   it('shows a client’s pending request, its start time and its outcome', () => {
     const run = start();
-    const watcher = new StageViewBuilder();
+    const watcher = new StageViewModelBuilder();
     run.advanceTo(milliseconds(500));
     expect(watcher.build(run).clients.get('c1')).toMatchObject({ request: '', screen: null });
     run.intervene(put('c1', '7'));
@@ -182,7 +182,7 @@ describe('the world as the stage draws it', () => {
 
 describe('roles that depend on the key', () => {
   const rolesIn = (run: Run, write: string) =>
-    [...new StageViewBuilder().build(run, write.split('=', 1)).nodes.values()].map(
+    [...new StageViewModelBuilder().build(run, write.split('=', 1)).nodes.values()].map(
       ({ role }) => role,
     );
 

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import type { SharedTests } from '../protocols/testing/every-folder/shared-runs.ts';
 import type { Run } from '../sim/run/run.ts';
-import { StageViewBuilder } from './stage-view.ts';
-import { structureOf } from './structure.ts';
+import { StageViewModelBuilder } from './stage-view.ts';
+import { quorumSystemToShow } from './structure.ts';
 import { openWithServers } from './testing/twenty-writes.ts';
 
 export const appliesTo = (protocol) => protocol.structure !== undefined;
 
-const shown = (run: Run) => structureOf(run, new StageViewBuilder().build(run));
+const shown = (run: Run) => quorumSystemToShow(run, new StageViewModelBuilder().build(run));
 
 export const tests: SharedTests = (protocol) => {
   it('shows its structure at every size, until the first action', () => {

@@ -2,15 +2,15 @@ import { hasFreeActions, isFreePlay } from '../protocols/free-play.ts';
 import { isLargeCluster } from '../session/view/cluster-summary.ts';
 import type { Structure } from '../sim/protocol/quorums.ts';
 import type { Run } from '../sim/run/run.ts';
-import type { StageView } from './stage-view.ts';
+import type { StageViewModel } from './stage-view.ts';
 
 /**
  * Returns a protocol's structure (its roles, server groups and example quorums), which free play shows until the user
  * acts. It describes the algorithm as published, so it is hidden if a rule is off or changed.
  */
-export const structureOf = (
+export const quorumSystemToShow = (
   { operations, protocol, scenario }: Run,
-  { cuts, members, nodes, summary }: StageView,
+  { cuts, members, nodes, summary }: StageViewModel,
 ): Structure | undefined => {
   const [first] = summary.servers;
   if (

@@ -5,35 +5,40 @@ import { causalHighlightOf } from '../session/view/causal-highlight.ts';
 import { clusterSummaryOf } from '../session/view/cluster-summary.ts';
 import type { Run } from '../sim/run/run.ts';
 import { type Emphasis, HighlightTracker, type StageHighlight } from './highlight.ts';
-import { type StageView, StageViewBuilder } from './stage-view.ts';
+import { type StageViewModel, StageViewModelBuilder } from './stage-view.ts';
 
 interface Watching {
-  readonly watcher: StageViewBuilder;
+  readonly watcher: StageViewModelBuilder;
   readonly revision: number;
   readonly subject: SessionState['subject'];
   readonly harm: SessionState['harm'];
-  readonly view: StageView;
+  readonly view: StageViewModel;
 }
 
 /** The last view of each run. */
 const watchings = new WeakMap<Run, Watching>();
 
 /** Returns the stage view of a session, or null if it has no run. */
-export const stageViewOf = ({ run, revision, subject, harm }: SessionState): StageView | null => {
+export const stageViewModelOf = ({
+  run,
+  revision,
+  subject,
+  harm,
+}: SessionState): StageViewModel | null => {
   if (run === null) return null;
   const last = watchings.get(run);
   if (last?.revision === revision && last.subject === subject && last.harm === harm)
     return last.view;
-  const watcher = last?.watcher ?? new StageViewBuilder();
+  const watcher = last?.watcher ?? new StageViewModelBuilder();
   const view = watcher.build(run, subject.keys, clusterSummaryOf({ run, revision, subject, harm }));
   watchings.set(run, { watcher, revision, subject, harm, view });
   return view;
 };
 
 /** Selects part of the stage view and renders when it changes. Returns null without a run. */
-export const useStageView = <Piece>(select: (view: StageView) => Piece): Piece | null =>
+export const useStageViewModel = <Piece>(select: (view: StageViewModel) => Piece): Piece | null =>
   useSession((state) => {
-    const view = stageViewOf(state);
+    const view = stageViewModelOf(state);
     return view === null ? null : select(view);
   });
 
@@ -80,7 +85,7 @@ export const useEmphasis = (isLit: (light: StageHighlight) => boolean): Emphasis
   });
 
 /** Calls `draw` with the virtual time on every frame, and after each render with a null frame number. */
-export const useDrawing = (draw: (micros: number, frame: number | null) => void): void => {
+export const useDrawEachFrame = (draw: (micros: number, frame: number | null) => void): void => {
   const session = useContextSession();
   const latest = useRef(draw);
   useLayoutEffect(() => {

@@ -14,8 +14,8 @@ import { pageSession, useSession } from '../../session/store.ts';
 import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
 import { useIsQuestionOpen } from '../../session/story/use-is-question-open.ts';
 import { shownQuorums } from '../../stage/quorums/shown-quorums.ts';
-import { useStageView } from '../../stage/use-stage.ts';
-import { loadVoteCode, voteCodeOf } from '../../stage/votes/vote-code.ts';
+import { useStageViewModel } from '../../stage/use-stage.ts';
+import { loadVoteDrawingModule, voteDrawingModuleOf } from '../../stage/votes/vote-code.ts';
 import { stubWorkers } from './mount.tsx';
 import { find, openPage } from './open-page.tsx';
 
@@ -28,7 +28,7 @@ const StageText = () => {
       .map(({ lines, title }) => `${title}: ${lines.join('; ')}`)
       .join(' / '),
   );
-  const sides = useStageView(({ sideStatuses }) => sideStatuses) ?? [];
+  const sides = useStageViewModel(({ sideStatuses }) => sideStatuses) ?? [];
   const isShown = !useIsNearQuestion() && sides.length > 1;
   return (
     <div data-node>
@@ -107,8 +107,8 @@ const isBusy = (): boolean =>
 /** The stage loads this when the browser is idle. A transcript must not depend on when that is. */
 const loadVotes = async (): Promise<void> => {
   const { run } = pageSession.store.getState();
-  if (!run?.protocol.loadElection || voteCodeOf({ run })) return;
-  await loadVoteCode(run.protocol);
+  if (!run?.protocol.loadElection || voteDrawingModuleOf({ run })) return;
+  await loadVoteDrawingModule(run.protocol);
   pageSession.redraw();
 };
 

@@ -6,24 +6,28 @@ import { formatAriaShortcut } from '../../text/shortcut.ts';
 import { REMOVE } from '../../text/standard-shortcuts.ts';
 import type { MenuGroups } from '../../ui/Menu.tsx';
 import type { Point } from '../layout/geometry.ts';
-import styles from './ByHand.module.css';
-import type { DrawnMark } from './button-layout.ts';
+import styles from './ByHandOverlay.module.css';
+import type { PlacedMessageButton } from './button-layout.ts';
 import {
-  actionOn,
-  crowdMenu,
-  duplicateMenu,
+  dropOrDuplicateAction,
+  duplicateMessageMenu,
+  messageGroupMenu,
   messageMenu,
-  nameCrowd,
-  nameMessage,
+  nameMessageGroup,
+  nameMessageWithEndpoints,
 } from './message-menus.ts';
 
 interface MessageButtonProps {
-  readonly drawn: DrawnMark;
+  readonly drawn: PlacedMessageButton;
   readonly onPoint: (isPointedAt: boolean) => void;
   readonly onMenu: (anchor: HTMLElement, groups: MenuGroups) => void;
 }
 
-const styleOf = ({ colour, lanes: [first], place: { box, centre } }: DrawnMark): CSSProperties => {
+const styleOf = ({
+  colour,
+  lanes: [first],
+  place: { box, centre },
+}: PlacedMessageButton): CSSProperties => {
   const offsetTo = ({ x, y }: Point = centre): string => `${x - centre.x}px ${y - centre.y}px`;
   // The cast is needed because CSSProperties does not allow custom properties.
   return {
@@ -38,7 +42,7 @@ const styleOf = ({ colour, lanes: [first], place: { box, centre } }: DrawnMark):
 };
 
 /** Draws a cross for a lost message, or else an arrow if there is a single receiver. */
-const Icon = ({ lanes: [first, second], principal }: DrawnMark) => {
+const Icon = ({ lanes: [first, second], principal }: PlacedMessageButton) => {
   if (principal.state === 'lost') return <X />;
   return second ? null : <ArrowRight style={{ rotate: `${first?.lane.degrees}deg` }} />;
 };
@@ -66,11 +70,12 @@ export const MessageButton = ({ drawn, onMenu, onPoint }: MessageButtonProps) =>
     );
   const isCrowd = members.length > 1;
   const visibleText = isCrowd ? `${place.text} ${members.length}`.trimStart() : place.text;
-  const drop = (): void => void session.intervene(actionOn('drop', principal));
-  const openList = (anchor: HTMLElement): void => onMenu(anchor, crowdMenu(session, members));
+  const drop = (): void => void session.intervene(dropOrDuplicateAction('drop', principal));
+  const openList = (anchor: HTMLElement): void =>
+    onMenu(anchor, messageGroupMenu(session, members));
   const label = isCrowd
-    ? nameCrowd(members)
-    : `Deliver ${nameMessage(principal)}${state === 'stale' ? ' (stale)' : ''}`;
+    ? nameMessageGroup(members)
+    : `Deliver ${nameMessageWithEndpoints(principal)}${state === 'stale' ? ' (stale)' : ''}`;
   return (
     <div
       className={styles['message']}
@@ -110,7 +115,7 @@ export const MessageButton = ({ drawn, onMenu, onPoint }: MessageButtonProps) =>
           event.preventDefault();
           onMenu(
             event.currentTarget,
-            isCrowd ? duplicateMenu(session, members) : messageMenu(session, principal),
+            isCrowd ? duplicateMessageMenu(session, members) : messageMenu(session, principal),
           );
         }}
       >
@@ -121,7 +126,7 @@ export const MessageButton = ({ drawn, onMenu, onPoint }: MessageButtonProps) =>
           type="button"
           className={styles['drop']}
           tabIndex={-1}
-          aria-label={`Drop ${nameMessage(principal)}`}
+          aria-label={`Drop ${nameMessageWithEndpoints(principal)}`}
           data-tip="Drop this message"
           onClick={drop}
         >

@@ -3,19 +3,19 @@ import type { MessageId, NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { type Box, boxAround, distanceToBox } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
-import type { StageView } from '../stage-view.ts';
-import type { MarkPlace } from './candidate-places.ts';
-import { listMarks, type MessageMark } from './list-marks.ts';
-import { placeMessages } from './place-messages.ts';
-import { placeStopwatch } from './place-stopwatch.ts';
+import type { StageViewModel } from '../stage-view.ts';
+import type { MessageButtonPosition } from './candidate-places.ts';
+import { listMessageButtons, type MessageButtonModel } from './list-marks.ts';
+import { placeMessageButtons } from './place-messages.ts';
+import { placeTimerButton } from './place-stopwatch.ts';
 
 /** A mark (the button for one or more messages) with its position. */
-export interface DrawnMark extends MessageMark {
-  readonly place: MarkPlace;
+export interface PlacedMessageButton extends MessageButtonModel {
+  readonly place: MessageButtonPosition;
 }
 
 /** A node's stopwatch button, and the actions that fire its timers. */
-export interface DrawnStopwatch {
+export interface PlacedTimerButton {
   readonly node: NodeId;
   readonly box: Box;
   readonly timers: ReturnType<typeof listTimerMoves>;
@@ -23,8 +23,8 @@ export interface DrawnStopwatch {
 
 /** The buttons that By hand mode adds to the stage. */
 export interface ByHandButtonLayout {
-  readonly marks: readonly DrawnMark[];
-  readonly stopwatches: readonly DrawnStopwatch[];
+  readonly marks: readonly PlacedMessageButton[];
+  readonly stopwatches: readonly PlacedTimerButton[];
 }
 
 /**
@@ -34,10 +34,10 @@ export interface ByHandButtonLayout {
  */
 export const layoutByHandButtons = (
   run: Run,
-  view: StageView,
+  view: StageViewModel,
   layout: StageLayout,
   reserved: readonly Box[],
-  before: ReadonlyMap<MessageId, MarkPlace>,
+  before: ReadonlyMap<MessageId, MessageButtonPosition>,
 ): ByHandButtonLayout => {
   const { clients, metrics, points, size } = layout;
   const centres = [...points].flatMap(([id, point]) => (clients.has(id) ? [] : point));
@@ -47,9 +47,9 @@ export const layoutByHandButtons = (
   const stopwatches = [...points.keys()]
     .map((node) => ({ node, timers: timers.filter((each) => each.node === node) }))
     .filter((each) => each.timers.length > 0)
-    .map((each) => ({ ...each, box: placeStopwatch(layout, each.node, words) }));
-  const requests = listMarks(run, view, layout);
-  const places = placeMessages(
+    .map((each) => ({ ...each, box: placeTimerButton(layout, each.node, words) }));
+  const requests = listMessageButtons(run, view, layout);
+  const places = placeMessageButtons(
     requests.filter(({ principal }) => principal.state !== 'delivered'),
     {
       size,
@@ -62,7 +62,7 @@ export const layoutByHandButtons = (
     before,
   );
   // A delivered message keeps its previous position, from which it flies to its receiver.
-  const marks = requests.flatMap((each): DrawnMark | [] => {
+  const marks = requests.flatMap((each): PlacedMessageButton | [] => {
     const place = places.get(each.id) ?? before.get(each.id);
     return place ? { ...each, place } : [];
   });

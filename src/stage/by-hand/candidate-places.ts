@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { textWidth } from '../labels/text-fit.ts';
-import { type Box, boxAround, type Lane, type Point } from '../layout/geometry.ts';
-import { pointOn } from '../links/lanes.ts';
+import { type Box, boxAround, type MessageLane, type Point } from '../layout/geometry.ts';
+import { pointOnLane } from '../links/lanes.ts';
 
 /** The height of a message's button, and the width of one without a text. */
 const HEIGHT = 26;
@@ -27,14 +27,14 @@ const TURNS_DEGREES = [-90, 90, -60, 60, -120, 120, -35, 35, -145, 145];
 const ASIDE_SHARES = [0.5, 0.3, 0.7, 0.12, 0.88];
 
 /** The link to one receiver of a mark (the button for one or more waiting messages). */
-export interface MarkLane {
+export interface MessageButtonLane {
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly lane: Lane;
+  readonly lane: MessageLane;
 }
 
 /** A position of a mark's button, with the text that fits there. */
-export interface MarkPlace {
+export interface MessageButtonPosition {
   readonly centre: Point;
   readonly box: Box;
   /** Which form of the label the button shows, or the empty string for none. */
@@ -50,7 +50,7 @@ export interface MarkPlace {
 /** The parts of a mark that decide where it can go. */
 interface Placeable {
   /** A mark has several lanes if it is a whole broadcast. */
-  readonly lanes: readonly MarkLane[];
+  readonly lanes: readonly MessageButtonLane[];
   readonly count: number;
 }
 
@@ -64,13 +64,16 @@ const halfWidthOf = ({ count, lanes }: Placeable, text: string): number =>
   2;
 
 /** Lists the positions of a button at which its link passes through it, best first. */
-export const placesOnLink = (mark: Placeable, form: string): readonly MarkPlace[] => {
+export const buttonPositionsOnLink = (
+  mark: Placeable,
+  form: string,
+): readonly MessageButtonPosition[] => {
   const { count, lanes } = mark;
   const half = halfWidthOf(mark, form);
   return SLIDES.flatMap((slide) =>
     (lanes.length > 1 ? BROADCAST_SHARES : SHARES).flatMap((share) =>
       lanes.map(({ lane }) => {
-        const { x, y } = pointOn(lane, share);
+        const { x, y } = pointOnLane(lane, share);
         const isSteep = Math.abs(lane.end.y - lane.start.y) > Math.abs(lane.end.x - lane.start.x);
         const centre = isSteep
           ? { x: x + slide * (half - HEIGHT / 3), y }
@@ -85,7 +88,10 @@ export const placesOnLink = (mark: Placeable, form: string): readonly MarkPlace[
  * Lists the positions of a button beside its link, nearest first. Far from its link, a button could seem to belong to
  * another, so its label also names the link's ends.
  */
-export const placesAside = (mark: Placeable, form: string): readonly MarkPlace[] => {
+export const buttonPositionsBesideLink = (
+  mark: Placeable,
+  form: string,
+): readonly MessageButtonPosition[] => {
   const { count, lanes } = mark;
   return GAPS.flatMap((gap) =>
     lanes.flatMap(({ from, lane, to }) => {
@@ -94,7 +100,7 @@ export const placesAside = (mark: Placeable, form: string): readonly MarkPlace[]
       const half = halfWidthOf(mark, text);
       return (lanes.length > 1 ? [0.08] : ASIDE_SHARES).flatMap((share) =>
         TURNS_DEGREES.map((turn) => {
-          const anchor = pointOn(lane, share);
+          const anchor = pointOnLane(lane, share);
           const angle = ((lane.degrees + turn) * Math.PI) / 180;
           const centre = {
             x: anchor.x + Math.cos(angle) * (gap + half),

@@ -10,9 +10,9 @@ import type { Run } from '../../sim/run/run.ts';
 import { cssColour } from '../../ui/epoch.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { laneBetween } from '../links/lanes.ts';
-import type { StageView } from '../stage-view.ts';
-import { broadcastOf, groupMessages } from './group-messages.ts';
-import type { MarkRequest } from './place-messages.ts';
+import type { StageViewModel } from '../stage-view.ts';
+import { broadcastIdOf, groupMessagesIntoButtons } from './group-messages.ts';
+import type { ButtonPlacementRequest } from './place-messages.ts';
 import { listShortLabels } from './short-labels.ts';
 
 /**
@@ -22,7 +22,7 @@ import { listShortLabels } from './short-labels.ts';
 const MAX_MARKS = 40;
 
 /** A mark in By hand mode: the button for one message, or for several waiting ones, which opens a list of them. */
-export interface MessageMark extends MarkRequest {
+export interface MessageButtonModel extends ButtonPlacementRequest {
   /** The mark's messages, oldest first. */
   readonly members: readonly ByHandMessage[];
   /** The member whose label, colour and state the mark shows. */
@@ -31,11 +31,11 @@ export interface MessageMark extends MarkRequest {
 }
 
 /** Lists the marks for the messages that By hand mode shows. */
-export const listMarks = (
+export const listMessageButtons = (
   run: Run,
-  { palette }: StageView,
+  { palette }: StageViewModel,
   layout: StageLayout,
-): readonly MessageMark[] => {
+): readonly MessageButtonModel[] => {
   const move = nextByHandMoveOf(run)?.action;
   const isNext = ({ message }: ByHandMessage): boolean =>
     move?.kind === 'deliverNow' && move.message === messageIdOf(message);
@@ -54,10 +54,10 @@ export const listMarks = (
     messages.filter(({ state }) => state !== 'delivered').map(descriptionOf),
     ({ label }) => label,
   );
-  const groups = groupMessages(messages).filter(
+  const groups = groupMessagesIntoButtons(messages).filter(
     (members, index) => index < MAX_MARKS || members.some(isNext),
   );
-  return groups.flatMap((members): MessageMark | [] => {
+  return groups.flatMap((members): MessageButtonModel | [] => {
     // Show the newest message that is not minor, since it says most about what is going on.
     const principal = members.findLast((each) => !isMinor(each)) ?? members.at(-1);
     if (principal === undefined || members[0] === undefined) return [];
@@ -71,7 +71,7 @@ export const listMarks = (
       principal,
       forms,
       count: members.length,
-      broadcast: broadcastOf(principal),
+      broadcast: broadcastIdOf(principal),
       lanes: receivers.map((to) => ({ from, to, lane: laneBetween(layout, from, to) })),
       isMinor: isMinor(principal),
       isNext: members.some(isNext),

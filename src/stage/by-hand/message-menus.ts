@@ -6,17 +6,20 @@ import { REMOVE } from '../../text/standard-shortcuts.ts';
 import type { MenuGroups, MenuItem } from '../../ui/Menu.tsx';
 
 /** Returns the action that drops a waiting message, or sends a copy of it. */
-export const actionOn = (kind: 'drop' | 'duplicate', { message }: ByHandMessage): Intervention => ({
+export const dropOrDuplicateAction = (
+  kind: 'drop' | 'duplicate',
+  { message }: ByHandMessage,
+): Intervention => ({
   kind,
   message: messageIdOf(message),
 });
 
 /** Names a message with its ends: `COMMIT from n1 to n2`. */
-export const nameMessage = ({ label, message: { from, to } }: ByHandMessage): string =>
+export const nameMessageWithEndpoints = ({ label, message: { from, to } }: ByHandMessage): string =>
   `${label} from ${from} to ${to}`;
 
 /** Names a button that represents several messages: `4 messages from n2: ACCEPTED (1, A) to n1, n3, n4, n5`. */
-export const nameCrowd = (members: readonly ByHandMessage[]): string => {
+export const nameMessageGroup = (members: readonly ByHandMessage[]): string => {
   const list = (pick: (each: ByHandMessage) => string): string =>
     [...new Set(members.map(pick))].join(', ');
   return `${members.length} messages from ${list(({ message }) => message.from)}: ${list(({ label }) => label)} to ${list(({ message }) => message.to)}`;
@@ -29,9 +32,12 @@ export const messageMenu = (session: Session, shown: ByHandMessage): MenuGroups 
     {
       label: 'Drop',
       shortcut: REMOVE,
-      onSelect: () => session.intervene(actionOn('drop', shown)),
+      onSelect: () => session.intervene(dropOrDuplicateAction('drop', shown)),
     },
-    { label: 'Duplicate', onSelect: () => session.intervene(actionOn('duplicate', shown)) },
+    {
+      label: 'Duplicate',
+      onSelect: () => session.intervene(dropOrDuplicateAction('duplicate', shown)),
+    },
   ],
 ];
 
@@ -54,18 +60,25 @@ const listItems = (
 };
 
 /** Returns the menu that a click opens on a button for several messages, with Deliver and Drop for each. */
-export const crowdMenu = (session: Session, members: readonly ByHandMessage[]): MenuGroups => [
+export const messageGroupMenu = (
+  session: Session,
+  members: readonly ByHandMessage[],
+): MenuGroups => [
   listItems(session, members, 'Deliver', ({ message }) => deliveryActionOf(message)),
   [
-    ...listItems(session, members, 'Drop', (shown) => actionOn('drop', shown)),
+    ...listItems(session, members, 'Drop', (shown) => dropOrDuplicateAction('drop', shown)),
     {
       label: members.length > 2 ? `Drop all ${members.length}` : 'Drop both',
-      onSelect: () => session.interveneAll(members.map((shown) => actionOn('drop', shown))),
+      onSelect: () =>
+        session.interveneAll(members.map((shown) => dropOrDuplicateAction('drop', shown))),
     },
   ],
 ];
 
 /** Returns the menu that a right click opens on a button for several messages, with Duplicate for each. */
-export const duplicateMenu = (session: Session, members: readonly ByHandMessage[]): MenuGroups => [
-  listItems(session, members, 'Duplicate', (shown) => actionOn('duplicate', shown)),
+export const duplicateMessageMenu = (
+  session: Session,
+  members: readonly ByHandMessage[],
+): MenuGroups => [
+  listItems(session, members, 'Duplicate', (shown) => dropOrDuplicateAction('duplicate', shown)),
 ];

@@ -7,15 +7,15 @@ import type { SharedTests } from '../../protocols/testing/every-folder/shared-ru
 import { sendMainRequest } from '../../session/testing/main-request.ts';
 import { openByHand, takeRandomMove } from '../../session/testing/moves-by-hand.ts';
 import { Draws } from '../../sim/data/draws.ts';
-import { boxesOverlap, distanceToBox, insideBox } from '../layout/geometry.ts';
-import { compose } from '../testing/compose.ts';
-import { WINDOWS } from '../testing/screens.ts';
-import { stageViewOf } from '../use-stage.ts';
+import { boxesOverlap, distanceToBox, isBoxInside } from '../layout/geometry.ts';
+import { composeStage } from '../testing/compose.ts';
+import { FREE_PLAY_STAGE_SIZES } from '../testing/screens.ts';
+import { stageViewModelOf } from '../use-stage.ts';
 import { layoutByHandButtons } from './button-layout.ts';
 
 export const appliesTo = isRegistered;
 
-const SCREENS = WINDOWS.filter(({ name }) => ['1366x657', '390x664'].includes(name));
+const SCREENS = FREE_PLAY_STAGE_SIZES.filter(({ name }) => ['1366x657', '390x664'].includes(name));
 const MAX_MOVES = 12;
 const MAX_MARKS = 40;
 
@@ -23,9 +23,15 @@ const MAX_MARKS = 40;
 const wordsIn = (text) => text.split(/[ (),]+|(?<=[a-z])(?=[A-Z])/);
 
 const listFaults = (state, screen) => {
-  const { layout, texts, words } = compose(state, screen);
+  const { layout, texts, words } = composeStage(state, screen);
   const reserved = [...texts, ...words.map(({ box }) => box)];
-  const picture = layoutByHandButtons(state.run, stageViewOf(state), layout, reserved, new Map());
+  const picture = layoutByHandButtons(
+    state.run,
+    stageViewModelOf(state),
+    layout,
+    reserved,
+    new Map(),
+  );
   const marks = picture.marks.filter(({ principal }) => principal.state !== 'lost');
   const servers = [...layout.points].filter(([id]) => !layout.clients.has(id));
   const isDisc = (box) => servers.some(([, point]) => distanceToBox(point, box) === 0);
@@ -36,7 +42,7 @@ const listFaults = (state, screen) => {
     const whole = wordsIn(principal.label);
     if (place.form && !wordsIn(place.form).every((word) => whole.includes(word)))
       faults.push(`${name} is cut to ${place.form}`);
-    if (!insideBox(place.box, stage)) faults.push(`${name} leaves the stage`);
+    if (!isBoxInside(place.box, stage)) faults.push(`${name} leaves the stage`);
     if (reserved.some((box) => !isDisc(box) && boxesOverlap(box, place.box)))
       faults.push(`${name} covers a reserved place`);
     const twin = marks.find(

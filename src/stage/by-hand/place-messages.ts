@@ -10,7 +10,12 @@ import {
   type Size,
   totalOverlap,
 } from '../layout/geometry.ts';
-import { type MarkLane, type MarkPlace, placesAside, placesOnLink } from './candidate-places.ts';
+import {
+  buttonPositionsBesideLink,
+  buttonPositionsOnLink,
+  type MessageButtonLane,
+  type MessageButtonPosition,
+} from './candidate-places.ts';
 
 /**
  * Covering a server's chips, a role or a count costs this many times as much as covering another mark (a waiting
@@ -19,7 +24,7 @@ import { type MarkLane, type MarkPlace, placesAside, placesOnLink } from './cand
 const OBSTACLE_WEIGHT = 1_000;
 
 /** A mark that needs a position: the button for one or more waiting messages in By hand mode. */
-export interface MarkRequest {
+export interface ButtonPlacementRequest {
   /** The ID of the mark's oldest message. */
   readonly id: MessageId;
   /** The alternative texts of the mark's label, longest first. */
@@ -28,7 +33,7 @@ export interface MarkRequest {
   readonly count: number;
   /** Marks with the same key belong to one broadcast, and can share a label. */
   readonly broadcast: string;
-  readonly lanes: readonly MarkLane[];
+  readonly lanes: readonly MessageButtonLane[];
   /** True if the mark is unimportant, and so is the last to get a position and a label. */
   readonly isMinor: boolean;
   /**
@@ -43,7 +48,7 @@ interface Surroundings {
   readonly obstacles: readonly Box[];
 }
 
-type Places = ReadonlyMap<MessageId, MarkPlace>;
+type Places = ReadonlyMap<MessageId, MessageButtonPosition>;
 
 /**
  * Returns the area of the `taken` boxes that a box covers. A box that leaves the stage gets the largest possible value.
@@ -61,7 +66,7 @@ const costsFor = (
   id: MessageId,
   placed: Places,
   { obstacles, size }: Surroundings,
-): ((place: MarkPlace) => number) => {
+): ((place: MessageButtonPosition) => number) => {
   const others = [...placed].flatMap(([other, { anchor, box }]) =>
     other === id ? [] : [growBox(box, 2), ...(anchor ? [boxAround(anchor, 6, 6)] : [])],
   );
@@ -77,7 +82,9 @@ const costsFor = (
 };
 
 /** Groups the marks that need a label by their broadcast. */
-const listBroadcasts = (marks: readonly MarkRequest[]): readonly (readonly MarkRequest[])[] =>
+const listBroadcasts = (
+  marks: readonly ButtonPlacementRequest[],
+): readonly (readonly ButtonPlacementRequest[])[] =>
   Object.values(
     groupBy(
       marks.filter(({ forms, isMinor, isNext }) => forms.length > 0 && (isNext || !isMinor)),
@@ -86,9 +93,12 @@ const listBroadcasts = (marks: readonly MarkRequest[]): readonly (readonly MarkR
   );
 
 /** Lists the positions beside its link where a mark could go with a label, nearest first. */
-const listPlacesAside = (mark: MarkRequest, forms: readonly string[]): readonly MarkPlace[] =>
+const listPlacesAside = (
+  mark: ButtonPlacementRequest,
+  forms: readonly string[],
+): readonly MessageButtonPosition[] =>
   sortBy(
-    forms.flatMap((form) => placesAside(mark, form)),
+    forms.flatMap((form) => buttonPositionsBesideLink(mark, form)),
     [({ anchor, box, centre }) => distanceToBox(anchor ?? centre, box)],
   );
 
@@ -98,25 +108,29 @@ const listPlacesAside = (mark: MarkRequest, forms: readonly string[]): readonly 
  * @param level how many of each label's longest forms to skip
  */
 const arrange = (
-  marks: readonly MarkRequest[],
+  marks: readonly ButtonPlacementRequest[],
   level: number,
   kept: Places,
   around: Surroundings,
 ): Places => {
   const placed = new Map(kept);
-  const formsOf = ({ forms }: MarkRequest) => forms.slice(Math.min(level, forms.length - 1));
-  const takeFree = (mark: MarkRequest, choices: readonly MarkPlace[]): boolean => {
+  const formsOf = ({ forms }: ButtonPlacementRequest) =>
+    forms.slice(Math.min(level, forms.length - 1));
+  const takeFree = (
+    mark: ButtonPlacementRequest,
+    choices: readonly MessageButtonPosition[],
+  ): boolean => {
     const costOf = costsFor(mark.id, placed, around);
     const free = choices.find((each) => costOf(each) === 0);
     if (free) placed.set(mark.id, free);
     return free !== undefined;
   };
-  const labelOnLink = (mark: MarkRequest): boolean =>
+  const labelOnLink = (mark: ButtonPlacementRequest): boolean =>
     takeFree(
       mark,
-      formsOf(mark).flatMap((form) => placesOnLink(mark, form)),
+      formsOf(mark).flatMap((form) => buttonPositionsOnLink(mark, form)),
     );
-  const labelAside = (mark: MarkRequest): boolean =>
+  const labelAside = (mark: ButtonPlacementRequest): boolean =>
     takeFree(mark, listPlacesAside(mark, formsOf(mark)));
 
   for (const members of listBroadcasts(marks)) {
@@ -125,8 +139,8 @@ const arrange = (
   }
   const others = marks.filter(({ id }) => !placed.has(id));
   for (const mark of others) {
-    if (takeFree(mark, placesOnLink(mark, ''))) continue;
-    const choices = [...placesOnLink(mark, ''), ...placesAside(mark, '')];
+    if (takeFree(mark, buttonPositionsOnLink(mark, ''))) continue;
+    const choices = [...buttonPositionsOnLink(mark, ''), ...buttonPositionsBesideLink(mark, '')];
     const best = minBy(choices, costsFor(mark.id, placed, around));
     if (best) placed.set(mark.id, best);
   }
@@ -138,7 +152,11 @@ const arrange = (
  * Scores a placement, where 0 is perfect. Covering anything is worst, then a broadcast without a label, then a mark
  * that lies beside its link instead of on it.
  */
-const rate = (marks: readonly MarkRequest[], placed: Places, around: Surroundings): number => {
+const rate = (
+  marks: readonly ButtonPlacementRequest[],
+  placed: Places,
+  around: Surroundings,
+): number => {
   const covering = [...placed].filter(([id, place]) => costsFor(id, placed, around)(place) > 0);
   const unlabelled = listBroadcasts(marks).filter((members) =>
     members.every(({ id }) => !placed.get(id)?.form),
@@ -151,8 +169,8 @@ const rate = (marks: readonly MarkRequest[], placed: Places, around: Surrounding
  * Places marks clear of the obstacles and of each other, with the longest labels that leave no broadcast without one.
  * If everything fits, a mark whose label and count have not changed keeps its position from `before`.
  */
-export const placeMessages = (
-  marks: readonly MarkRequest[],
+export const placeMessageButtons = (
+  marks: readonly ButtonPlacementRequest[],
   around: Surroundings,
   before: Places,
 ): Places => {
@@ -163,7 +181,7 @@ export const placeMessages = (
       (one, other) =>
         Number(other.isNext) - Number(one.isNext) || Number(one.isMinor) - Number(other.isMinor),
     );
-  const kept = new Map<MessageId, MarkPlace>();
+  const kept = new Map<MessageId, MessageButtonPosition>();
   for (const { count, forms, id } of marks) {
     const old = before.get(id);
     const isUnchanged = old !== undefined && forms.includes(old.form) && old.count === count;

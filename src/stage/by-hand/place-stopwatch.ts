@@ -28,7 +28,11 @@ const DETACHING = 100;
 const CROWDING = 20_000;
 
 /** Places a node's stopwatch on the edge of its disc or card, where it covers least and faces away from the links. */
-export const placeStopwatch = (layout: StageLayout, id: NodeId, obstacles: readonly Box[]): Box => {
+export const placeTimerButton = (
+  layout: StageLayout,
+  id: NodeId,
+  obstacles: readonly Box[],
+): Box => {
   const { clients, metrics, points, size } = layout;
   const { x, y } = points.get(id) ?? { x: 0, y: 0 };
   const card = clients.get(id)?.box;

@@ -4,9 +4,9 @@ import type { MessageId } from '../../sim/data/identifiers.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import type { Box } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
-import { useStageView } from '../use-stage.ts';
+import { useStageViewModel } from '../use-stage.ts';
 import { type ByHandButtonLayout, layoutByHandButtons } from './button-layout.ts';
-import type { MarkPlace } from './candidate-places.ts';
+import type { MessageButtonPosition } from './candidate-places.ts';
 
 /**
  * Returns the message and timer buttons of By hand mode. It remembers their positions, so that a waiting message does
@@ -18,8 +18,11 @@ export const useByHandButtonLayout = (
   annotations: readonly Box[],
 ): ByHandButtonLayout => {
   const run = useSession((state) => state.run);
-  const view = useStageView((each) => each);
-  const shown = useRef({ points: layout.points, places: new Map<MessageId, MarkPlace>() });
+  const view = useStageViewModel((each) => each);
+  const shown = useRef({
+    points: layout.points,
+    places: new Map<MessageId, MessageButtonPosition>(),
+  });
   const picture = useMemo(() => {
     if (!run?.world.isByHand || view === null) return { marks: [], stopwatches: [] };
     const before = shown.current.points === layout.points ? shown.current.places : new Map();

@@ -1,10 +1,10 @@
 import { useSession } from '../../session/store.ts';
 import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import { conflictsOf } from '../nodes/marked-replicas.ts';
-import { stageViewOf } from '../use-stage.ts';
+import { markedConflictsOf } from '../nodes/marked-replicas.ts';
+import { stageViewModelOf } from '../use-stage.ts';
 import styles from './Chips.module.css';
-import { TRAY_HEIGHT } from './chip-geometry.ts';
+import { CHIP_TRAY_HEIGHT } from './chip-geometry.ts';
 import { type ConflictMark, conflictMarks } from './conflict-marks.ts';
 import type { ChipRowLayout } from './rows.ts';
 
@@ -13,7 +13,7 @@ export const ConflictBar = ({ x, width, tip }: ConflictMark) => (
   <rect
     className={styles['conflict']}
     x={x - width / 2}
-    y={-TRAY_HEIGHT / 2 - 2}
+    y={-CHIP_TRAY_HEIGHT / 2 - 2}
     width={width}
     height={3.5}
     rx={2}
@@ -28,8 +28,8 @@ export const ConflictBar = ({ x, width, tip }: ConflictMark) => (
  */
 export const ConflictBars = ({ id, row }: { readonly id: NodeId; readonly row: ChipRowLayout }) => {
   const conflicts = useSession((state) => {
-    const view = stageViewOf(state);
-    return state.run && view && conflictsOf(state.run, view);
+    const view = stageViewModelOf(state);
+    return state.run && view && markedConflictsOf(state.run, view);
   });
   if (useIsNearQuestion() || conflicts === null) return null;
   return conflictMarks(id, row, conflicts).map((mark) => <ConflictBar key={mark.x} {...mark} />);

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { describeServer } from '../explain/describe-server.ts';
-import { layOut, WINDOWS } from '../testing/screens.ts';
-import { stageViewOf } from '../use-stage.ts';
-import { explainCopy } from './chip-text.ts';
-import { rowsOf } from './rows.ts';
+import { FREE_PLAY_STAGE_SIZES, layOutRunAsPage } from '../testing/screens.ts';
+import { stageViewModelOf } from '../use-stage.ts';
+import { explainStoredCopy } from './chip-text.ts';
+import { chipRowsOf } from './rows.ts';
 
 const crashAfterWrite = async (id) => {
   const { session } = await openFreePlay(await loadProtocol(id));
@@ -15,8 +15,13 @@ const crashAfterWrite = async (id) => {
   run.advanceTo(run.nowMicros + 1_000_000);
   session.intervene({ kind: 'kill', node: 'n2' });
   const state = session.store.getState();
-  const view = stageViewOf(state);
-  return { view, row: rowsOf(view, layOut(state.run, view, WINDOWS[0]).layout).get('n2') };
+  const view = stageViewModelOf(state);
+  return {
+    view,
+    row: chipRowsOf(view, layOutRunAsPage(state.run, view, FREE_PLAY_STAGE_SIZES[0]).layout).get(
+      'n2',
+    ),
+  };
 };
 
 it('says that a crashed Raft server has forgotten its commit index', async () => {
@@ -25,7 +30,7 @@ it('says that a crashed Raft server has forgotten its commit index', async () =>
   expect(copy.state).toBe('held');
   for (const text of [
     row.note.text,
-    explainCopy(copy, false, row.hasForgottenCommits),
+    explainStoredCopy(copy, false, row.hasForgottenCommits),
     describeServer(view, 'n2'),
   ])
     expect(text).toContain('commit index');

@@ -10,15 +10,15 @@ import { rowTopOf } from '../layout/row-slots.ts';
 import { textBoxesOf } from '../layout/text-boxes.ts';
 import { laneBetween } from '../links/lanes.ts';
 import { laneProgress, shapeBox } from '../messages/progress.ts';
-import { StageViewBuilder } from '../stage-view.ts';
-import { layOut, SCREENS } from '../testing/screens.ts';
+import { StageViewModelBuilder } from '../stage-view.ts';
+import { layOutRunAsPage, STORY_STAGE_SIZES } from '../testing/screens.ts';
 import { openWithServers } from '../testing/twenty-writes.ts';
-import { chooseCargo } from './cargo.ts';
-import { TRAY_HEIGHT } from './chip-geometry.ts';
-import { flightBox, planFlights, wayOf } from './flights.ts';
-import { rowsOf } from './rows.ts';
+import { CHIP_TRAY_HEIGHT } from './chip-geometry.ts';
+import { boxesAlongChipPath, movingChipBox, planChipFlights } from './flights.ts';
+import { chooseMessagesDrawnAsChips } from './message-chips.ts';
+import { chipRowsOf } from './rows.ts';
 
-const look = (run: Run) => new StageViewBuilder().build(run);
+const look = (run: Run) => new StageViewModelBuilder().build(run);
 
 /** Returns Raft just after its leader has sent x=1, perhaps with a cut link to one follower. */
 const fanOut = (nodes: number, hasCut = false) => {
@@ -34,10 +34,10 @@ const fanOut = (nodes: number, hasCut = false) => {
   const sent = () => run.world.messages().filter(({ message }) => message.entries?.length > 0);
   for (let step = 0; step < 200 && sent().length === 0; step++) run.advanceTo(run.nowMicros + 500);
   const view = look(run);
-  const { layout, widths } = layOut(run, view, SCREENS[0]);
-  const [rows, obstacles] = [rowsOf(view, layout), textBoxesOf(layout, widths)];
+  const { layout, widths } = layOutRunAsPage(run, view, STORY_STAGE_SIZES[0]);
+  const [rows, obstacles] = [chipRowsOf(view, layout), textBoxesOf(layout, widths)];
   const plan = (pausedMicros?: number, shapes = []) =>
-    planFlights(chooseCargo(run, view, new Set()), {
+    planChipFlights(chooseMessagesDrawnAsChips(run, view, new Set()), {
       ways: { layout, cutShare: () => 0.5 },
       rows,
       losses: [],
@@ -55,7 +55,7 @@ it('lands each chip of a fan in its slot', () => {
     const [row, centre] = [rows.get(message.to)!, layout.points.get(message.to)!];
     const { x, y } = pointAt(message.arrivesAtMicros);
     expect(x).toBeCloseTo(centre.x + row.x + row.chips[1].x);
-    expect(y).toBeCloseTo(centre.y + rowTopOf(layout, message.to) + TRAY_HEIGHT / 2);
+    expect(y).toBeCloseTo(centre.y + rowTopOf(layout, message.to) + CHIP_TRAY_HEIGHT / 2);
   }
 });
 
@@ -69,12 +69,12 @@ it.each([3, 5, 7])('labels a fan among %i servers where no chip passes', (nodes)
   }));
   const [centre] = placeLabels(
     requests,
-    [...obstacles, ...flights.flatMap(wayOf)],
+    [...obstacles, ...flights.flatMap(boxesAlongChipPath)],
     layout.size,
   ).values();
   for (const { message, pointAt, width } of flights)
     for (let micros = message.sentAtMicros; micros < message.arrivesAtMicros; micros += 100) {
-      const chip = growBox(flightBox(pointAt(micros), width), -8);
+      const chip = growBox(movingChipBox(pointAt(micros), width), -8);
       expect(boxesOverlap(chip, pillBox(centre, text))).toBe(false);
     }
 });
@@ -82,7 +82,7 @@ it.each([3, 5, 7])('labels a fan among %i servers where no chip passes', (nodes)
 it('rests one chip of a broadcast, clear of the nodes, wherever the run is paused', () => {
   const { obstacles, plan, run } = fanOut(7);
   for (let micros = run.nowMicros; micros < run.nowMicros + 12_000; micros += 1_000) {
-    const boxes = plan(micros).map(({ pointAt, width }) => flightBox(pointAt(micros), width));
+    const boxes = plan(micros).map(({ pointAt, width }) => movingChipBox(pointAt(micros), width));
     expect(boxes).toHaveLength(1);
     expect(obstacles.filter((it) => boxesOverlap(it, boxes[0]))).toEqual([]);
   }
@@ -99,7 +99,7 @@ it('rests a chip clear of a message that travels with it', () => {
     for (const { message, pointAt, width } of flights) {
       const lane = laneBetween(layout, message.from, message.to);
       const shape = shapeBox(lane, laneProgress(message, micros, 1));
-      expect(boxesOverlap(flightBox(pointAt(micros), width), shape)).toBe(false);
+      expect(boxesOverlap(movingChipBox(pointAt(micros), width), shape)).toBe(false);
     }
   }
 });
@@ -108,7 +108,7 @@ it('draws a lost message as a chip at rest only if the stop is about it', () => 
   const { run, sent, view } = fanOut(5, true);
   const lost = sent.find(({ lossReason }) => lossReason === 'cut')!;
   const atRest = (...subject) =>
-    chooseCargo(run, view, new Set(subject), true).map(({ message }) => message);
+    chooseMessagesDrawnAsChips(run, view, new Set(subject), true).map(({ message }) => message);
   expect(atRest()).not.toContain(lost);
   expect(atRest(messageIdOf(lost))).toContain(lost);
 });
@@ -126,7 +126,9 @@ it('draws the first of two broadcasts of one value as the chip on every link', (
     const operation = { kind: 'propose', value: 'A' };
     run.intervene({ kind: 'operation', client: 'c1', operation, to: 'n1' });
     const chips = () =>
-      chooseCargo(run, look(run), new Set()).filter(({ message }) => message.from === 'n1');
+      chooseMessagesDrawnAsChips(run, look(run), new Set()).filter(
+        ({ message }) => message.from === 'n1',
+      );
     while (chips().length === 0) run.advanceTo(run.world.nextEventMicros());
     expect(chips().map(({ message }) => paxos.describeMessage(message.message).label)).toEqual(
       Array(nodes - 1).fill('ACCEPT (1, A)'),
@@ -136,8 +138,10 @@ it('draws the first of two broadcasts of one value as the chip on every link', (
 
 it('draws only the stop’s subject as a chip in a busy run', () => {
   const { run, sent, view } = fanOut(15);
-  expect(chooseCargo(run, view, new Set())).toEqual([]);
+  expect(chooseMessagesDrawnAsChips(run, view, new Set())).toEqual([]);
   expect(
-    chooseCargo(run, view, new Set([messageIdOf(sent[3])])).map(({ message }) => message),
+    chooseMessagesDrawnAsChips(run, view, new Set([messageIdOf(sent[3])])).map(
+      ({ message }) => message,
+    ),
   ).toEqual([sent[3]]);
 });

@@ -9,7 +9,7 @@ import { sum } from '../../sim/data/arithmetic.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
 
 /** A count of the values and log entries that a server holds but its row does not show. */
-export interface Folded {
+export interface HiddenCopies {
   readonly count: number;
   /** False if the server lists only its latest messages, and so may have more. */
   readonly isExact: boolean;
@@ -18,10 +18,10 @@ export interface Folded {
 }
 
 /** Counts a server's values and log entries outside the columns shown. Its variables are not counted. */
-export const foldCopies = (
+export const countHiddenCopies = (
   { id, holdings }: ServerStoredData,
   shown: readonly StorageColumn[],
-): Folded => {
+): HiddenCopies => {
   const isInLog = ({ place }: Copy): boolean =>
     place.kind === 'index' && place.index <= (serverLogOf(holdings, place.log)?.length ?? 0);
   const names = shown.map(({ place }) => storageLocationName(place));
@@ -40,8 +40,8 @@ export const foldCopies = (
 };
 
 /** Returns `3 more`, or `3…` where room is short. `+3` would read as a counter's increment. */
-export const foldText = (
-  { count, isExact }: Pick<Folded, 'count' | 'isExact'>,
+export const hiddenCopiesText = (
+  { count, isExact }: Pick<HiddenCopies, 'count' | 'isExact'>,
   isBrief: boolean,
 ): string => {
   if (count === 0) return '';

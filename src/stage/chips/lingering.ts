@@ -1,23 +1,23 @@
 import { type StorageColumn, storageLocationName } from '../../session/view/columns.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import { labelSpans } from '../layout/label-spans.ts';
+import { nodeLabelSpans } from '../layout/label-spans.ts';
 import type { StageLayout } from '../layout/layout.ts';
-import type { StageView } from '../stage-view.ts';
-import { type RowChip, siblingsIn } from './cells.ts';
-import { type ChipRowLayout, layoutRows } from './rows.ts';
+import type { StageViewModel } from '../stage-view.ts';
+import { type RowChip, siblingChipsIn } from './cells.ts';
+import { type ChipRowLayout, layoutChipRows } from './rows.ts';
 
 /** Returns the chips of a row that show how a conflict ended: discarded writes, and siblings (concurrent versions). */
-export const outcomeChips = (row: ChipRowLayout | null | undefined): readonly RowChip[] => [
+export const conflictOutcomeChips = (row: ChipRowLayout | null | undefined): readonly RowChip[] => [
   ...(row?.chips.filter(({ copy, isDiscarded }) => isDiscarded && !copy?.isNoOp) ?? []),
-  ...siblingsIn(row?.chips ?? []),
+  ...siblingChipsIn(row?.chips ?? []),
 ];
 
 /**
  * Returns a server's current row, except that the slots of the `kept` chips stay in view, with their discarded values
  * still struck out.
  */
-export const rowKeeping = (
-  view: StageView,
+export const rowWithEarlierChipsKept = (
+  view: StageViewModel,
   layout: StageLayout,
   id: NodeId,
   kept: readonly RowChip[],
@@ -36,5 +36,5 @@ export const rowKeeping = (
     })
     .sort((a, b) => keptIn(b).length - keptIn(a).length);
   const summary = { ...view.summary, columns };
-  return new Map(layoutRows({ ...view, summary }, layout, labelSpans(layout))).get(id);
+  return new Map(layoutChipRows({ ...view, summary }, layout, nodeLabelSpans(layout))).get(id);
 };

@@ -1,15 +1,15 @@
 import type { StorageColumn } from '../../session/view/columns.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
-import { centreWithin, type LabelSpan, textWidth, wrapText } from '../labels/text-fit.ts';
+import { type LabelSpan, labelCentreWithinSpan, textWidth, wrapText } from '../labels/text-fit.ts';
 import { type Box, boxAround, boxesOverlap, moveBox, ORIGIN } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { nodeBox } from '../layout/node-metrics.ts';
-import { noteTopOf, rolePoint, rowTopOf, serverParts } from '../layout/row-slots.ts';
+import { roleLabelPoint, rowNoteTopOf, rowTopOf, serverBoxesOf } from '../layout/row-slots.ts';
 import { fitRoleLine } from '../nodes/role-line.ts';
-import type { StageView } from '../stage-view.ts';
-import { type RowChip, siblingsIn } from './cells.ts';
-import { NOTE_HEIGHT } from './chip-geometry.ts';
+import type { StageViewModel } from '../stage-view.ts';
+import { type RowChip, siblingChipsIn } from './cells.ts';
+import { ROW_NOTE_HEIGHT } from './chip-geometry.ts';
 
 /** A few words next to a server's row of chips. `x` is their centre, relative to the centre of the disc. */
 export interface RowNote {
@@ -46,7 +46,7 @@ const tellingVersion = (copy: Copy, column: StorageColumn | undefined): string |
     : undefined;
 
 /** Returns the most important note for a server's row, aligned with the chip that it is about, or null. */
-export const noteOf = (
+export const rowNoteOf = (
   row: { readonly x: number; readonly chips: readonly RowChip[]; readonly hasFolded: boolean },
   { hasForgottenCommits, isDown, suspicion }: NotedServer,
   columns: readonly StorageColumn[],
@@ -58,7 +58,7 @@ export const noteOf = (
     return {
       text,
       kind,
-      x: x + centreWithin({ left: left - x, right: right - x }, textWidth(text)),
+      x: x + labelCentreWithinSpan({ left: left - x, right: right - x }, textWidth(text)),
     };
   };
   if (row.chips.some(({ isDisplaced }) => isDisplaced)) return null;
@@ -71,7 +71,7 @@ export const noteOf = (
     return held.length > 0 || row.hasFolded ? note(words, 'remark') : null;
   }
   for (const { copy, place, x } of held.toReversed()) {
-    const siblings = siblingsIn(held).filter((it) => it.place === place);
+    const siblings = siblingChipsIn(held).filter((it) => it.place === place);
     if (siblings.length > 0) return note('concurrent', 'conflict', (x + (siblings[0]?.x ?? x)) / 2);
     const words =
       copy &&
@@ -91,17 +91,17 @@ const HALF_LINE = 8;
  * Returns the y of the middle of a note's line, relative to the top of its row. A note above the chips leaves room for
  * the bar that marks a conflict.
  */
-export const noteMiddle = (layout: StageLayout, id: NodeId, hasChips: boolean): number => {
-  const top = noteTopOf(layout, id, hasChips);
-  return top + (top < 0 ? NOTE_HEIGHT - HALF_LINE - 4 : HALF_LINE + 1);
+export const rowNoteMiddleY = (layout: StageLayout, id: NodeId, hasChips: boolean): number => {
+  const top = rowNoteTopOf(layout, id, hasChips);
+  return top + (top < 0 ? ROW_NOTE_HEIGHT - HALF_LINE - 4 : HALF_LINE + 1);
 };
 
 /** Returns the boxes of the roles above small discs, which can be wider than the room that a node reserves. */
-const smallRoleBoxes = (layout: StageLayout, labels: StageView['labels']): readonly Box[] =>
+const smallRoleBoxes = (layout: StageLayout, labels: StageViewModel['labels']): readonly Box[] =>
   [...labels].flatMap(([id, { role }]) => {
     if (role === '' || layout.metrics.detail !== 'small' || layout.rowSlots?.has(id)) return [];
     const { width } = fitRoleLine(layout, id, role, '');
-    const { x, y } = rolePoint(layout, id, width);
+    const { x, y } = roleLabelPoint(layout, id, width);
     const box = boxAround({ x, y: y - HALF_LINE / 2 }, width / 2, HALF_LINE);
     return moveBox(box, layout.points.get(id) ?? ORIGIN);
   });
@@ -111,19 +111,19 @@ export const hasRoomForNote = (
   layout: StageLayout,
   id: NodeId,
   note: RowNote,
-  labels: StageView['labels'] = new Map(),
+  labels: StageViewModel['labels'] = new Map(),
 ): boolean => {
   const { clients, rowSlots, metrics, points, size } = layout;
   if (metrics.detail === 'full') return true;
   const { x = 0, y = 0 } = points.get(id) ?? {};
-  const centre = { x: x + note.x, y: y + rowTopOf(layout, id) + noteMiddle(layout, id, true) };
+  const centre = { x: x + note.x, y: y + rowTopOf(layout, id) + rowNoteMiddleY(layout, id, true) };
   const box = boxAround(centre, textWidth(note.text) / 2, HALF_LINE);
   const others = [...points]
     .filter(([other]) => other !== id)
     .flatMap(
       ([other, point]) =>
         clients.get(other)?.box ??
-        (rowSlots?.has(other) ? serverParts(layout, other) : nodeBox(metrics, point)),
+        (rowSlots?.has(other) ? serverBoxesOf(layout, other) : nodeBox(metrics, point)),
     );
   return (
     box.top >= 0 &&

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
-import { StageViewBuilder } from '../stage-view.ts';
-import { dataFaults, overlapFaults } from '../testing/chip-faults.ts';
-import { layOut, SCREENS } from '../testing/screens.ts';
+import { StageViewModelBuilder } from '../stage-view.ts';
+import { listChipDataErrors, listChipOverlaps } from '../testing/chip-faults.ts';
+import { layOutRunAsPage, STORY_STAGE_SIZES } from '../testing/screens.ts';
 import { openWithServers, writeTwentyTimes } from '../testing/twenty-writes.ts';
-import { rowsOf } from './rows.ts';
+import { chipRowsOf } from './rows.ts';
 
 const cutTexts = (rows) =>
   [...rows.values()]
@@ -21,19 +21,20 @@ export const tests: SharedTests = (protocol) => {
     const runs = [...sizes].flatMap((nodes) => openWithServers(protocol, nodes) ?? []);
     expect(runs.length).toBeGreaterThan(0);
     const faults = runs.flatMap((run) => {
-      const first = new StageViewBuilder().build(run);
+      const first = new StageViewModelBuilder().build(run);
       writeTwentyTimes(run);
-      const last = new StageViewBuilder().build(run);
-      return SCREENS.flatMap((screen) => {
-        const { layout } = layOut(run, first, screen);
+      const last = new StageViewModelBuilder().build(run);
+      return STORY_STAGE_SIZES.flatMap((screen) => {
+        const { layout } = layOutRunAsPage(run, first, screen);
         return [first, last]
           .flatMap((view) => [
-            // Before the first write, `dataFaults` asks for a row only at a server that holds something.
-            ...(view === first || [...rowsOf(view, layout).values()].some(({ width }) => width > 0)
+            // Before the first write, `listChipDataErrors` asks for a row only at a server that holds something.
+            ...(view === first ||
+            [...chipRowsOf(view, layout).values()].some(({ width }) => width > 0)
               ? []
               : ['no row']),
-            ...dataFaults(view, layout),
-            ...overlapFaults(view, layout),
+            ...listChipDataErrors(view, layout),
+            ...listChipOverlaps(view, layout),
           ])
           .map((fault) => `${run.scenario.nodes} servers on ${screen.name}: ${fault}`);
       });
@@ -43,7 +44,7 @@ export const tests: SharedTests = (protocol) => {
 
   it('gives every owner of a key a slot, unless a hash ring shows one key’s replicas', () => {
     for (const run of [4, 5, 7].flatMap((nodes) => openWithServers(protocol, nodes) ?? [])) {
-      const { summary, topology } = new StageViewBuilder().build(run);
+      const { summary, topology } = new StageViewModelBuilder().build(run);
       const bare = summary.servers.filter(
         ({ holdings, id }) =>
           [...'abcdefghmtxyz'].some((key) => holdings.ownsKey?.(key)) &&
@@ -55,9 +56,12 @@ export const tests: SharedTests = (protocol) => {
 
   it('cuts off no chip on the first screen', () => {
     for (const run of [3, 5, 7].flatMap((nodes) => openWithServers(protocol, nodes) ?? [])) {
-      const view = new StageViewBuilder().build(run);
-      for (const screen of SCREENS)
-        expect(cutTexts(rowsOf(view, layOut(run, view, screen).layout)), screen.name).toEqual([]);
+      const view = new StageViewModelBuilder().build(run);
+      for (const screen of STORY_STAGE_SIZES)
+        expect(
+          cutTexts(chipRowsOf(view, layOutRunAsPage(run, view, screen).layout)),
+          screen.name,
+        ).toEqual([]);
     }
   });
 };

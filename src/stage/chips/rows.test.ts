@@ -6,8 +6,8 @@ import { rankStorageColumns } from '../../session/view/columns.ts';
 import { discardedCopies } from '../../session/view/discards.ts';
 import type { Copy, Holdings } from '../../sim/protocol/copies.ts';
 import { nodeMetrics } from '../layout/node-metrics.ts';
-import { outcomeChips, rowKeeping } from './lingering.ts';
-import { rowsOf } from './rows.ts';
+import { conflictOutcomeChips, rowWithEarlierChipsKept } from './lingering.ts';
+import { chipRowsOf } from './rows.ts';
 
 const log = (entries: string): Holdings =>
   logHoldings({
@@ -40,7 +40,7 @@ const stageFor = (all: Holdings[], priorities = {}, discarded: Copy[] = [], pitc
   return [{ summary: { columns, servers: holders }, labels: new Map(), nodes: points }, layout];
 };
 const rowsFor = (...input: Parameters<typeof stageFor>) => [
-  ...rowsOf(...stageFor(...input)).values(),
+  ...chipRowsOf(...stageFor(...input)).values(),
 ];
 const texts = (...input: Parameters<typeof rowsFor>) =>
   rowsFor(...input).map(({ chips }) =>
@@ -132,7 +132,7 @@ describe('a row', () => {
     ]);
     expect(one.chips.map(({ text }) => text)).toEqual(['x=1', 'x=2', 'y=3']);
     expect(one.note?.text).toBe('concurrent');
-    expect(outcomeChips(one)).toEqual(one.chips.slice(0, 2));
+    expect(conflictOutcomeChips(one)).toEqual(one.chips.slice(0, 2));
   });
 
   it('never shortens the part of a value that differs', () => {
@@ -198,7 +198,11 @@ describe('a row', () => {
 
   it('keeps a lingering discard in view while the log grows', () => {
     const [before] = rowsFor([log('a|')], {}, log('aX').copies.slice(1));
-    const { chips } = rowKeeping(...stageFor([log('a|cde')]), 'n1', outcomeChips(before));
+    const { chips } = rowWithEarlierChipsKept(
+      ...stageFor([log('a|cde')]),
+      'n1',
+      conflictOutcomeChips(before),
+    );
     expect(chips.filter(({ isDiscarded }) => isDiscarded)).toMatchObject([{ text: 'X' }]);
     expect(chips.at(-1).text).toBe('e');
   });

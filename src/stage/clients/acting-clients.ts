@@ -2,7 +2,7 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** Returns the clients that get a card. A story leaves out those that never send a request. */
-export const actingClients = (
+export const clientsWithCards = (
   ids: readonly NodeId[],
   { captions = [], clients, script }: Pick<Scenario, 'captions' | 'clients' | 'script'>,
 ): readonly NodeId[] =>

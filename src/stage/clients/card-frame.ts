@@ -1,4 +1,4 @@
-import { type ClientPlacement, cardOf, FULL_CARD } from '../layout/client-placement.ts';
+import { type ClientPlacement, cardSizeOf, FULL_CARD_SIZE } from '../layout/client-placement.ts';
 
 const HALO = 4;
 
@@ -6,15 +6,17 @@ const HALO = 4;
  * Returns whether a client's card has room for the Write and Read buttons. On a strip (the two-line card), a region's
  * name takes that room.
  */
-export const hasTools = ({ form, width }: ClientPlacement, showsRegion: boolean): boolean =>
-  form === 'full' || (width >= FULL_CARD.width && !showsRegion);
+export const hasRoomForCardButtons = (
+  { form, width }: ClientPlacement,
+  showsRegion: boolean,
+): boolean => form === 'full' || (width >= FULL_CARD_SIZE.width && !showsRegion);
 
 /**
  * Returns the SVG attributes of those parts of a client's card that depend on its size. They are also used to resize
  * the prerendered home page.
  */
-export const cardFrameOf = (place: ClientPlacement, showsRegion = false) => {
-  const { width, height } = cardOf(place);
+export const cardFrameAttributesOf = (place: ClientPlacement, showsRegion = false) => {
+  const { width, height } = cardSizeOf(place);
   const around = (margin: number) => ({
     x: -width / 2 - margin,
     y: -height / 2 - margin,
@@ -28,7 +30,7 @@ export const cardFrameOf = (place: ClientPlacement, showsRegion = false) => {
     idle: place.form === 'full' ? { x: 11, y: 48 } : { x: 7, y: 36 },
     tools: {
       transform: `translate(${width} ${place.form === 'full' ? 2 : 0})`,
-      'data-shown': hasTools(place, showsRegion),
+      'data-shown': hasRoomForCardButtons(place, showsRegion),
     },
     name: {
       x: place.form === 'full' ? 10 : 7,

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatRegion } from '../../sim/scenario/regions.ts';
 import { WORLD_REGIONS } from '../../sim/scenario/world-regions.ts';
-import { CARD_SIZES, cardOf, clientPlacement } from '../layout/client-placement.ts';
-import { fitsRegion, layoutCard, layoutRegion } from './card-layout.ts';
+import { CARD_SIZES, cardSizeOf, clientPlacement } from '../layout/client-placement.ts';
+import { hasRoomForRegionName, layoutCard, layoutRegionLabel } from './card-layout.ts';
 
 const PLACES = CARD_SIZES.map((size) => clientPlacement({ x: 0, y: 0 }, size));
 const READ = {
@@ -55,18 +55,19 @@ it('keeps any text inside the card, legible and clear of other text', () => {
       fc.nat(2),
       fc.boolean(),
       (card, place, queued, hasRegion) => {
-        const showsRegion = hasRegion && fitsRegion('c1', 'California', place, card.values);
+        const showsRegion =
+          hasRegion && hasRoomForRegionName('c1', 'California', place, card.values);
         const texts = [
           ...layoutCard('c1', { ...READ, ...card }, queued, place, showsRegion ? 'California' : '')
             .texts,
-          ...(showsRegion ? [layoutRegion('c1', 'California', place)] : []),
+          ...(showsRegion ? [layoutRegionLabel('c1', 'California', place)] : []),
         ];
         for (const each of texts) {
           expect(each.text.isWellFormed()).toBe(true);
           expect(each.size).toBeGreaterThanOrEqual(14);
           expect(each.width).toBeGreaterThan(0);
           expect(each.x + each.width).toBeLessThanOrEqual(place.width);
-          expect(each.y).toBeLessThan(cardOf(place).height);
+          expect(each.y).toBeLessThan(cardSizeOf(place).height);
           expect(
             texts.filter(({ x, y }) => y === each.y && x >= each.x && x < each.x + each.width - 1),
           ).toEqual([each]);
@@ -81,10 +82,10 @@ it.each(WORLD_REGIONS.map(formatRegion))(
   'writes %s whole, and shortens no value for it',
   (region) => {
     for (const place of PLACES.slice(0, -1)) {
-      expect(fitsRegion('c1', region, place, ['1'])).toBe(true);
-      expect(layoutRegion('c1', region, place).text).toBe(region);
+      expect(hasRoomForRegionName('c1', region, place, ['1'])).toBe(true);
+      expect(layoutRegionLabel('c1', region, place).text).toBe(region);
       for (const value of ['1', 'tea', 'milk', 'cocoa']) {
-        const shown = fitsRegion('c1', region, place, [value]) ? region : '';
+        const shown = hasRoomForRegionName('c1', region, place, [value]) ? region : '';
         const { texts } = layoutCard('c1', { ...READ, values: [value] }, 0, place, shown);
         expect(texts.map(({ text }) => text)).toContain(value);
       }

@@ -1,8 +1,8 @@
 import { type ClientCard, formatClientCardData } from '../../narration/results.ts';
-import { SMALL_TYPE, textWidth, wrapText } from '../labels/text-fit.ts';
-import type { CardForm, ClientPlacement } from '../layout/client-placement.ts';
+import { SMALL_FONT_SIZE, textWidth, wrapText } from '../labels/text-fit.ts';
+import type { ClientCardVariant, ClientPlacement } from '../layout/client-placement.ts';
 import type { Point } from '../layout/geometry.ts';
-import { cardFrameOf, hasTools } from './card-frame.ts';
+import { cardFrameAttributesOf, hasRoomForCardButtons } from './card-frame.ts';
 
 /** A piece of text on a card, placed from the card's upper left corner. */
 export interface CardText extends Point {
@@ -19,11 +19,11 @@ export interface CardText extends Point {
 export interface CardLayout {
   readonly texts: readonly CardText[];
   readonly icon: Point | null;
-  readonly statusLine: StatusLine;
+  readonly statusLine: CardStatusLine;
 }
 
 /** The line for a card's status, and the alternative wordings of that status, longest first. */
-export interface StatusLine extends Line {
+export interface CardStatusLine extends Line {
   readonly choices: readonly string[];
 }
 
@@ -33,9 +33,9 @@ interface Line extends Point {
 }
 
 /** The width of each button in a full card's upper right corner. */
-export const TOOL_WIDTH = 26;
+export const CARD_BUTTON_WIDTH = 26;
 /** The radius of the button on a small card's corner. */
-export const OPENER_RADIUS = 10;
+export const CARD_MENU_BUTTON_RADIUS = 10;
 
 /** For each form of card: its padding, its largest font size, and the baselines of its value and status. */
 const FORMS = {
@@ -61,7 +61,7 @@ const PLAIN_SHARE = 0.9;
 const shareOf = (part: CardText['part']): number => (part === 'value' ? 1 : PLAIN_SHARE);
 
 /** Returns the width of text in a card's plain type. */
-export const plainWidth = (text: string): number => textWidth(text) * PLAIN_SHARE;
+export const plainTextWidth = (text: string): number => textWidth(text) * PLAIN_SHARE;
 
 const indent = ({ x, y, room }: Line, by: number): Line => ({ x: x + by, y, room: room - by });
 
@@ -70,7 +70,7 @@ const placeText = (
   part: CardText['part'],
   whole: string,
   { x, y, room }: Line,
-  size = SMALL_TYPE,
+  size = SMALL_FONT_SIZE,
 ): CardText => {
   const [text = ''] = wrapText(whole, (MAX_CONDENSING * room) / shareOf(part), 1).lines;
   const width = textWidth(text, size) * shareOf(part);
@@ -93,7 +93,7 @@ const placeValues = (
   const scale = (line.room - DIVIDER_WIDTH * (values.length - 1)) / textWidth(values.join(''));
   if (values.length > 1 && scale * MAX_CONDENSING < 1)
     return [placeText('value', values.join(' | '), line)];
-  const size = Math.max(SMALL_TYPE, Math.min(maxSize, Math.floor(SMALL_TYPE * scale)));
+  const size = Math.max(SMALL_FONT_SIZE, Math.min(maxSize, Math.floor(SMALL_FONT_SIZE * scale)));
   let { x } = line;
   return values.flatMap((value, index) => {
     const divider = placeText('divider', '|', { ...line, x: x - 0.7 * DIVIDER_WIDTH }, size);
@@ -117,16 +117,16 @@ const wrapValues = (values: readonly string[], line: Line): readonly CardText[] 
       ? placeValues(
           values.slice(row * half, (row + 1) * half),
           { ...line, y },
-          SMALL_TYPE,
+          SMALL_FONT_SIZE,
           row * half,
         )
-      : placeValues(lines.slice(row, row + 1), { ...line, y }, SMALL_TYPE),
+      : placeValues(lines.slice(row, row + 1), { ...line, y }, SMALL_FONT_SIZE),
   );
 };
 
 const placeData = (
   { earlier, subject, values: given }: ClientCard,
-  form: CardForm,
+  form: ClientCardVariant,
   head: Line,
   body: Line,
 ): readonly CardText[] => {
@@ -138,8 +138,8 @@ const placeData = (
     const key = placeText('subject', subject, { ...line, room });
     return [key, ...placeValues(values, indent(line, key.width + GAP), size)];
   };
-  const needed = plainWidth(subject) + GAP + valuesWidth(values);
-  const besideKey = head.room - GAP - Math.min(plainWidth(subject), head.room / 3);
+  const needed = plainTextWidth(subject) + GAP + valuesWidth(values);
+  const besideKey = head.room - GAP - Math.min(plainTextWidth(subject), head.room / 3);
   if (form === 'strip')
     return needed <= MAX_CONDENSING * head.room && valuesWidth(values) <= MAX_CONDENSING * besideKey
       ? inline(head, type)
@@ -154,9 +154,9 @@ const placeData = (
         ]
       : [placeText('earlier', formatClientCardData(earlier), head), ...inline(body, type)];
   // A short key moves up beside the client's name if that lets the value keep a large font.
-  const growth = plainWidth(subject) <= head.room ? TWO_LINE_TYPE / SMALL_TYPE : 1;
+  const growth = plainTextWidth(subject) <= head.room ? TWO_LINE_TYPE / SMALL_FONT_SIZE : 1;
   if (needed + (growth - 1) * valuesWidth(values) <= body.room) return inline(body, type);
-  if (form === 'full' && plainWidth(subject) > MAX_CONDENSING * head.room)
+  if (form === 'full' && plainTextWidth(subject) > MAX_CONDENSING * head.room)
     return [
       placeText('subject', subject, { ...body, y: upper }),
       ...placeValues(values, { ...body, y: lower }, TWO_LINE_TYPE),
@@ -183,12 +183,17 @@ const statusChoices = (
 /** Returns the rest of the line on which a card has its client's name. */
 const headOf = (name: string, place: ClientPlacement, showsRegion: boolean): Line => {
   const { width } = place;
-  const start = cardFrameOf(place).name;
+  const start = cardFrameAttributesOf(place).name;
   const x = start.x + textWidth(name) + GAP;
   return {
     x,
     y: start.y,
-    room: width - x - (hasTools(place, showsRegion) ? 2 * TOOL_WIDTH : OPENER_RADIUS + 1),
+    room:
+      width -
+      x -
+      (hasRoomForCardButtons(place, showsRegion)
+        ? 2 * CARD_BUTTON_WIDTH
+        : CARD_MENU_BUTTON_RADIUS + 1),
   };
 };
 
@@ -198,14 +203,14 @@ const headOf = (name: string, place: ClientPlacement, showsRegion: boolean): Lin
  */
 const regionRoom = (region: string, { form }: ClientPlacement, { room }: Line): number =>
   form === 'strip'
-    ? Math.max(room / 2, Math.ceil(plainWidth(region) / MAX_CONDENSING) + GAP / 2)
+    ? Math.max(room / 2, Math.ceil(plainTextWidth(region) / MAX_CONDENSING) + GAP / 2)
     : room;
 
 /**
  * Returns whether a card has room for its region's whole name. On a narrow strip (the two-line card), long values take
  * priority over the region.
  */
-export const fitsRegion = (
+export const hasRoomForRegionName = (
   name: string,
   region: string,
   place: ClientPlacement,
@@ -220,7 +225,11 @@ export const fitsRegion = (
 };
 
 /** Puts a client's region beside its name. */
-export const layoutRegion = (name: string, region: string, place: ClientPlacement): CardText => {
+export const layoutRegionLabel = (
+  name: string,
+  region: string,
+  place: ClientPlacement,
+): CardText => {
   const head = headOf(name, place, true);
   return placeText('region', region, { ...head, room: regionRoom(region, place, head) - GAP / 2 });
 };
@@ -246,8 +255,8 @@ export const layoutCard = (
       ? [`after ${formatClientCardData(card.earlier)}`]
       : [];
   const choices = [...after, ...statusChoices(card, queued)];
-  const status = choices.find((each) => plainWidth(each) <= line.room) ?? choices.at(-1) ?? '';
-  const hasIcon = plainWidth(status) + ICON_WIDTH <= line.room + padding / 2;
+  const status = choices.find((each) => plainTextWidth(each) <= line.room) ?? choices.at(-1) ?? '';
+  const hasIcon = plainTextWidth(status) + ICON_WIDTH <= line.room + padding / 2;
   return {
     texts: [...data, placeText('status', status, hasIcon ? indent(line, ICON_WIDTH) : line)],
     icon: hasIcon ? line : null,

@@ -5,8 +5,8 @@ import { clientCardOf, formatClientCard } from '../../narration/results.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { OperationsLog } from '../../sim/clients/operations-log.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { StageViewBuilder } from '../stage-view.ts';
-import { shownTags } from './shown-tags.ts';
+import { StageViewModelBuilder } from '../stage-view.ts';
+import { shownReplyTags } from './shown-tags.ts';
 
 /** Rebuilds a client's history from the events that have happened at that client, and no others. */
 const historyAt = (run: Run, client: string) => {
@@ -16,7 +16,7 @@ const historyAt = (run: Run, client: string) => {
   return log.records;
 };
 
-const checkCards = (run: Run, builder: StageViewBuilder): void => {
+const checkCards = (run: Run, builder: StageViewModelBuilder): void => {
   const view = builder.build(run);
   for (const { id, screen } of view.clients.values()) {
     const history = historyAt(run, id);
@@ -28,7 +28,7 @@ const checkCards = (run: Run, builder: StageViewBuilder): void => {
     expect(formatClientCard(screen.card)).not.toMatch(/undefined|NaN|\[object/);
     expect(screen.card.state === 'unknown').toBe(outcome === 'unknown');
     expect(screen.card.state === 'waiting').toBe(outcome === 'open');
-    if (shownTags(run, view).has(screen.last.id)) expect(outcome).toBe('ok');
+    if (shownReplyTags(run, view).has(screen.last.id)) expect(outcome).toBe('ok');
   }
 };
 
@@ -37,7 +37,7 @@ export const tests: SharedTests = (protocol) => {
     'draws a card from its client’s history alone, also after rewinding (seed %i)',
     async (seed) => {
       await loadNarrator(protocol);
-      const builder = new StageViewBuilder();
+      const builder = new StageViewModelBuilder();
       const moments: (readonly [Run, number])[] = [];
       for (const run of randomWalkWithUniqueValues(protocol, seed)) {
         checkCards(run, builder);

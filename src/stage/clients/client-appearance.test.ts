@@ -4,7 +4,7 @@ import { twoPhaseCommit } from '../../protocols/two-phase-commit/index.ts';
 import type { Operation } from '../../sim/clients/operation.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
-import { StageViewBuilder } from '../stage-view.ts';
+import { StageViewModelBuilder } from '../stage-view.ts';
 
 /** Returns the stage a second after c1 has sent a request to n1, which is cut off from the other servers. */
 const afterRequest = (protocol: Protocol, operation: Operation) => {
@@ -20,7 +20,7 @@ const afterRequest = (protocol: Protocol, operation: Operation) => {
   run.intervene({ kind: 'partition', groups: [['n1', 'c1']] });
   run.intervene({ kind: 'operation', client: 'c1', operation, to: 'n1' });
   run.advanceTo(1_500_000);
-  return new StageViewBuilder().build(run);
+  return new StageViewModelBuilder().build(run);
 };
 
 it('says that a request failed, and why', () => {

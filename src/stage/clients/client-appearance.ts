@@ -19,7 +19,7 @@ import type { NodeView } from '../../sim/protocol/world-view.ts';
 import type { Run } from '../../sim/run/run.ts';
 
 /** A client's latest request, and how its card shows it. */
-export interface ClientScreen {
+export interface ClientCardContent {
   readonly last: OperationRecord;
   readonly card: ClientCard;
   /** For each of the card's values, the write that gives it its colour, or null. */
@@ -39,14 +39,14 @@ export interface ClientAppearance {
   /** The world time at which the pending request began, or null. */
   readonly waitingSinceMicros: Micros | null;
   /** What the client's card shows. Null until its first request. */
-  readonly screen: ClientScreen | null;
+  readonly screen: ClientCardContent | null;
 }
 
 const copiesOf = (
   protocol: Protocol,
   { client, operation, result }: OperationRecord,
   { values }: ClientCard,
-): ClientScreen['copies'] =>
+): ClientCardContent['copies'] =>
   values.map((value) => {
     const isReturned = result?.kind === 'value' || result?.kind === 'values';
     if (isReturned && (result.kind === 'values' || result.collection || !result.value)) return null;
@@ -59,14 +59,14 @@ const copiesOf = (
   });
 
 /** Returns what each client's card shows at the current moment. The client with the latest request comes first. */
-export const clientScreensOf = ({
+export const clientCardContentsOf = ({
   eventCount,
   operations,
   protocol,
   scenario,
 }: Pick<Run, 'eventCount' | 'operations' | 'protocol' | 'scenario'>): ReadonlyMap<
   NodeId,
-  ClientScreen
+  ClientCardContent
 > => {
   const histories = new Map<NodeId, OperationRecord[]>();
   let room = MAX_REQUESTS_PER_CLIENT_CARD * scenario.clients.length;
@@ -93,7 +93,7 @@ export const clientScreensOf = ({
 /** Returns a client's appearance. */
 export const clientAppearance = (
   { id, state, status }: NodeView,
-  screen: ClientScreen | null,
+  screen: ClientCardContent | null,
 ): ClientAppearance => {
   const { believes, open, queue } = describeClient(state);
   return {

@@ -3,12 +3,15 @@ import type { MisleadingReplyTag } from '../../narration/results.ts';
 import type { ShownViolationMark } from '../../session/state.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
-import type { StageView } from '../stage-view.ts';
+import type { StageViewModel } from '../stage-view.ts';
 
-const cache = new WeakMap<StageView, ReturnType<typeof loadedReplyTags>>();
+const cache = new WeakMap<StageViewModel, ReturnType<typeof loadedReplyTags>>();
 
 /** Returns the tags, such as "stale" or "lost", of the requests that the clients' cards show. */
-export const shownTags = (run: Run, view: StageView): ReturnType<typeof loadedReplyTags> => {
+export const shownReplyTags = (
+  run: Run,
+  view: StageViewModel,
+): ReturnType<typeof loadedReplyTags> => {
   const tags =
     cache.get(view) ??
     loadedReplyTags(
@@ -23,7 +26,7 @@ export const shownTags = (run: Run, view: StageView): ReturnType<typeof loadedRe
  * Returns a client's tag, or undefined if its card is framed as evidence of a violation whose label says the same or
  * something more serious.
  */
-export const tagBesideHarm = (
+export const tagUnlessViolationRepeatsIt = (
   tag: MisleadingReplyTag | undefined,
   client: NodeId,
   harm: ShownViolationMark | null,

@@ -1,9 +1,9 @@
 import type { ClientCard } from '../../narration/results.ts';
 import { textWidth } from '../labels/text-fit.ts';
-import { type CardText, ICON_WIDTH, plainWidth, type StatusLine } from './card-layout.ts';
+import { type CardStatusLine, type CardText, ICON_WIDTH, plainTextWidth } from './card-layout.ts';
 
 /** A status line with a time, whose words may be empty. */
-export interface TimedStatus {
+export interface StatusLineWithTime {
   readonly words: string;
   readonly hasIcon: boolean;
   readonly text: Pick<CardText, 'x' | 'y' | 'width' | 'isCondensed'>;
@@ -29,11 +29,11 @@ const wordingsOf = (
 /** Fits a card's status and its time on their line. Returns null if only the status has room. */
 export const layoutTimedStatus = (
   card: ClientCard,
-  { choices, room, x, y }: StatusLine,
+  { choices, room, x, y }: CardStatusLine,
   time: string,
-): TimedStatus | null => {
+): StatusLineWithTime | null => {
   for (const words of wordingsOf(card, choices)) {
-    const width = plainWidth(words && `${words} `) + textWidth(time);
+    const width = plainTextWidth(words && `${words} `) + textWidth(time);
     const hasIcon = words === '' || width + ICON_WIDTH <= room;
     const indent = hasIcon ? ICON_WIDTH : 0;
     if (width > (words === '' ? MAX_TIME_CONDENSING : MAX_CONDENSING) * (room - indent)) continue;

@@ -4,8 +4,8 @@ import { compareReplicasForTags } from '../../narration/cluster.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { conflictsOf, laggingReplicas } from '../nodes/marked-replicas.ts';
-import { StageViewBuilder } from '../stage-view.ts';
+import { laggingReplicas, markedConflictsOf } from '../nodes/marked-replicas.ts';
+import { StageViewModelBuilder } from '../stage-view.ts';
 import { describeStage } from './describe-stage.ts';
 
 /** The description names every node of a cluster up to this size. */
@@ -17,7 +17,7 @@ const namesAfter = (label: string, text: string): readonly string[] =>
 
 const checkMoment = (run: Run): void => {
   const { protocol, world } = run;
-  const view = new StageViewBuilder().build(run);
+  const view = new StageViewModelBuilder().build(run);
   const lines = describeStage(run, view, false);
   const text = lines.join('\n');
   const about = `at ${run.nowMicros} µs:\n${text}`;
@@ -32,7 +32,7 @@ const checkMoment = (run: Run): void => {
   const behind = laggingReplicas(run, view, false);
   const standings = compareReplicasForTags(run, servers)?.statuses;
   const conflicting = ids(({ id }) => standings?.get(id) === 'conflict');
-  expect(conflictsOf(run, view).length > 0, about).toBe(conflicting.length > 0);
+  expect(markedConflictsOf(run, view).length > 0, about).toBe(conflicting.length > 0);
   expect(namesAfter('In conflict', text).toSorted(), about).toEqual(conflicting.toSorted());
   expect(namesAfter('Behind', text).toSorted(), about).toEqual(behind.toSorted());
   expect(text.includes('No running replica is behind'), about).toBe(

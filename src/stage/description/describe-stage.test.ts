@@ -4,7 +4,7 @@ import { scenarioOf } from '../../protocols/testing/scenario-runs.ts';
 import { interventionsFor } from '../../scenario/stories/awaited-action.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import { Run } from '../../sim/run/run.ts';
-import { StageViewBuilder } from '../stage-view.ts';
+import { StageViewModelBuilder } from '../stage-view.ts';
 import { describeStage } from './describe-stage.ts';
 
 const runAt = (micros: number): Run => {
@@ -19,7 +19,7 @@ const runAt = (micros: number): Run => {
 };
 
 const textOf = (run: Run, hidesConclusions = false): string =>
-  describeStage(run, new StageViewBuilder().build(run), hidesConclusions).join('\n');
+  describeStage(run, new StageViewModelBuilder().build(run), hidesConclusions).join('\n');
 
 describe('the description of the stage', () => {
   it('names the leaders, the sides, the conflict and who is waiting', () => {

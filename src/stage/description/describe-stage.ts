@@ -9,13 +9,13 @@ import { MAX_SLOTS_PER_ROW } from '../../session/view/columns.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
-import { shownTags } from '../clients/shown-tags.ts';
-import { readInstruments } from '../instruments/readings.ts';
+import { shownReplyTags } from '../clients/shown-tags.ts';
+import { readClocksAndLocks } from '../instruments/readings.ts';
 import { describeFaultyLink, listFaultyLinks } from '../links/faulty-links.ts';
 import { describeQuorums, type QuorumViewModel } from '../quorums/quorum-view-model.ts';
-import type { StageView } from '../stage-view.ts';
+import type { StageViewModel } from '../stage-view.ts';
 import { describeVotes } from '../votes/vote-words.ts';
-import { votesOf } from '../votes/votes.ts';
+import { openElectionsOf } from '../votes/votes.ts';
 
 /** A long list of sentences on one topic is cut to this many, followed by a count of the rest. */
 const MOST_SENTENCES = 6;
@@ -39,7 +39,7 @@ const listByLabel = (labelled: readonly (readonly [NodeId, string])[]): readonly
   return [...groups].map(([label, ids]) => `${label}: ${formatNames(ids)}.`);
 };
 
-const describeRoles = ({ labels, nodes, protocol }: StageView): readonly string[] => {
+const describeRoles = ({ labels, nodes, protocol }: StageViewModel): readonly string[] => {
   const running = [...nodes.values()]
     .filter(({ status }) => status !== 'down')
     .sort((one, other) => Number(other.leads) - Number(one.leads));
@@ -62,7 +62,7 @@ const describeStandstill = ({ protocol, world }: Run): readonly string[] => {
   return ['Time stands still.', ...limited(messages, 'messages')];
 };
 
-const describeRegions = ({ scenario }: Run, { members }: StageView): readonly string[] => {
+const describeRegions = ({ scenario }: Run, { members }: StageViewModel): readonly string[] => {
   const regions = [...members.servers, ...members.clients].map((id) => {
     const region = regionNameOf(scenario.regions, id);
     return [id, region ? `In ${region}` : ''] as const;
@@ -70,7 +70,7 @@ const describeRegions = ({ scenario }: Run, { members }: StageView): readonly st
   return limited(listByLabel(regions), 'regions');
 };
 
-const describeFailures = ({ labels, nodes }: StageView): readonly string[] => {
+const describeFailures = ({ labels, nodes }: StageViewModel): readonly string[] => {
   const stopped = listByLabel(
     [...nodes.values()].map(({ id, status }) => [
       id,
@@ -91,7 +91,7 @@ const describeFailures = ({ labels, nodes }: StageView): readonly string[] => {
 };
 
 /** Lists the cut links that no partition between sides explains. */
-const cutsWithinSides = ({ cuts, sideStatuses }: StageView): readonly string[] => {
+const cutsWithinSides = ({ cuts, sideStatuses }: StageViewModel): readonly string[] => {
   const sideOf = new Map(
     sideStatuses.flatMap(({ part }) => [...part.servers, ...part.clients].map((id) => [id, part])),
   );
@@ -105,7 +105,7 @@ const cutsWithinSides = ({ cuts, sideStatuses }: StageView): readonly string[] =
   });
 };
 
-const describeNetwork = (view: StageView, hidesConclusions: boolean): readonly string[] => {
+const describeNetwork = (view: StageViewModel, hidesConclusions: boolean): readonly string[] => {
   if (view.cuts.size === 0) return ['No link is cut.'];
   const sides = view.sideStatuses.filter(({ part }) => part.servers.length > 0);
   const links = cutsWithinSides(view);
@@ -140,7 +140,7 @@ const describeLinkFaults = (run: Run): readonly string[] => {
   ];
 };
 
-const describeValues = ({ labels, summary }: StageView): readonly string[] => {
+const describeValues = ({ labels, summary }: StageViewModel): readonly string[] => {
   const held = [...labels].map(([id, { data }]) => [id, data && `Holding ${data}`] as const);
   const dropped = summary.servers.map(({ id, discarded }) => {
     const text = discarded
@@ -158,7 +158,7 @@ const describeValues = ({ labels, summary }: StageView): readonly string[] => {
  */
 const MAX_CARD_CHARACTERS = 100;
 
-const describeCards = (run: Run, view: StageView, hidesTags: boolean): readonly string[] =>
+const describeCards = (run: Run, view: StageViewModel, hidesTags: boolean): readonly string[] =>
   limited(
     [...view.clients.values()].flatMap(({ id, screen }) => {
       if (screen === null || screen.card.state === 'waiting') return [];
@@ -166,14 +166,14 @@ const describeCards = (run: Run, view: StageView, hidesTags: boolean): readonly 
       const text =
         whole.slice(0, MAX_CARD_CHARACTERS).join('') +
         (whole.length > MAX_CARD_CHARACTERS ? '…' : '');
-      const tag = hidesTags ? undefined : shownTags(run, view).get(screen.last.id);
+      const tag = hidesTags ? undefined : shownReplyTags(run, view).get(screen.last.id);
       return `${id} shows ${text}.${tag ? ` This ${tag.predicate}.` : ''}`;
     }),
     'clients',
   );
 
 const describeWaiting = (
-  { clients, nodes }: StageView,
+  { clients, nodes }: StageViewModel,
   drawn: readonly QuorumViewModel[],
 ): readonly string[] => {
   const requests = [...clients.values()].flatMap(({ id, request, server, waitingSinceMicros }) =>
@@ -204,13 +204,13 @@ const describeWaiting = (
  */
 export const describeStage = (
   run: Run,
-  view: StageView,
+  view: StageViewModel,
   hidesConclusions: boolean,
   quorums: readonly QuorumViewModel[] = [],
 ): readonly string[] => {
   const servers = view.members.servers.map((id) => run.world.node(id));
   const comparison = hidesConclusions ? null : compareReplicasForTags(run, servers);
-  const votes = votesOf(run, view);
+  const votes = openElectionsOf(run, view);
   return [
     describeRoles(view),
     describeRegions(run, view),
@@ -218,7 +218,7 @@ export const describeStage = (
     [...describeNetwork(view, hidesConclusions), ...describeLinkFaults(run)],
     describeValues(view),
     limited(
-      readInstruments(run.world, view).flatMap(({ kind, text }) =>
+      readClocksAndLocks(run.world, view).flatMap(({ kind, text }) =>
         hidesConclusions && kind === 'clock' ? [] : text,
       ),
       'servers',

@@ -1,9 +1,9 @@
 import { generalTerms } from '../../protocols/general-terms.ts';
 import type { GlossaryTerm } from '../../sim/protocol/glossary.ts';
-import { COMMON_WORDS, OWN_WORDS } from './stage-words.ts';
+import { COMMON_TERM_DEFINITIONS, PROTOCOL_TERM_DEFINITIONS } from './stage-words.ts';
 
 /** Definitions, worded to follow a colon. The key is the term in lower case, without spaces or punctuation. */
-export type Definitions = ReadonlyMap<string, string>;
+export type TermDefinitions = ReadonlyMap<string, string>;
 
 const splitWords = (text: string): readonly string[] =>
   text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
@@ -19,12 +19,15 @@ const entriesOf = (terms: readonly GlossaryTerm[]): readonly (readonly [string, 
   );
 
 /** Indexes the first sentences of a protocol's glossary, and the stage's own words. The most specific meaning wins. */
-export const indexDefinitions = (protocol: string, terms: readonly GlossaryTerm[]): Definitions =>
+export const indexDefinitions = (
+  protocol: string,
+  terms: readonly GlossaryTerm[],
+): TermDefinitions =>
   new Map(
     [
-      ...Object.entries(OWN_WORDS[protocol] ?? {}),
+      ...Object.entries(PROTOCOL_TERM_DEFINITIONS[protocol] ?? {}),
       ...entriesOf(terms),
-      ...Object.entries(COMMON_WORDS),
+      ...Object.entries(COMMON_TERM_DEFINITIONS),
       ...entriesOf(generalTerms),
     ]
       .map(([name, meaning]) => [splitWords(name).join(''), meaning] as const)
@@ -32,7 +35,10 @@ export const indexDefinitions = (protocol: string, terms: readonly GlossaryTerm[
   );
 
 /** Returns the meaning of the first term in a label, and of the longest if several start there. */
-export const define = (definitions: Definitions, label: string): string | undefined =>
+export const findTermDefinition = (
+  definitions: TermDefinitions,
+  label: string,
+): string | undefined =>
   splitWords(label)
     .flatMap((_, start, words) =>
       words.slice(start).map((_word, cut) => words.slice(start, words.length - cut).join('')),
@@ -44,7 +50,10 @@ export const define = (definitions: Definitions, label: string): string | undefi
  * Returns the definition of a message's name, if it describes a message. A term such as “commit” is ignored, since it
  * defines an event and not the message.
  */
-export const defineMessage = (definitions: Definitions, label: string): string | undefined => {
+export const findMessageDefinition = (
+  definitions: TermDefinitions,
+  label: string,
+): string | undefined => {
   const meaning = definitions.get(splitWords(label.split(/[ (]/, 1).join('')).join(''));
   return meaning && /^(?:\S+ ){1,4}(?:message|request|reply|RPC)\b/.test(meaning)
     ? meaning

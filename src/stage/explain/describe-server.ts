@@ -3,11 +3,11 @@ import { formatServers } from '../../kit/presentation/words.ts';
 import { roleIdOf } from '../../narration/cluster.ts';
 import { uncapitalised } from '../../scenario/wording.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import type { StageView } from '../stage-view.ts';
+import type { StageViewModel } from '../stage-view.ts';
 
 /** Phrases a role or a temporary state so that it can follow “is”: `the leader`, `in the state “Prepared”`. */
 const formatRole = (
-  { protocol, summary }: StageView,
+  { protocol, summary }: StageViewModel,
   role: string,
   epoch: number | null,
 ): string => {
@@ -23,7 +23,7 @@ const formatRole = (
   return `${isOnly ? 'the' : /^[aeio]/i.test(role) ? 'an' : 'a'} ${uncapitalised(role)}`;
 };
 
-const describeReach = ({ sideStatuses }: StageView, id: NodeId): string => {
+const describeReach = ({ sideStatuses }: StageViewModel, id: NodeId): string => {
   const side = sideStatuses.find(({ part }) => part.servers.includes(id));
   if (side === undefined || sideStatuses.length < 2) return '';
   const others = side.part.servers.filter((each) => each !== id);
@@ -36,7 +36,7 @@ const describeReach = ({ sideStatuses }: StageView, id: NodeId): string => {
  * Describes a server's state in one sentence. It says only what the stage draws, so it cannot give away the answer to a
  * question.
  */
-export const describeServer = (view: StageView, id: NodeId): string | null => {
+export const describeServer = (view: StageViewModel, id: NodeId): string | null => {
   const appearance = view.nodes.get(id);
   const server = view.summary.servers.find((each) => each.id === id);
   if (appearance === undefined || server === undefined) return null;

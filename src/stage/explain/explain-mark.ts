@@ -2,8 +2,8 @@ import { formatServers } from '../../kit/presentation/words.ts';
 import { describeMessageLoss } from '../../narration/text.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
-import type { RecentlyLostMessage, StageView } from '../stage-view.ts';
-import { type Definitions, define, defineMessage } from './definitions.ts';
+import type { RecentlyLostMessage, StageViewModel } from '../stage-view.ts';
+import { findMessageDefinition, findTermDefinition, type TermDefinitions } from './definitions.ts';
 import { describeMessagePurpose } from './describe-message.ts';
 import { describeServer } from './describe-server.ts';
 
@@ -49,20 +49,20 @@ const withMeaning = (fact: string, meaning: string | undefined): string =>
   meaning === undefined ? `${fact}.` : `${fact}: ${meaning}.`;
 
 const explainRole = (
-  view: StageView,
-  definitions: Definitions,
+  view: StageViewModel,
+  definitions: TermDefinitions,
   node: NodeId,
   text: string,
 ): string | null => {
   const appearance = view.nodes.get(node);
-  const meaning = define(definitions, text);
+  const meaning = findTermDefinition(definitions, text);
   const isUnusual = appearance?.status !== 'up' || appearance.traitor || appearance.isStale;
   return isUnusual || meaning === undefined
     ? describeServer(view, node)
     : withMeaning(`${text} (${node})`, meaning);
 };
 
-const explainClient = ({ clients }: StageView, id: NodeId): string | null => {
+const explainClient = ({ clients }: StageViewModel, id: NodeId): string | null => {
   const screen = clients.get(id)?.screen;
   if (!screen) return `${id} is a client, whose card will show what it asks and what it is told.`;
   return screen.card.state === 'unknown'
@@ -70,7 +70,7 @@ const explainClient = ({ clients }: StageView, id: NodeId): string | null => {
     : null;
 };
 
-const explainHeading = ({ sideStatuses }: StageView, node: NodeId): string | null => {
+const explainHeading = ({ sideStatuses }: StageViewModel, node: NodeId): string | null => {
   const side = sideStatuses.find(({ part }) => part.servers.includes(node));
   if (side === undefined) return null;
   const subject =
@@ -81,9 +81,9 @@ const explainHeading = ({ sideStatuses }: StageView, node: NodeId): string | nul
 };
 
 /** Says in one sentence what a mark is. Returns null if the mark's own `data-tip` says enough. */
-export const explainMark = (
-  view: StageView,
-  definitions: Definitions,
+export const explainStageElement = (
+  view: StageViewModel,
+  definitions: TermDefinitions,
   mark: StageElementRef,
 ): string | null => {
   const { labels, nodes, protocol } = view;
@@ -97,7 +97,7 @@ export const explainMark = (
       if (epoch === null) return `“${mark.text}” is what this protocol calls ${mark.node}.`;
       return withMeaning(
         `${mark.node}’s ${protocol.epochWord} is ${epoch}`,
-        define(definitions, protocol.epochWord),
+        findTermDefinition(definitions, protocol.epochWord),
       );
     }
     case 'role':
@@ -109,7 +109,8 @@ export const explainMark = (
         ? `${mark.node} wrote this to disk before it crashed, so it will have it after a restart.`
         : withMeaning(
             `“${mark.text}” at ${mark.node}`,
-            define(definitions, mark.text) ?? 'the version or status of the copy next to it',
+            findTermDefinition(definitions, mark.text) ??
+              'the version or status of the copy next to it',
           );
     case 'siblings':
       return `${mark.node} keeps these values as siblings, because neither write had seen the other.`;
@@ -127,13 +128,16 @@ export const explainMark = (
       const shape = `This shape surrounds ${formatServers(mark.members)}`;
       return mark.state === 'example'
         ? `${shape}, to show a group or a possible quorum before anything is decided.`
-        : withMeaning(`${shape}, ${QUORUM_STATES[mark.state]}`, define(definitions, 'quorum'));
+        : withMeaning(
+            `${shape}, ${QUORUM_STATES[mark.state]}`,
+            findTermDefinition(definitions, 'quorum'),
+          );
     }
     case 'message':
       if (mark.refusal) return `${nameOf(mark.message)}: ${mark.refusal}`;
       return withMeaning(
         nameOf(mark.message),
-        defineMessage(definitions, protocol.describeMessage(mark.message.message).label) ??
+        findMessageDefinition(definitions, protocol.describeMessage(mark.message.message).label) ??
           describeMessagePurpose(protocol, mark.message),
       );
     case 'loss':

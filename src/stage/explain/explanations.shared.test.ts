@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { loadGlossaryTerms } from '../../session/view/load-terms.ts';
-import { StageViewBuilder } from '../stage-view.ts';
-import { define, indexDefinitions } from './definitions.ts';
-import { explainMark } from './explain-mark.ts';
+import { StageViewModelBuilder } from '../stage-view.ts';
+import { findTermDefinition, indexDefinitions } from './definitions.ts';
+import { explainStageElement } from './explain-mark.ts';
 
 export const appliesTo = isRegistered;
 
@@ -17,8 +17,8 @@ export const tests: SharedTests = (protocol, runs) => {
       const run = runs.of(scenario);
       for (const { atMicros } of scenario.captions) {
         run.seekTo(Math.min(atMicros, run.knownUntilMicros));
-        const view = new StageViewBuilder().build(run);
-        const explain = (mark) => sentences.add(explainMark(view, definitions, mark));
+        const view = new StageViewModelBuilder().build(run);
+        const explain = (mark) => sentences.add(explainStageElement(view, definitions, mark));
         for (const { epoch, id: node, status } of view.nodes.values()) {
           const text = view.labels.get(node).role;
           if (text !== '' && status === 'up') words.add(text);
@@ -29,7 +29,7 @@ export const tests: SharedTests = (protocol, runs) => {
         for (const loss of view.losses) explain({ kind: 'loss', loss });
       }
     }
-    expect([...words].filter((word) => !define(definitions, word))).toEqual([]);
+    expect([...words].filter((word) => !findTermDefinition(definitions, word))).toEqual([]);
     expect([...sentences].filter((text) => /undefined|\. [A-Z]|[^.]$/.test(text))).toEqual([]);
   });
 };

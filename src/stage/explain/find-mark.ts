@@ -1,6 +1,6 @@
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Point } from '../layout/geometry.ts';
-import type { StageView } from '../stage-view.ts';
+import type { StageViewModel } from '../stage-view.ts';
 import type { StageElementRef } from './explain-mark.ts';
 
 /**
@@ -68,9 +68,9 @@ const NODE_MARKS = [
  * Identifies what an element on the stage shows, from its attributes. `delivered` lists the past messages that the
  * stage still labels.
  */
-export const readMark = (
+export const readStageElementRef = (
   element: Element,
-  { losses, messages }: StageView,
+  { losses, messages }: StageViewModel,
   delivered: readonly MessageInFlight[],
 ): StageElementRef | null => {
   const members = element.getAttribute('data-members')?.split(' ');

@@ -1,7 +1,7 @@
 type Words = Readonly<Record<string, string>>;
 
 /** The meanings of the roles, states and notes that a protocol's glossary may lack. */
-export const COMMON_WORDS: Words = {
+export const COMMON_TERM_DEFINITIONS: Words = {
   aborted: 'the transaction had no effect here, and its locks are released',
   acceptor: 'a server that votes on proposals',
   ballot: 'a unique number that identifies one attempt to decide',
@@ -29,7 +29,7 @@ export const COMMON_WORDS: Words = {
 };
 
 /** For each protocol ID, the words that have a more specific meaning on that protocol's stage. */
-export const OWN_WORDS: Readonly<Record<string, Words>> = {
+export const PROTOCOL_TERM_DEFINITIONS: Readonly<Record<string, Words>> = {
   bimodal: { gossiping: 'it tells random peers which recent messages it holds' },
   'bracha-broadcast': {
     sender: 'the server whose value is being broadcast',

@@ -6,24 +6,24 @@ import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
-import { rowsOf } from '../chips/rows.ts';
+import { chipRowsOf } from '../chips/rows.ts';
 import { boxAt } from '../layout/free-space.ts';
 import {
   boxesOverlap,
   distance,
   firstIntersection,
-  insideBox,
+  isBoxInside,
   ORIGIN,
 } from '../layout/geometry.ts';
 import {
-  composeHarm,
-  openAt,
+  composeViolationLabel,
+  markViolationsDuringTest,
+  openScenarioAt,
+  safetyViolationMicros,
   seekFully,
-  smallScreensOf,
-  unsafeAtMicros,
-  withHarm,
+  stagesOnSmallScreens,
 } from '../testing/harm-picture.ts';
-import { stageViewOf } from '../use-stage.ts';
+import { stageViewModelOf } from '../use-stage.ts';
 
 /** A long run is checked in several turns. */
 const harmOf = (session) => {
@@ -33,9 +33,9 @@ const harmOf = (session) => {
 
 const faultsOf = (session, screen, isMoving: boolean): readonly string[] => {
   const { evidence, id, label } = harmOf(session);
-  const { boundaries, layout, placed, scene } = composeHarm(session, screen, isMoving);
+  const { boundaries, layout, placed, scene } = composeViolationLabel(session, screen, isMoving);
   const { box, frames, lines, tails } = placed;
-  const rows = rowsOf(stageViewOf(session.store.getState()), layout);
+  const rows = chipRowsOf(stageViewModelOf(session.store.getState()), layout);
   const unframed = (evidence ?? []).filter(({ node, place }) => {
     const kinds = frames.filter((frame) => frame.node === node).map(({ kind }) => kind);
     if (!isServerId(node)) return !kinds.includes('card');
@@ -45,7 +45,7 @@ const faultsOf = (session, screen, isMoving: boolean): readonly string[] => {
   return [
     ...unframed.map((each) => `${JSON.stringify(each)} has no frame`),
     lines.join(' ') !== label && 'the label is cut',
-    !insideBox(box, boxAt(ORIGIN, layout.size)) && 'the label leaves the stage',
+    !isBoxInside(box, boxAt(ORIGIN, layout.size)) && 'the label leaves the stage',
     scene.bodies.some((body) => boxesOverlap(box, body)) && 'the label covers a disc or a card',
     frames.some((frame) => boxesOverlap(box, frame.box)) && 'the label covers a frame',
     tails.some((tail) => distance(...tail) > 170) && 'a tail is too long',
@@ -56,7 +56,7 @@ const faultsOf = (session, screen, isMoving: boolean): readonly string[] => {
 };
 
 const allFaultsOf = (session): readonly string[] =>
-  smallScreensOf(session.playback.theRun().scenario).flatMap((screen) =>
+  stagesOnSmallScreens(session.playback.theRun().scenario).flatMap((screen) =>
     [false, true].flatMap((isMoving) => faultsOf(session, screen, isMoving)),
   );
 
@@ -71,14 +71,14 @@ export const tests: SharedTests = async (protocol, runs) => {
     ({ breaks, rule, scenario: story }) => {
       const scenario = { ...story, rulesOff: [rule] };
       const run = runs.of(scenario);
-      const atMicros = unsafeAtMicros(run, breaks);
+      const atMicros = safetyViolationMicros(run, breaks);
       if (atMicros === null) {
         expect(violationToMarkAt(run)?.id).not.toBe(breaks);
         return;
       }
       vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
       onTestFinished(() => vi.useRealTimers());
-      const session = withHarm(openAt(protocol, scenario, atMicros));
+      const session = markViolationsDuringTest(openScenarioAt(protocol, scenario, atMicros));
       const linked = harmOf(session);
       // Only a broken guarantee in the past outranks the evidence of this instant.
       if (linked.evidence === null)
@@ -87,7 +87,7 @@ export const tests: SharedTests = async (protocol, runs) => {
           true,
         ]);
       expect(allFaultsOf(session)).toEqual([]);
-      const { placed } = composeHarm(session, smallScreensOf(scenario)[0]);
+      const { placed } = composeViolationLabel(session, stagesOnSmallScreens(scenario)[0]);
 
       for (const later of [
         Math.round((atMicros + scenario.untilMicros) / 2),
@@ -102,7 +102,9 @@ export const tests: SharedTests = async (protocol, runs) => {
       if (atMicros > 0) expect(harmOf(session)?.atMicros ?? 0).toBeLessThan(atMicros);
       seekFully(session, atMicros);
       expect(harmOf(session)).toEqual(linked);
-      expect(composeHarm(session, smallScreensOf(scenario)[0]).placed).toEqual(placed);
+      expect(composeViolationLabel(session, stagesOnSmallScreens(scenario)[0]).placed).toEqual(
+        placed,
+      );
     },
   );
 

@@ -8,17 +8,17 @@ import { OPEN_SUBJECT } from '../../scenario/stories/subject.ts';
 import { requestRowsOf } from '../../session/view/request-rows.ts';
 import { milliseconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
-import { shownTags } from '../clients/shown-tags.ts';
+import { shownReplyTags } from '../clients/shown-tags.ts';
 import { boxesAlong, boxesOverlap, distanceToBox } from '../layout/geometry.ts';
 import {
-  composeHarm,
-  openAt,
+  composeViolationLabel,
+  markViolationsDuringTest,
+  openScenarioAt,
   seekFully,
-  smallScreensOf,
-  withHarm,
+  stagesOnSmallScreens,
 } from '../testing/harm-picture.ts';
-import { stageViewOf } from '../use-stage.ts';
-import { labelForms } from './label-forms.ts';
+import { stageViewModelOf } from '../use-stage.ts';
+import { violationLabelVariants } from './label-forms.ts';
 
 const harmOf = (session) => session.store.getState().harm;
 
@@ -26,7 +26,9 @@ const openStory = async (id: string, story: string, atMillis: number, change = (
   const protocol = await loadProtocol(id);
   await loadNarrator(protocol);
   const { scenario } = protocol.scenarios.find((each) => each.id === story);
-  return withHarm(openAt(change(protocol), scenario, milliseconds(atMillis)));
+  return markViolationsDuringTest(
+    openScenarioAt(change(protocol), scenario, milliseconds(atMillis)),
+  );
 };
 
 /** Partitions at 1 s, writes cocoa on the larger side at 2 s and milk at the old leader at 3 s, and heals at 4 s. */
@@ -62,7 +64,12 @@ const splitAndHeal = async (id: string, atMillis: number, rulesOff: readonly str
   write('c1', larger, 'cocoa');
   write('c2', smaller, 'milk');
   act({ kind: 'heal' });
-  return { smaller, session: withHarm(openAt(protocol, run.scenario, milliseconds(atMillis))) };
+  return {
+    smaller,
+    session: markViolationsDuringTest(
+      openScenarioAt(protocol, run.scenario, milliseconds(atMillis)),
+    ),
+  };
 };
 
 it('marks nothing while a minority only waits', async () => {
@@ -83,8 +90,8 @@ it('points at the minority’s commit from its own side, clear of the cut', asyn
   const { session, smaller } = await splitAndHeal('raft', 3_100, ['raft/majority']);
   session.store.setState({ subject: { ...OPEN_SUBJECT, property: 'raft/state-machine-safety' } });
   expect(harmOf(session)).toMatchObject({ id: 'raft/state-machine-safety', isStop: true });
-  for (const screen of smallScreensOf({})) {
-    const { boundaries, placed } = composeHarm(session, screen);
+  for (const screen of stagesOnSmallScreens({})) {
+    const { boundaries, placed } = composeViolationLabel(session, screen);
     const milk = placed.frames.find(({ node }) => smaller.includes(node));
     expect(placed.frames.map(({ kind }) => kind)).toEqual(['chip', 'chip']);
     expect(
@@ -116,7 +123,7 @@ it.each([
       evidence: expect.arrayContaining([{ node }]),
       isMild: tone === 'caution',
     });
-    expect(shownTags(state.run, stageViewOf(state)).get(`${node}#1`).tone).toBe(tone);
+    expect(shownReplyTags(state.run, stageViewModelOf(state)).get(`${node}#1`).tone).toBe(tone);
     expect(requestRowsOf(state.run).find(({ request }) => request.client === node).tone).toBe(tone);
   },
 );
@@ -186,8 +193,8 @@ it('takes a monitor’s evidence for a loss that names no write', async () => {
 
 it('strikes out the value that one server has wrongly replaced', async () => {
   const { broken, protocol, scenario } = await playWithout('gossip/last-writer-wins');
-  const session = withHarm(openAt(protocol, scenario, broken[0].atMicros));
-  const { servers } = stageViewOf(session.store.getState()).summary;
+  const session = markViolationsDuringTest(openScenarioAt(protocol, scenario, broken[0].atMicros));
+  const { servers } = stageViewModelOf(session.store.getState()).summary;
   expect(servers.find(({ id }) => id === 'n4').discarded).toMatchObject([{ value: 'blue' }]);
 });
 
@@ -195,7 +202,7 @@ it('frames two replicas that have not converged by their deadline', async () => 
   const { session } = await splitAndHeal('send-to-all', 9_000);
   session.store.setState({ subject: { ...OPEN_SUBJECT, property: 'convergence' } });
   expect(harmOf(session).label).toBe('Replicas still differ');
-  expect(composeHarm(session, smallScreensOf({})[0]).placed.frames).toHaveLength(2);
+  expect(composeViolationLabel(session, stagesOnSmallScreens({})[0]).placed.frames).toHaveLength(2);
 });
 
 it('keeps the dated label of an expected violation, in red', async () => {
@@ -231,8 +238,10 @@ it('frames the server that stays stuck, and not one that has delivered since', a
 
 it('says who committed where no chip shows it', async () => {
   const { run } = await stopAtViolation('three-phase-commit/unanimous-yes');
-  const session = withHarm(openAt(run.protocol, run.scenario, run.nowMicros));
-  const { labels } = stageViewOf(session.store.getState());
+  const session = markViolationsDuringTest(
+    openScenarioAt(run.protocol, run.scenario, run.nowMicros),
+  );
+  const { labels } = stageViewModelOf(session.store.getState());
   expect(['n1', 'n3'].map((id) => labels.get(id).role)).toEqual(['Committed', 'Aborted']);
 });
 
@@ -261,7 +270,11 @@ it('quotes the title of a monitor without a label, and keeps only its time after
 it.each(['word '.repeat(80), 'w'.repeat(300)])(
   'fits an overlong label on a phone (%#)',
   (label) => {
-    for (const { lines, size } of labelForms(label, { width: 390, height: 240 }, true)) {
+    for (const { lines, size } of violationLabelVariants(
+      label,
+      { width: 390, height: 240 },
+      true,
+    )) {
       expect(size.width).toBeLessThan(390);
       expect(lines.at(-1)).toMatch(/…$/);
     }

@@ -1,7 +1,7 @@
 import type { ShownViolationMark } from '../../session/state.ts';
 import { type Box, boxesAlong } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
-import { lineBetween, pointOn } from '../links/lanes.ts';
+import { lineBetween, pointOnLane } from '../links/lanes.ts';
 
 /** The fractions at which a curved line is sampled. */
 const SHARES = [0, 0.2, 0.4, 0.6, 0.8, 1];
@@ -20,7 +20,7 @@ export const evidenceLineBoxes = (
     .flatMap(({ client, server }) => {
       const line = lineBetween(layout, client, server);
       return boxesAlong(
-        SHARES.map((share) => pointOn(line, share)),
+        SHARES.map((share) => pointOnLane(line, share)),
         CLEARANCE,
       );
     });

@@ -2,9 +2,9 @@ import { storageLocationName } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { EvidencePlace } from '../../sim/protocol/monitor.ts';
 import type { RowChip } from '../chips/cells.ts';
-import { CHIP, TRAY_HEIGHT } from '../chips/chip-geometry.ts';
-import { rowsOf } from '../chips/rows.ts';
-import { cardOf } from '../layout/client-placement.ts';
+import { CHIP_DIMENSIONS, CHIP_TRAY_HEIGHT } from '../chips/chip-geometry.ts';
+import { chipRowsOf } from '../chips/rows.ts';
+import { cardSizeOf } from '../layout/client-placement.ts';
 import { boxAt } from '../layout/free-space.ts';
 import {
   type Box,
@@ -17,10 +17,10 @@ import {
 } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { rowTopOf } from '../layout/row-slots.ts';
-import type { StageView } from '../stage-view.ts';
+import type { StageViewModel } from '../stage-view.ts';
 
 /** The outline around a disc, a card or some chips that are evidence of a violation. */
-export interface Frame {
+export interface EvidenceOutline {
   readonly node: NodeId;
   readonly kind: 'disc' | 'card' | 'chip';
   readonly box: Box;
@@ -39,22 +39,22 @@ const RING_MARGIN = 5;
 
 const frameOf = (
   { node, place }: EvidencePlace,
-  view: StageView,
+  view: StageViewModel,
   layout: StageLayout,
   comparesLogs: boolean,
-): Frame | null => {
+): EvidenceOutline | null => {
   const point = layout.points.get(node);
   if (!point || distanceToBox(point, boxAt(ORIGIN, layout.size)) > 0) return null;
   const client = layout.clients.get(node);
   if (client) {
-    const { height, width } = cardOf(client);
+    const { height, width } = cardSizeOf(client);
     return {
       node,
       kind: 'card',
       box: growBox(boxAround(point, width / 2, height / 2), CARD_MARGIN),
     };
   }
-  const row = rowsOf(view, layout).get(node);
+  const row = chipRowsOf(view, layout).get(node);
   const all = row?.chips.filter(({ isDisplaced }) => !isDisplaced) ?? [];
   const own = all.filter(
     (chip) => place && storageLocationName(chip.place) === storageLocationName(place),
@@ -68,16 +68,19 @@ const frameOf = (
   // With a single log, that entry would seem to be the lost one.
   const next = comparesLogs && last.copy?.isNoOp ? all[all.indexOf(last) + 1] : undefined;
   const chips = next?.copy ? [...own, next] : own;
-  const y = point.y + rowTopOf(layout, node) + TRAY_HEIGHT / 2;
+  const y = point.y + rowTopOf(layout, node) + CHIP_TRAY_HEIGHT / 2;
   const boxOf = ({ width, x }: RowChip): Box =>
-    boxAround({ x: point.x + row.x + x, y }, width / 2, CHIP.height / 2);
+    boxAround({ x: point.x + row.x + x, y }, width / 2, CHIP_DIMENSIONS.height / 2);
   const others = all.filter((chip) => chip.copy && !chips.includes(chip)).map(boxOf);
   return { node, kind: 'chip', box: growBox(boundsOf(chips.map(boxOf)), CHIP_MARGIN), others };
 };
 
 /** Adds a frame to a list, merging it with any frames of the same node and kind that it overlaps. */
-const withFrame = (frames: readonly Frame[], frame: Frame): readonly Frame[] => {
-  const touches = ({ box, kind, node }: Frame): boolean =>
+const withFrame = (
+  frames: readonly EvidenceOutline[],
+  frame: EvidenceOutline,
+): readonly EvidenceOutline[] => {
+  const touches = ({ box, kind, node }: EvidenceOutline): boolean =>
     node === frame.node && kind === frame.kind && boxesOverlap(box, frame.box);
   const box = boundsOf([frame, ...frames.filter(touches)].map((each) => each.box));
   return [...frames.filter((each) => !touches(each)), { ...frame, box }];
@@ -87,11 +90,11 @@ const withFrame = (frames: readonly Frame[], frame: Frame): readonly Frame[] => 
  * Returns the frames around a violation's evidence, the newest last. If a chip in the evidence is not drawn, its
  * server's disc is framed instead.
  */
-export const framesOf = (
+export const evidenceOutlinesOf = (
   evidence: readonly EvidencePlace[],
-  view: StageView,
+  view: StageViewModel,
   layout: StageLayout,
-): readonly Frame[] =>
+): readonly EvidenceOutline[] =>
   evidence
     .slice(-MAX_FRAMES)
     .flatMap(

@@ -2,10 +2,10 @@ import { linkKey } from '../../narration/cluster.ts';
 import type { SessionState, ShownViolationMark } from '../../session/state.ts';
 import { isLargeCluster } from '../../session/view/cluster-summary.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { placeTag } from '../clients/place-tag.ts';
-import { shownTags, tagBesideHarm } from '../clients/shown-tags.ts';
+import { placeReplyTag } from '../clients/place-tag.ts';
+import { shownReplyTags, tagUnlessViolationRepeatsIt } from '../clients/shown-tags.ts';
 import { textWidth } from '../labels/text-fit.ts';
-import { cardOf } from '../layout/client-placement.ts';
+import { cardSizeOf } from '../layout/client-placement.ts';
 import { boxAt } from '../layout/free-space.ts';
 import {
   type Box,
@@ -16,19 +16,19 @@ import {
   type Size,
 } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
-import { ROLE_LINE, rolePoint } from '../layout/row-slots.ts';
+import { ROLE_LINE_METRICS, roleLabelPoint } from '../layout/row-slots.ts';
 import { laneX, laneY, lineBetween } from '../links/lanes.ts';
-import { edgesOf } from '../quorums/outline.ts';
+import { polygonEdgesOf } from '../quorums/outline.ts';
 import { shownQuorums } from '../quorums/shown-quorums.ts';
-import type { StageView } from '../stage-view.ts';
-import { stageViewOf } from '../use-stage.ts';
+import type { StageViewModel } from '../stage-view.ts';
+import { stageViewModelOf } from '../use-stage.ts';
 import { evidenceLineBoxes } from './evidence-lines.ts';
-import { type Frame, framesOf } from './frames.ts';
+import { type EvidenceOutline, evidenceOutlinesOf } from './frames.ts';
 
 /** The shapes among which a violation's label is placed, as plain data. */
-export interface HarmScene {
+export interface ViolationLabelSurroundings {
   readonly size: Size;
-  readonly frames: readonly Frame[];
+  readonly frames: readonly EvidenceOutline[];
   /** The boxes of the servers' discs and clients' cards. */
   readonly bodies: readonly Box[];
   /**
@@ -46,7 +46,7 @@ export interface HarmScene {
 
 const BREAK_REACH = 14;
 
-const cutLinksOf = ({ cuts, sideStatuses }: StageView, layout: StageLayout) =>
+const cutLinksOf = ({ cuts, sideStatuses }: StageViewModel, layout: StageLayout) =>
   sideStatuses.flatMap(({ part: { servers } }) =>
     (isLargeCluster(servers.length) ? [] : servers).flatMap((from) =>
       servers
@@ -59,45 +59,51 @@ const cutLinksOf = ({ cuts, sideStatuses }: StageView, layout: StageLayout) =>
     ),
   );
 
-const roleBoxesOf = ({ labels }: StageView, layout: StageLayout): readonly Box[] =>
+const roleBoxesOf = ({ labels }: StageViewModel, layout: StageLayout): readonly Box[] =>
   [...labels].flatMap(([id, { role }]) => {
     const point = layout.points.get(id);
     if (!point || !role) return [];
     const width = textWidth(role);
-    const { x, y } = rolePoint(layout, id, width);
-    const corner = { x: x - width / 2, y: y - ROLE_LINE.baseline };
-    return moveBox(boxAt(corner, { width, height: ROLE_LINE.height }), point);
+    const { x, y } = roleLabelPoint(layout, id, width);
+    const corner = { x: x - width / 2, y: y - ROLE_LINE_METRICS.baseline };
+    return moveBox(boxAt(corner, { width, height: ROLE_LINE_METRICS.height }), point);
   });
 
 const tagBoxesOf = (
   run: Run,
   harm: ShownViolationMark,
-  view: StageView,
+  view: StageViewModel,
   layout: StageLayout,
 ): readonly Box[] =>
   [...layout.clients].flatMap(([id, place]) => {
     const request = view.clients.get(id)?.screen?.last;
-    const tag = request && tagBesideHarm(shownTags(run, view).get(request.id), id, harm);
-    return tag ? moveBox(placeTag(layout, place, tag).box, place.point) : [];
+    const tag =
+      request && tagUnlessViolationRepeatsIt(shownReplyTags(run, view).get(request.id), id, harm);
+    return tag ? moveBox(placeReplyTag(layout, place, tag).box, place.point) : [];
   });
 
 const quorumLinesOf = (state: SessionState, { points }: StageLayout): readonly Segment[] =>
   shownQuorums(state, false).flatMap(({ members }) => {
     const corners = members.flatMap((id) => points.get(id) ?? []);
-    return corners.length > 1 ? edgesOf(convexHull(corners)) : [];
+    return corners.length > 1 ? polygonEdgesOf(convexHull(corners)) : [];
   });
 
 const bodiesOf = ({ clients, metrics: { radius }, points }: StageLayout): readonly Box[] =>
   [...points].map(([id, point]) => {
     const client = clients.get(id);
-    const { height, width } = client ? cardOf(client) : { height: 2 * radius, width: 2 * radius };
+    const { height, width } = client
+      ? cardSizeOf(client)
+      : { height: 2 * radius, width: 2 * radius };
     return boxAround(point, width / 2, height / 2);
   });
 
 /** Returns the shapes that a violation's label must be placed among, or null if the stage shows no violation. */
-export const harmSceneOf = (state: SessionState, layout: StageLayout): HarmScene | null => {
+export const violationLabelSurroundingsOf = (
+  state: SessionState,
+  layout: StageLayout,
+): ViolationLabelSurroundings | null => {
   const { harm, mode, run } = state;
-  const view = harm && stageViewOf(state);
+  const view = harm && stageViewModelOf(state);
   if (!harm || !run || !view) return null;
   const cuts = cutLinksOf(view, layout);
   // In By hand mode, keep the label off the links on which messages are waiting, as for cut links.
@@ -109,7 +115,7 @@ export const harmSceneOf = (state: SessionState, layout: StageLayout): HarmScene
     });
   return {
     size: layout.size,
-    frames: framesOf(harm.evidence ?? [], view, layout),
+    frames: evidenceOutlinesOf(harm.evidence ?? [], view, layout),
     quorumLines: mode === 'paused' ? quorumLinesOf(state, layout) : [],
     readLines: evidenceLineBoxes(harm.reads, layout),
     bodies: bodiesOf(layout),

@@ -1,8 +1,8 @@
 import { clamp } from '../../sim/data/arithmetic.ts';
 import { type Box, distance, pathThrough, type Segment } from '../layout/geometry.ts';
-import { circleExit, rectangleExit } from '../links/lanes.ts';
+import { circleExitPoint, rectangleExitPoint } from '../links/lanes.ts';
 import { centreOf } from '../quorums/place-label.ts';
-import type { Frame } from './frames.ts';
+import type { EvidenceOutline } from './frames.ts';
 
 /** How far inside a violation's label its tail (the pointer to the evidence) starts. */
 const INSET = { x: 12, y: 8 } as const;
@@ -11,7 +11,7 @@ const HALF_WIDTH = 4.5;
 const IN_LINE_COSINE = -0.75;
 
 /** Returns the tail from a label to the edge of a frame. */
-export const tailOf = (label: Box, { box, kind }: Frame): Segment => {
+export const calloutTailOf = (label: Box, { box, kind }: EvidenceOutline): Segment => {
   const centre = centreOf(box);
   const base = {
     x: clamp(centre.x, label.left + INSET.x, label.right - INSET.x),
@@ -21,13 +21,13 @@ export const tailOf = (label: Box, { box, kind }: Frame): Segment => {
   return [
     base,
     kind === 'disc'
-      ? circleExit(centre, base, half)
-      : rectangleExit(centre, base, half, box.bottom - centre.y),
+      ? circleExitPoint(centre, base, half)
+      : rectangleExitPoint(centre, base, half, box.bottom - centre.y),
   ];
 };
 
 /** Returns whether two tails point in opposite directions, and so could be taken for a link. */
-export const areInLine = (tails: readonly Segment[]): boolean => {
+export const areTailsCollinear = (tails: readonly Segment[]): boolean => {
   const [one = 0, other = one] = tails.map(([from, to]) =>
     Math.atan2(to.y - from.y, to.x - from.x),
   );
@@ -35,7 +35,7 @@ export const areInLine = (tails: readonly Segment[]): boolean => {
 };
 
 /** Returns the path of a tail, which tapers so that it is not taken for a link. */
-export const wedgeOf = ([base, tip]: Segment): string => {
+export const taperedTailPathOf = ([base, tip]: Segment): string => {
   const share = HALF_WIDTH / Math.max(1, distance(base, tip));
   const [x, y] = [(tip.y - base.y) * share, (base.x - tip.x) * share];
   return pathThrough(

@@ -8,12 +8,12 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import { Run } from '../../sim/run/run.ts';
 import { boxesOverlap, segmentMeetsBox } from '../layout/geometry.ts';
 import { textBoxesOf } from '../layout/text-boxes.ts';
-import { StageViewBuilder } from '../stage-view.ts';
-import { compose } from '../testing/compose.ts';
-import { playMessily } from '../testing/messy-run.ts';
-import { layOut, SCREENS, WINDOWS } from '../testing/screens.ts';
-import { placeInstruments } from './place-instruments.ts';
-import { readInstruments } from './readings.ts';
+import { StageViewModelBuilder } from '../stage-view.ts';
+import { composeStage } from '../testing/compose.ts';
+import { playWriteCrashAndPartition } from '../testing/messy-run.ts';
+import { FREE_PLAY_STAGE_SIZES, layOutRunAsPage, STORY_STAGE_SIZES } from '../testing/screens.ts';
+import { placeClocksAndLocks } from './place-instruments.ts';
+import { readClocksAndLocks } from './readings.ts';
 
 /** Visits each stop of each of a protocol's stories. */
 async function* stopsOf(id: string) {
@@ -22,7 +22,10 @@ async function* stopsOf(id: string) {
     const run = Run.start(protocol, scenario);
     for (const { atMicros } of scenario.captions ?? []) {
       run.advanceTo(atMicros);
-      yield { run, readings: readInstruments(run.world, new StageViewBuilder().build(run)) };
+      yield {
+        run,
+        readings: readClocksAndLocks(run.world, new StageViewModelBuilder().build(run)),
+      };
     }
   }
 }
@@ -72,9 +75,13 @@ it.each([
   const protocol = await loadProtocol(id);
   const run = Run.start(protocol, freePlayOf(protocol).scenario);
   run.advanceTo(1_000);
-  for (const screen of SCREENS) {
-    const { layout, members, widths } = layOut(run, new StageViewBuilder().build(run), screen);
-    const boxes = placeInstruments(
+  for (const screen of STORY_STAGE_SIZES) {
+    const { layout, members, widths } = layOutRunAsPage(
+      run,
+      new StageViewModelBuilder().build(run),
+      screen,
+    );
+    const boxes = placeClocksAndLocks(
       members.servers.map((each) => ({ id: each, kind })),
       layout,
       textBoxesOf(layout, widths),
@@ -87,13 +94,15 @@ it.each([
 it.each(['clock-sync', 'spanner'])(
   'keeps the clocks of %s off the gap and the headings',
   async (id) => {
-    const { session } = await playMessily(await loadProtocol(id), 1, { crashes: false });
-    for (const screen of WINDOWS) {
-      const { layout } = compose(session.store.getState(), screen);
+    const { session } = await playWriteCrashAndPartition(await loadProtocol(id), 1, {
+      crashes: false,
+    });
+    for (const screen of FREE_PLAY_STAGE_SIZES) {
+      const { layout } = composeStage(session.store.getState(), screen);
       const wanted = [...layout.points.keys()]
         .filter(isServerId)
         .map((each) => ({ id: each, kind: 'clock' }));
-      const boxes = [...placeInstruments(wanted, layout, [], []).values()];
+      const boxes = [...placeClocksAndLocks(wanted, layout, [], []).values()];
       expect(boxes, screen.name).toHaveLength(wanted.length);
       expect(
         boxes.filter((box) => layout.reserved.some((other) => boxesOverlap(box, other))),
@@ -108,11 +117,11 @@ it.each(['n2', 'n3', 'n4'])(
     const { session, settle } = await openFreePlay(await loadProtocol('clock-sync'));
     partitionServers([lone], session);
     settle();
-    for (const screen of WINDOWS) {
-      const { layout, texts } = compose(session.store.getState(), screen);
+    for (const screen of FREE_PLAY_STAGE_SIZES) {
+      const { layout, texts } = composeStage(session.store.getState(), screen);
       const servers = ['n1', 'n2', 'n3', 'n4'].filter((id) => id !== lone);
       const links = servers.slice(1).map((id) => [layout.points.get('n1'), layout.points.get(id)]);
-      const boxes = placeInstruments(
+      const boxes = placeClocksAndLocks(
         servers.map((id) => ({ id, kind: 'clock' })),
         layout,
         texts,

@@ -8,15 +8,15 @@ import {
   segmentMeetsBox,
 } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
-import { pointAt } from '../quorums/outline.ts';
-import { boxBeyond, centreOf, centroidOf, isFree } from '../quorums/place-label.ts';
-import type { Reading } from './readings.ts';
+import { pointAtDistanceAndAngle } from '../quorums/outline.ts';
+import { boxBeyondPoint, centreOf, centroidOf, isBoxUnobstructed } from '../quorums/place-label.ts';
+import type { ClockOrLockReading } from './readings.ts';
 
 /**
  * The box of an instrument (a clock or lock drawn beside a server), and the side of a clock's dial on which its label
  * goes.
  */
-export interface InstrumentBox extends Box {
+export interface ClockOrLockBox extends Box {
   readonly label: 'below' | 'left' | 'right' | undefined;
 }
 
@@ -25,7 +25,7 @@ interface Form extends Size {
 }
 
 /** The sizes to try for each kind of instrument, best first. */
-const FORMS: Readonly<Record<Reading['kind'], readonly Form[]>> = {
+const FORMS: Readonly<Record<ClockOrLockReading['kind'], readonly Form[]>> = {
   clock: [
     { width: 80, height: 74, label: 'below' },
     { width: 80, height: 56, label: 'below' },
@@ -35,7 +35,7 @@ const FORMS: Readonly<Record<Reading['kind'], readonly Form[]>> = {
   lock: [{ width: 32, height: 32 }],
 };
 /** The size to use if none of `FORMS` fits. */
-const SMALLEST: Readonly<Record<Reading['kind'], Form>> = {
+const SMALLEST: Readonly<Record<ClockOrLockReading['kind'], Form>> = {
   clock: { width: 30, height: 30 },
   lock: { width: 22, height: 22 },
 };
@@ -53,15 +53,15 @@ const TURNS = Array.from(
 );
 
 /** Places each server's instrument against its disc, and where there is room, off the links and away from other servers. */
-export const placeInstruments = (
-  wanted: readonly Pick<Reading, 'id' | 'kind'>[],
+export const placeClocksAndLocks = (
+  wanted: readonly Pick<ClockOrLockReading, 'id' | 'kind'>[],
   { clients, isOnPhone, metrics: { radius }, points, reserved = [], size }: StageLayout,
   texts: readonly Box[],
   links: readonly Segment[],
-): ReadonlyMap<NodeId, InstrumentBox> => {
+): ReadonlyMap<NodeId, ClockOrLockBox> => {
   const servers = [...points].flatMap(([id, point]) => (clients.has(id) ? [] : point));
   const middle = centroidOf(servers);
-  const placed = new Map<NodeId, InstrumentBox>();
+  const placed = new Map<NodeId, ClockOrLockBox>();
   for (const { id, kind } of wanted) {
     const centre = points.get(id);
     if (centre === undefined) continue;
@@ -78,17 +78,17 @@ export const placeInstruments = (
       );
     const missesLinks = (box: Box): boolean =>
       !links.some(([from, to]) => segmentMeetsBox(from, to, box));
-    const placesFor = (form: Form, gaps = GAPS): readonly InstrumentBox[] =>
+    const placesFor = (form: Form, gaps = GAPS): readonly ClockOrLockBox[] =>
       TURNS.flatMap((turn) =>
-        gaps.map((gap): InstrumentBox => {
+        gaps.map((gap): ClockOrLockBox => {
           const angle = outwards + turn;
           const outerSide = Math.cos(angle) < 0 ? 'left' : 'right';
           return {
-            ...boxBeyond(pointAt(centre, radius + gap, angle), angle, form),
+            ...boxBeyondPoint(pointAtDistanceAndAngle(centre, radius + gap, angle), angle, form),
             label: form.label === 'beside' ? outerSide : form.label,
           };
         }),
-      ).filter((box) => isFree(box, taken, size) && isOwn(box, 0));
+      ).filter((box) => isBoxUnobstructed(box, taken, size) && isOwn(box, 0));
     const places = FORMS[kind].flatMap((form) => placesFor(form));
     const all = [...places, ...placesFor(SMALLEST[kind])];
     const box =

@@ -2,7 +2,7 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Instrument } from '../../sim/protocol/copies.ts';
 import type { WorldView } from '../../sim/protocol/world-view.ts';
-import type { StageView } from '../stage-view.ts';
+import type { StageViewModel } from '../stage-view.ts';
 
 /** A clock as it is drawn. Angles are in degrees, clockwise from twelve. */
 export interface ClockReading {
@@ -20,7 +20,10 @@ export interface LockReading {
 }
 
 /** What a server's clock or lock shows. `text` says the same in a sentence. */
-export type Reading = (ClockReading | LockReading) & { readonly id: NodeId; readonly text: string };
+export type ClockOrLockReading = (ClockReading | LockReading) & {
+  readonly id: NodeId;
+  readonly text: string;
+};
 
 /** A hand stops short of six o'clock, so that fast is always to the right and slow to the left. */
 const MAX_DEGREES = 170;
@@ -38,7 +41,11 @@ const formatSpan = (micros: Micros): string => {
     : `${Math.round(millis / 60_000)} min`;
 };
 
-const clockReading = (id: NodeId, offsetMicros: Micros, uncertaintyMicros: Micros): Reading => {
+const clockReading = (
+  id: NodeId,
+  offsetMicros: Micros,
+  uncertaintyMicros: Micros,
+): ClockOrLockReading => {
   const isOnTime = Math.abs(offsetMicros) < 500;
   const label = isOnTime
     ? 'on time'
@@ -67,10 +74,10 @@ const originOf = (instrument: Instrument | undefined): readonly Micros[] =>
     : [];
 
 /** Reads the clocks and locks of the servers that are not down. */
-export const readInstruments = (
+export const readClocksAndLocks = (
   world: WorldView,
-  { summary: { servers } }: StageView,
-): readonly Reading[] => {
+  { summary: { servers } }: StageViewModel,
+): readonly ClockOrLockReading[] => {
   const live = servers.flatMap(({ holdings: { instrument }, id, status }) =>
     instrument === undefined || status === 'down' ? [] : { id, instrument },
   );

@@ -1,11 +1,11 @@
-import { type Lane, type Point, pathThrough } from '../layout/geometry.ts';
+import { type MessageLane, type Point, pathThrough } from '../layout/geometry.ts';
 import { lanePath } from '../links/lanes.ts';
 import styles from './Marks.module.css';
 import { pillBox } from './pill-box.ts';
 import { CALLOUT_LINE_PIXELS, type PlacedCallout } from './place-callout.ts';
 
 /** A short text in the current colour, which hides the lines behind it. */
-export const Pill = ({ centre, text }: { readonly centre: Point; readonly text: string }) => {
+export const LabelPill = ({ centre, text }: { readonly centre: Point; readonly text: string }) => {
   const { left, top, right, bottom } = pillBox(centre, text);
   return (
     <g className={styles['pill']}>
@@ -18,7 +18,7 @@ export const Pill = ({ centre, text }: { readonly centre: Point; readonly text: 
 };
 
 /** An arrow along a lane, in the current colour and stroke width. */
-export const Arrow = ({ lane }: { readonly lane: Lane }) => {
+export const Arrow = ({ lane }: { readonly lane: MessageLane }) => {
   const { control, end } = lane;
   const degrees = (Math.atan2(end.y - control.y, end.x - control.x) * 180) / Math.PI;
   return (

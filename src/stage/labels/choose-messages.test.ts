@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { parseSubject } from '../../scenario/stories/subject.ts';
 import { inFlight } from '../../sim/testing/records.ts';
-import { chooseMessages } from './choose-messages.ts';
+import { chooseMessagesToLabel } from './choose-messages.ts';
 
 const describeMessage = ({ type }) => ({
   label: type,
@@ -12,7 +12,7 @@ const describeMessage = ({ type }) => ({
 const message = (from: string, to: string, type: string, sequence = 1) =>
   inFlight({ from, to, sequence, message: { type } });
 const chosen = (messages, caption = '', pointers = []) =>
-  chooseMessages(messages, { describeMessage }, parseSubject(caption), pointers, true).map(
+  chooseMessagesToLabel(messages, { describeMessage }, parseSubject(caption), pointers, true).map(
     (each) => each.message.type,
   );
 

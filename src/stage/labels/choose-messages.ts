@@ -20,7 +20,7 @@ const isPointedAt = (message: MessageInFlight, pointer: Pointer): boolean => {
  * caption names or points at come first. Routine messages such as heartbeats are chosen only if the author names them
  * or, with `allowsRoutine`, if nothing else is in flight.
  */
-export const chooseMessages = (
+export const chooseMessagesToLabel = (
   messages: readonly MessageInFlight[],
   { describeMessage }: Pick<Protocol, 'describeMessage'>,
   { nodes, words }: StopSubject,
@@ -72,7 +72,7 @@ export const chooseMessages = (
  * Returns the messages that a caption is about and that have been sent by now. A message that was lost on its way,
  * other than at a cut link, is left out.
  */
-export const messagesOfSubject = (
+export const sentMessagesOfStop = (
   { messages }: StopSubject,
   inFlight: readonly MessageInFlight[],
   nowMicros: number,

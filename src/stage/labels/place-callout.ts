@@ -1,6 +1,6 @@
 import type { Callout } from '../../session/view/callout.ts';
 import { clamp } from '../../sim/data/arithmetic.ts';
-import { boxAt, placeBeside } from '../layout/free-space.ts';
+import { boxAt, placeCardBesideServer } from '../layout/free-space.ts';
 import { type Box, distance, interpolate, type Point, type Segment } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { borderPoint, laneBetween, laneX, laneY } from '../links/lanes.ts';
@@ -42,7 +42,14 @@ export const placeCallout = (
       width: Math.max(...wrapped.lines.map((line) => textWidth(line))) + 2 * PADDING,
       height: wrapped.lines.length * CALLOUT_LINE_PIXELS + 1.5 * PADDING,
     };
-    const { corner, covers } = placeBeside(anchor, reach, size, obstacles, layout.size, links);
+    const { corner, covers } = placeCardBesideServer(
+      anchor,
+      reach,
+      size,
+      obstacles,
+      layout.size,
+      links,
+    );
     return { lines: wrapped.lines, covers, box: boxAt(corner, size) };
   };
   const wide = placeWithin(Math.min(MAX_WIDTH, layout.size.width / 2.5));

@@ -3,7 +3,7 @@ import {
   type Box,
   boxesOverlap,
   distance,
-  type Lane,
+  type MessageLane,
   type Point,
   type Size,
 } from '../layout/geometry.ts';
@@ -34,9 +34,9 @@ const OFFSETS: readonly (readonly [widths: number, heights: number])[] = [
 ];
 
 /** A message that needs a label. */
-export interface LabelRequest {
+export interface MessageLabelRequest {
   readonly text: string;
-  readonly lane: Lane;
+  readonly lane: MessageLane;
   /** The box of the message's own symbol while the run is paused. The label must not cover it. */
   readonly shape?: Box | undefined;
   /** The label's previous centre, which it keeps while that position is free. */
@@ -44,7 +44,7 @@ export interface LabelRequest {
 }
 
 /** Returns the centre of each label that fits without covering anything. Each text is placed once. */
-export const placeLabels = <Request extends LabelRequest>(
+export const placeLabels = <Request extends MessageLabelRequest>(
   requests: readonly Request[],
   obstacles: readonly Box[],
   stage: Size,
@@ -108,7 +108,9 @@ export const placeLabels = <Request extends LabelRequest>(
  * room that nodes reserve but do not fill. If a refusal's label still has no room, tries once more with each refusal
  * shortened to its reason.
  */
-export const fitLabels = <Request extends LabelRequest & { readonly reason?: string | undefined }>(
+export const placeLabelsWithRetry = <
+  Request extends MessageLabelRequest & { readonly reason?: string | undefined },
+>(
   requests: readonly Request[],
   obstacles: readonly Box[],
   tightObstacles: readonly Box[] | null,

@@ -6,14 +6,14 @@ import {
   distanceToBox,
   firstIntersection,
   growBox,
-  insideBox,
-  type Lane,
+  isBoxInside,
+  type MessageLane,
   moveBox,
   type Point,
   type Size,
 } from '../layout/geometry.ts';
-import { pointOn } from '../links/lanes.ts';
-import type { Boundary } from '../partitions/boundaries.ts';
+import { pointOnLane } from '../links/lanes.ts';
+import type { ZoneBoundary } from '../partitions/boundaries.ts';
 import { pillBox } from './pill-box.ts';
 
 /**
@@ -22,7 +22,7 @@ import { pillBox } from './pill-box.ts';
  */
 export interface RouteArrow {
   readonly text: string;
-  readonly lane: Lane;
+  readonly lane: MessageLane;
   readonly anchor: Point | undefined;
 }
 
@@ -50,20 +50,20 @@ const CENTRE_WEIGHT = 0.2;
 export const placeRouteLabels = (
   arrows: readonly RouteArrow[],
   obstacles: readonly Box[],
-  boundaries: readonly Boundary[],
+  boundaries: readonly ZoneBoundary[],
   { width, height }: Size,
 ): readonly (Point | undefined)[] => {
   const stage = { left: 0, top: 0, right: width, bottom: height };
-  const middles = arrows.map(({ lane }) => pointOn(lane, 0.5));
+  const middles = arrows.map(({ lane }) => pointOnLane(lane, 0.5));
   const taken = [
     ...obstacles,
     ...arrows.flatMap(({ lane }) =>
       VISIBLE.shares.map((share) =>
-        boxAround(pointOn(lane, share), VISIBLE.margin, VISIBLE.margin),
+        boxAround(pointOnLane(lane, share), VISIBLE.margin, VISIBLE.margin),
       ),
     ),
   ];
-  return arrows.map(({ lane, text, anchor = pointOn(lane, 0.5) }, index) => {
+  return arrows.map(({ lane, text, anchor = pointOnLane(lane, 0.5) }, index) => {
     const centred = pillBox(anchor, text);
     const reach = growBox(centred, MAX_STEPS * STEP.x);
     const nearby = taken.filter((box) => boxesOverlap(box, reach));
@@ -76,7 +76,7 @@ export const placeRouteLabels = (
         const [x, y] = [column * STEP.x, row * STEP.y];
         const box = moveBox(centred, { x, y });
         const away = distanceToBox(anchor, box) + CENTRE_WEIGHT * Math.hypot(x, y);
-        if (away >= least || !insideBox(box, stage) || nearby.some((it) => boxesOverlap(box, it)))
+        if (away >= least || !isBoxInside(box, stage) || nearby.some((it) => boxesOverlap(box, it)))
           continue;
         // Skip a position that is much nearer to another arrow, where the label would be read as that arrow's.
         const own = distanceToBox(anchor, box);

@@ -1,30 +1,30 @@
 import { type FontMetrics, measureText } from '../../text/text-width.ts';
 
 /** The stage's smallest font size, in stage units. */
-export const SMALL_TYPE = 14;
+export const SMALL_FONT_SIZE = 14;
 
 /** The font size of a node's role. */
-export const ROLE_TYPE = 15;
+export const ROLE_FONT_SIZE = 15;
 
 /** The font size to pass to `textWidth`, which assumes bold type, to measure the stage's plain text. */
-export const PLAIN_TYPE = 14.5;
+export const PLAIN_FONT_SIZE = 14.5;
 
 const characterWidth = (character: string): number => {
   if (/[ .,:()[\]{}|ijlrtfI1-]/.test(character)) return 5.4;
   if (/[MWmw…→]/.test(character)) return 12.4;
   // East Asian scripts and emoji are at least as wide as they are high.
-  if (character >= '\u2e80') return character.length > 1 ? 17.5 : SMALL_TYPE;
+  if (character >= '\u2e80') return character.length > 1 ? 17.5 : SMALL_FONT_SIZE;
   return /[A-Z]/.test(character) ? 9.4 : 8.2;
 };
 
-const BOLD_FONT: FontMetrics = { size: SMALL_TYPE, widthOf: characterWidth };
+const BOLD_FONT: FontMetrics = { size: SMALL_FONT_SIZE, widthOf: characterWidth };
 
 /** Estimates the width of bold text on the stage. */
-export const textWidth = (text: string, size: number = SMALL_TYPE): number =>
+export const textWidth = (text: string, size: number = SMALL_FONT_SIZE): number =>
   measureText(text, size, BOLD_FONT);
 
 /** Text up to this many times wider than its room is condensed. Longer text is shortened. */
-export const MAX_CONDENSING = 1.25;
+export const MAX_TEXT_CONDENSING = 1.25;
 
 const lengthWithin = (text: string, width: number): number => {
   let length = 0;
@@ -68,7 +68,7 @@ export interface LabelSpan {
 }
 
 /** Returns a label's centre x, relative to its node: 0, or as near to 0 as keeps the label within the span. */
-export const centreWithin = ({ left, right }: LabelSpan, width: number): number =>
+export const labelCentreWithinSpan = ({ left, right }: LabelSpan, width: number): number =>
   width > right - left
     ? (left + right) / 2
     : Math.min(Math.max(0, left + width / 2), right - width / 2);

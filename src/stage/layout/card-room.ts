@@ -2,14 +2,19 @@ import type { ClusterMembers } from '../../narration/cluster.ts';
 import type { ClientHomeServers } from '../../session/network/home-servers.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { MAX_ON_CIRCLE } from './circle.ts';
-import { flankTargets } from './flanks.ts';
-import { type Box, convexHull, distanceToBox, growBox, insidePolygon } from './geometry.ts';
-import { fromStageFraction, layoutStage, positionArea } from './layout.ts';
-import { SPACE_BETWEEN } from './node-metrics.ts';
-import { addCards, type Cards, type CardTarget, placeCards } from './place-cards.ts';
-import { serverParts } from './row-slots.ts';
-import type { CardRoom, StagePlan } from './stage-plan.ts';
+import { MAX_SERVERS_ON_CIRCLE } from './circle.ts';
+import { cardTargetsLeftAndRight } from './flanks.ts';
+import { type Box, convexHull, distanceToBox, growBox, isInsidePolygon } from './geometry.ts';
+import { areaForStoredPositions, fromStageFraction, layoutStage } from './layout.ts';
+import { MIN_NODE_GAP } from './node-metrics.ts';
+import {
+  addCards,
+  type ClientCardPlacements,
+  type ClientCardTargetPosition,
+  placeCards,
+} from './place-cards.ts';
+import { serverBoxesOf } from './row-slots.ts';
+import type { RoomForClientCards, StagePlan } from './stage-plan.ts';
 
 /** The nodes that a scenario opens with, and their stored positions. */
 interface StoredNodes {
@@ -25,29 +30,32 @@ const MAX_CARD_SHIFT = 60;
  * Returns the servers' boxes at their stored positions as `obstacles`, and `targetsOf`, which gives the positions that
  * clients' cards should aim for among them.
  */
-export const surroundingsOf = (
+export const cardSurroundingsOf = (
   plan: StagePlan,
   { homes, positions }: Pick<StoredNodes, 'homes' | 'positions'>,
   covered: readonly Box[],
 ) => {
   const layout = layoutStage({ ...plan, clients: new Map() }, positions, covered);
   const { points: servers, size } = layout;
-  const area = positionArea(plan, covered);
+  const area = areaForStoredPositions(plan, covered);
   const hull = convexHull([...servers.values()]);
-  const parts = [...servers.keys()].flatMap((id) => serverParts(layout, id));
-  const targetsOf = (ids: readonly NodeId[], placed?: Cards): readonly CardTarget[] =>
-    flankTargets(ids, { size, homes, servers }, placed).map((target) => {
+  const parts = [...servers.keys()].flatMap((id) => serverBoxesOf(layout, id));
+  const targetsOf = (
+    ids: readonly NodeId[],
+    placed?: ClientCardPlacements,
+  ): readonly ClientCardTargetPosition[] =>
+    cardTargetsLeftAndRight(ids, { size, homes, servers }, placed).map((target) => {
       const stored = positions[target.id];
       if (stored === undefined) return target;
       const point = fromStageFraction(stored, area);
-      const accepts: CardTarget['accepts'] = (card) =>
+      const accepts: ClientCardTargetPosition['accepts'] = (card) =>
         (distanceToBox(point, card.box) <= MAX_CARD_SHIFT || card.box.bottom > area.bottom) &&
-        (insidePolygon(point, hull) || !insidePolygon(card.point, hull));
+        (isInsidePolygon(point, hull) || !isInsidePolygon(card.point, hull));
       return { ...target, point, accepts };
     });
   return {
     targetsOf,
-    obstacles: [...covered, ...parts].map((box) => growBox(box, SPACE_BETWEEN / 2)),
+    obstacles: [...covered, ...parts].map((box) => growBox(box, MIN_NODE_GAP / 2)),
   };
 };
 
@@ -58,7 +66,7 @@ const NO_VACANCY_COST = 300;
  * Places the cards of the scenario's initial clients, if possible so that one more can be added without moving them.
  */
 export const placeInitialClientCards = (
-  { obstacles, targetsOf }: ReturnType<typeof surroundingsOf>,
+  { obstacles, targetsOf }: ReturnType<typeof cardSurroundingsOf>,
   ids: readonly NodeId[],
 ): ReturnType<typeof placeCards> => {
   const largest = placeCards(targetsOf(ids), obstacles);
@@ -93,21 +101,21 @@ const CARD_ROOMS = [
  * Chooses the margins to leave for clients' cards. A margin moves servers with stored positions closer together, and is
  * used only if the cards would otherwise be too small.
  */
-export const chooseCardRoom = (
+export const chooseRoomForClientCards = (
   plan: StagePlan,
   nodes: StoredNodes,
   covered: readonly Box[],
-): CardRoom => {
-  let best: CardRoom = CARD_ROOMS[0];
+): RoomForClientCards => {
+  let best: RoomForClientCards = CARD_ROOMS[0];
   let least = Number.POSITIVE_INFINITY;
   for (const cardRoom of CARD_ROOMS) {
     const { cost, foot, minWidth } = cardRoom;
     // Never put the cards below a large grid, where a card could not join a side of a partition that has only the upper
     // rows.
-    const isRemote = foot > 0 && plan.servers.size > MAX_ON_CIRCLE;
+    const isRemote = foot > 0 && plan.servers.size > MAX_SERVERS_ON_CIRCLE;
     if (cost >= least || plan.size.width < minWidth || isRemote) continue;
     const placed = placeInitialClientCards(
-      surroundingsOf({ ...plan, cardRoom }, nodes, covered),
+      cardSurroundingsOf({ ...plan, cardRoom }, nodes, covered),
       nodes.planned.clients,
     );
     if (placed !== null && cost + placed.cost < least)

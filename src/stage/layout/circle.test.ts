@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { arrangeStage, frameStage } from './arrange-stage.ts';
+import { chooseStageBounds, defaultNodePositions } from './arrange-stage.ts';
 import { distance, interpolate, moveBox, segmentMeetsBox } from './geometry.ts';
 import { layoutStage } from './layout.ts';
 import { rowSlotBox } from './row-slots.ts';
@@ -9,8 +9,11 @@ const layOut = (count: number, width: number, height: number, dragged = {}) => {
   const clients = ['c1', 'c2'];
   const homes = new Map(Object.entries({ c1: 'n1', c2: `n${Math.ceil(count / 2)}` }));
   const nodes = { planned: { servers, clients }, clients, homes, positions: {} };
-  const frame = frameStage({ width, height }, nodes, { hasOverlay: false });
-  const layout = layoutStage(arrangeStage({ ...nodes, positions: dragged }, frame), dragged);
+  const frame = chooseStageBounds({ width, height }, nodes, { hasOverlay: false });
+  const layout = layoutStage(
+    defaultNodePositions({ ...nodes, positions: dragged }, frame),
+    dragged,
+  );
   return { layout, servers, points: servers.map((id) => layout.points.get(id)!) };
 };
 

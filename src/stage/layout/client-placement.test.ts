@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { WINDOWS } from '../testing/screens.ts';
-import { arrangeStage, frameStage, plannedMembers } from './arrange-stage.ts';
-import { CARD_SIZES, SMALLEST_CARD } from './client-placement.ts';
-import { insideMargins } from './flanks.ts';
+import { FREE_PLAY_STAGE_SIZES } from '../testing/screens.ts';
+import { chooseStageBounds, defaultNodePositions, nodesToReserveRoomFor } from './arrange-stage.ts';
+import { CARD_SIZES, SMALLEST_CARD_SIZE } from './client-placement.ts';
+import { areaInsideMargins } from './flanks.ts';
 import { boxesOverlap } from './geometry.ts';
 import { placeCard } from './place-cards.ts';
 
@@ -17,26 +17,26 @@ const cardsOf = ({ isPresenting, pixels }, count: number, planned: readonly stri
     homes,
     positions: {},
   };
-  const frame = frameStage(pixels, nodes, { hasOverlay: false, isPresenting });
-  return [...arrangeStage(nodes, frame).clients.values()].map(({ form, point, width }) => ({
+  const frame = chooseStageBounds(pixels, nodes, { hasOverlay: false, isPresenting });
+  return [...defaultNodePositions(nodes, frame).clients.values()].map(({ form, point, width }) => ({
     form,
     width,
     isLeft: 2 * point.x < frame.size.width,
   }));
 };
 
-it.each([...WINDOWS, { name: 'half of 1366x657', pixels: { width: 450, height: 380 } }])(
-  'two clients of one server have equal cards, one on each flank, at $name',
-  (screen) => {
-    for (let count = 2; count <= 9; count++) {
-      const [one, other] = cardsOf(screen, count, ['c1', 'c2']);
-      expect(other, `${count} servers`).toEqual({ ...one, isLeft: !one.isLeft });
-      expect(one.width).toBeGreaterThan(SMALLEST_CARD.width);
-    }
-  },
-);
+it.each([
+  ...FREE_PLAY_STAGE_SIZES,
+  { name: 'half of 1366x657', pixels: { width: 450, height: 380 } },
+])('two clients of one server have equal cards, one on each flank, at $name', (screen) => {
+  for (let count = 2; count <= 9; count++) {
+    const [one, other] = cardsOf(screen, count, ['c1', 'c2']);
+    expect(other, `${count} servers`).toEqual({ ...one, isLeft: !one.isLeft });
+    expect(one.width).toBeGreaterThan(SMALLEST_CARD_SIZE.width);
+  }
+});
 
-it.each(WINDOWS.slice(0, 2))(
+it.each(FREE_PLAY_STAGE_SIZES.slice(0, 2))(
   'a client added during play gets a full card on the empty flank at $name',
   (screen) => {
     expect(cardsOf(screen, 5, ['c1'])).toMatchObject([
@@ -47,7 +47,7 @@ it.each(WINDOWS.slice(0, 2))(
 );
 
 it('a card moves only to avoid an obstacle', () => {
-  const area = insideMargins({ width: 1000, height: 500 });
+  const area = areaInsideMargins({ width: 1000, height: 500 });
   const target = { id: 'c1', point: { x: 500, y: 250 }, areaFor: () => area };
   expect(placeCard(target, CARD_SIZES[0], []).point).toEqual(target.point);
   const obstacle = { left: 450, top: 200, right: 550, bottom: 300 };
@@ -62,6 +62,8 @@ it('places the servers of a region next to each other', () => {
   ];
   const members = { servers, clients: [] };
   const regions = { names, latencyMicros: [] };
-  expect(plannedMembers(members, { clients: [], regions }).servers.join()).toBe('n1,n4,n2,n5,n3');
-  expect(plannedMembers(members, { clients: [] }).servers).toEqual(servers);
+  expect(nodesToReserveRoomFor(members, { clients: [], regions }).servers.join()).toBe(
+    'n1,n4,n2,n5,n3',
+  );
+  expect(nodesToReserveRoomFor(members, { clients: [] }).servers).toEqual(servers);
 });

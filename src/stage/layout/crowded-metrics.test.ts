@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { crowdedMetrics } from './crowded-metrics.ts';
+import { metricsForAvailableRoom } from './crowded-metrics.ts';
 import type { Point } from './geometry.ts';
 import { nodeMetrics } from './node-metrics.ts';
 
 const metrics = nodeMetrics('small', 22);
 
 const widthsOf = (points: Readonly<Record<string, Point>>) => {
-  const crowded = crowdedMetrics({
+  const crowded = metricsForAvailableRoom({
     metrics,
     clients: new Map(),
     size: { width: 400, height: 300 },
@@ -34,7 +34,7 @@ it('always leaves room for one chip', () => {
 
 it('gives the labels below a small disc the available room', () => {
   const marked = nodeMetrics('marked', 18);
-  const crowded = crowdedMetrics({
+  const crowded = metricsForAvailableRoom({
     metrics: marked,
     clients: new Map(),
     size: { width: 400, height: 300 },

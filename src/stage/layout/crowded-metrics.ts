@@ -1,13 +1,18 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { boxesOverlap } from './geometry.ts';
 import type { StageLayout } from './layout.ts';
-import { MIN_VALUE_PIXELS, type NodeMetrics, nodeParts, SPACE_BETWEEN } from './node-metrics.ts';
+import {
+  MIN_NODE_GAP,
+  MIN_VALUE_TEXT_PIXELS,
+  type NodeMetrics,
+  nodePartBoxes,
+} from './node-metrics.ts';
 
 /** The margin between the labels below a disc and the stage's edge. */
 const EDGE = 4;
 
 /** Returns adjusted metrics for servers that have more or less room below them than the layout reserved. */
-export const crowdedMetrics = ({
+export const metricsForAvailableRoom = ({
   clients,
   rowSlots,
   metrics,
@@ -21,17 +26,17 @@ export const crowdedMetrics = ({
   const isMarked = metrics.detail === 'marked';
   if (metrics.detail === 'tiny' || metrics.detail === 'dot') return crowded;
   const reserved = metrics.box.right;
-  const usual = isMarked ? MIN_VALUE_PIXELS / 2 : reserved;
+  const usual = isMarked ? MIN_VALUE_TEXT_PIXELS / 2 : reserved;
   const widest = { ...metrics, box: { ...metrics.box, left: -usual, right: usual } };
   const servers = [...points].filter(([id]) => !clients.has(id) && !rowSlots?.has(id));
   for (const [id, point] of servers) {
-    const [, row] = nodeParts(widest, point);
-    const below = { ...row, left: row.left - SPACE_BETWEEN, right: row.right + SPACE_BETWEEN };
+    const [, row] = nodePartBoxes(widest, point);
+    const below = { ...row, left: row.left - MIN_NODE_GAP, right: row.right + MIN_NODE_GAP };
     const within = isMarked ? Math.min(usual, point.x - EDGE, size.width - point.x - EDGE) : usual;
     const half = servers.reduce((least, [other, there]) => {
       if (other === id) return least;
-      const across = Math.abs(there.x - point.x) - SPACE_BETWEEN;
-      const [disc, log] = nodeParts(widest, there);
+      const across = Math.abs(there.x - point.x) - MIN_NODE_GAP;
+      const [disc, log] = nodePartBoxes(widest, there);
       return Math.min(
         least,
         boxesOverlap(below, disc) ? across - (disc.right - there.x) : usual,

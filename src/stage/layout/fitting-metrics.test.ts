@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { largestFittingMetrics } from './fitting-metrics.ts';
 import { boxesOverlap } from './geometry.ts';
-import { DETAILS, nodeBox, nodeMetrics } from './node-metrics.ts';
+import { NODE_DETAIL_LEVELS, nodeBox, nodeMetrics } from './node-metrics.ts';
 
 const size = { width: 1016, height: 496 };
 const least = nodeMetrics('dot', 4);
@@ -14,7 +14,7 @@ const grid = Array.from({ length: 100 }, (_, place) => ({
 describe('the largest fitting metrics', () => {
   it('show more of every node the further apart nodes are, and never less', () => {
     const details = [1, 1.5, 2, 3, 5].map((scale) =>
-      DETAILS.indexOf(largestFittingMetrics(() => grid, scale, size, least).detail),
+      NODE_DETAIL_LEVELS.indexOf(largestFittingMetrics(() => grid, scale, size, least).detail),
     );
     expect(details).toEqual([...details].sort((a, b) => b - a));
     expect(largestFittingMetrics(() => grid, 5, size, least).detail).toBe('full');

@@ -1,10 +1,10 @@
 import type { Point, Size } from './geometry.ts';
 import {
-  DETAILS,
+  MIN_NODE_GAP,
+  NODE_DETAIL_LEVELS,
   type NodeMetrics,
   nodeMetrics,
   radiusRange,
-  SPACE_BETWEEN,
 } from './node-metrics.ts';
 
 /** Returns how many dragged nodes may overlap before all nodes shrink. */
@@ -20,8 +20,8 @@ export const largestFittingMetrics = (
 ): NodeMetrics => {
   const fits = (metrics: NodeMetrics): boolean => {
     const { box } = metrics;
-    const width = (box.right - box.left + SPACE_BETWEEN) / scale;
-    const height = (box.bottom - box.top + SPACE_BETWEEN) / scale;
+    const width = (box.right - box.left + MIN_NODE_GAP) / scale;
+    const height = (box.bottom - box.top + MIN_NODE_GAP) / scale;
     const points = placed(metrics);
     const tolerated = isStrict ? 0 : toleratedOverlaps(points.length);
     const overlapping = new Set<number>();
@@ -34,7 +34,7 @@ export const largestFittingMetrics = (
       return overlapping.size <= tolerated;
     });
   };
-  for (const detail of DETAILS) {
+  for (const detail of NODE_DETAIL_LEVELS) {
     const [largest, smallest] = radiusRange(detail, size);
     for (let radius = largest; radius >= Math.max(smallest, least.radius); radius--) {
       const metrics = nodeMetrics(detail, radius);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { placeBeside, placeInZone } from './free-space.ts';
+import { placeCardBesideServer, placeLabelInZone } from './free-space.ts';
 import { boxesOverlap } from './geometry.ts';
 
 const stage = { width: 1000, height: 500 };
@@ -14,11 +14,11 @@ const whole = [
 
 describe('a card beside a disc', () => {
   it('is placed on the side facing away from the centre of the stage', () => {
-    expect(placeBeside({ x: 300, y: 250 }, 50, card, [], stage).corner).toEqual({
+    expect(placeCardBesideServer({ x: 300, y: 250 }, 50, card, [], stage).corner).toEqual({
       x: 150,
       y: 230,
     });
-    expect(placeBeside({ x: 700, y: 250 }, 50, card, [], stage).corner).toEqual({
+    expect(placeCardBesideServer({ x: 700, y: 250 }, 50, card, [], stage).corner).toEqual({
       x: 750,
       y: 230,
     });
@@ -26,7 +26,7 @@ describe('a card beside a disc', () => {
 
   it('avoids obstacles', () => {
     const obstacle = { left: 100, top: 150, right: 260, bottom: 350 };
-    expect(placeBeside({ x: 300, y: 250 }, 50, card, [obstacle], stage)).toMatchObject({
+    expect(placeCardBesideServer({ x: 300, y: 250 }, 50, card, [obstacle], stage)).toMatchObject({
       corner: { x: 350 },
       covers: 0,
     });
@@ -34,22 +34,24 @@ describe('a card beside a disc', () => {
 
   it('reports how much it covers if there is no room', () => {
     const everything = { left: 0, top: 0, right: 1000, bottom: 500 };
-    expect(placeBeside({ x: 300, y: 250 }, 50, card, [everything], stage).covers).toBe(4_000);
+    expect(placeCardBesideServer({ x: 300, y: 250 }, 50, card, [everything], stage).covers).toBe(
+      4_000,
+    );
   });
 
   it('does not leave the stage', () => {
-    expect(placeBeside({ x: 60, y: 250 }, 50, card, [], stage).corner.x).toBe(110);
+    expect(placeCardBesideServer({ x: 60, y: 250 }, 50, card, [], stage).corner.x).toBe(110);
   });
 });
 
 describe('a label in a zone', () => {
   it('is placed in the upper corner', () => {
-    expect(placeInZone([whole], words, [], stage, 12)).toEqual({ x: 12, y: 12 });
+    expect(placeLabelInZone([whole], words, [], stage, 12)).toEqual({ x: 12, y: 12 });
   });
 
   it('stays in its own zone', () => {
     const right = whole.map(({ x, y }) => ({ x: x === 0 ? 600 : x, y }));
-    expect(placeInZone([right], words, [], stage, 12)).toEqual({ x: 828, y: 12 });
+    expect(placeLabelInZone([right], words, [], stage, 12)).toEqual({ x: 828, y: 12 });
   });
 
   it('keeps clear of nodes', () => {
@@ -57,7 +59,7 @@ describe('a label in a zone', () => {
       { left: 0, top: 440, right: 200, bottom: 500 },
       { left: 800, top: 440, right: 1000, bottom: 500 },
     ];
-    const place = placeInZone([whole], words, nodes, stage, 12)!;
+    const place = placeLabelInZone([whole], words, nodes, stage, 12)!;
     const box = {
       left: place.x,
       top: place.y,
@@ -74,6 +76,6 @@ describe('a label in a zone', () => {
       { x: 100, y: 100 },
       { x: 0, y: 100 },
     ];
-    expect(placeInZone([tiny], words, [], stage, 12)).toBeNull();
+    expect(placeLabelInZone([tiny], words, [], stage, 12)).toBeNull();
   });
 });

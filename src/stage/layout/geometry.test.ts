@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import {
   boxesOverlap,
   firstIntersection,
-  insidePolygon,
   intersection,
+  isInsidePolygon,
   pathThrough,
   polygonArea,
   segmentMeetsBox,
@@ -76,8 +76,8 @@ describe('a segment and a box', () => {
 
 describe('polygons', () => {
   it('support point containment and area', () => {
-    expect(insidePolygon({ x: 5, y: 5 }, square)).toBe(true);
-    expect(insidePolygon({ x: 15, y: 5 }, square)).toBe(false);
+    expect(isInsidePolygon({ x: 5, y: 5 }, square)).toBe(true);
+    expect(isInsidePolygon({ x: 15, y: 5 }, square)).toBe(false);
     expect(polygonArea(square)).toBe(100);
   });
 

@@ -30,7 +30,7 @@ export type Segment = readonly [from: Point, to: Point];
  * The path of messages in one direction of a link: a quadratic Bézier curve. The two directions bend
  * to opposite sides.
  */
-export interface Lane {
+export interface MessageLane {
   readonly start: Point;
   readonly control: Point;
   readonly end: Point;
@@ -81,7 +81,7 @@ export const totalOverlap = (box: Box, others: readonly Box[]): number => {
 };
 
 /** Returns whether one box contains the other. */
-export const insideBox = (inner: Box, outer: Box): boolean =>
+export const isBoxInside = (inner: Box, outer: Box): boolean =>
   inner.left >= outer.left &&
   inner.right <= outer.right &&
   inner.top >= outer.top &&
@@ -124,7 +124,7 @@ export const firstIntersection = (a: Point, b: Point, line: readonly Point[]): P
  * Returns the x at which the segment ab crosses the horizontal line at `y`, or null. Swapping `a` and `b` gives exactly
  * the same result.
  */
-export const crossingAt = (y: number, a: Point, b: Point): number | null => {
+export const xWhereSegmentCrossesY = (y: number, a: Point, b: Point): number | null => {
   if (a.y > y === b.y > y) return null;
   const upper = a.y < b.y ? a : b;
   const lower = upper === a ? b : a;
@@ -132,11 +132,11 @@ export const crossingAt = (y: number, a: Point, b: Point): number | null => {
 };
 
 /** Whether a point lies inside a closed polygon (even-odd rule). A point on an edge shared by two polygons lies in exactly one. */
-export const insidePolygon = (point: Point, polygon: readonly Point[]): boolean => {
+export const isInsidePolygon = (point: Point, polygon: readonly Point[]): boolean => {
   let inside = false;
   let previous = polygon.at(-1);
   for (const corner of polygon) {
-    const x = crossingAt(point.y, previous ?? corner, corner);
+    const x = xWhereSegmentCrossesY(point.y, previous ?? corner, corner);
     if (x !== null && point.x < x) inside = !inside;
     previous = corner;
   }
@@ -262,8 +262,8 @@ export const cornersOf = ({ left, top, right, bottom }: Box): readonly Point[] =
 ];
 
 /** Returns whether a box keeps a distance from a convex polygon. */
-export const isClearOf = (box: Box, hull: readonly Point[], reach: number): boolean =>
-  !insidePolygon({ x: box.left, y: box.top }, hull) &&
+export const isBoxClearOfPolygon = (box: Box, hull: readonly Point[], reach: number): boolean =>
+  !isInsidePolygon({ x: box.left, y: box.top }, hull) &&
   hull.every((to, index) => {
     const from = hull.at(index - 1) ?? to;
     // Most edges are far away, and this test is much cheaper.

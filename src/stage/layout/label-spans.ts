@@ -1,11 +1,11 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { LabelSpan } from '../labels/text-fit.ts';
 import { rowTop } from '../nodes/glyph-geometry.ts';
-import { crowdedMetrics } from './crowded-metrics.ts';
+import { metricsForAvailableRoom } from './crowded-metrics.ts';
 import type { Box } from './geometry.ts';
 import type { StageLayout } from './layout.ts';
-import { nodeParts } from './node-metrics.ts';
-import { partsAt, rowSlotBox } from './row-slots.ts';
+import { nodePartBoxes } from './node-metrics.ts';
+import { rowSlotBox, serverBoxesAt } from './row-slots.ts';
 
 /** How far a label may extend from its node's centre. A wider label would no longer seem to belong to its node. */
 const MAX_REACH = 150;
@@ -23,16 +23,17 @@ const MAX_NODES = 20;
  * Returns the horizontal room for each node's labels: its row slot (`Dock`) if it has one, or else its reserved box and
  * half of the free space on either side.
  */
-export const labelSpans = (layout: StageLayout): ReadonlyMap<NodeId, LabelSpan> => {
+export const nodeLabelSpans = (layout: StageLayout): ReadonlyMap<NodeId, LabelSpan> => {
   const { clients, rowSlots, metrics, points, size } = layout;
-  const crowded = crowdedMetrics(layout);
+  const crowded = metricsForAvailableRoom(layout);
   const boxes = [...points].map(([id, point]) => {
     const rowSlot = rowSlots?.get(id);
-    if (rowSlot) return { id, point, parts: partsAt(metrics, point, rowSlot), own: undefined };
+    if (rowSlot)
+      return { id, point, parts: serverBoxesAt(metrics, point, rowSlot), own: undefined };
     const client = clients.get(id);
     const parts: readonly Box[] = client
       ? [client.box]
-      : nodeParts(crowded.get(id) ?? metrics, point);
+      : nodePartBoxes(crowded.get(id) ?? metrics, point);
     const last = parts.at(-1);
     const own = client || !last ? last : { ...last, top: point.y + rowTop(metrics) };
     return { id, point, parts: own ? [...parts.slice(0, -1), own] : parts, own };

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { arrangeStage, frameStage } from './arrange-stage.ts';
+import { chooseStageBounds, defaultNodePositions } from './arrange-stage.ts';
 import { largestFittingMetrics } from './fitting-metrics.ts';
-import { type Box, boxesOverlap, insideBox } from './geometry.ts';
+import { type Box, boxesOverlap, isBoxInside } from './geometry.ts';
 import { applyCamera, layoutStage, obstaclesOf, type StageLayout } from './layout.ts';
 import { nodeBox } from './node-metrics.ts';
-import { serverParts } from './row-slots.ts';
+import { serverBoxesOf } from './row-slots.ts';
 import { planStage } from './stage-plan.ts';
 
 const names = (letter: string, count: number): string[] =>
@@ -24,7 +24,7 @@ const boxes = (layout: StageLayout): Box[] =>
   [...layout.points].flatMap(
     ([id, point]) =>
       layout.clients.get(id)?.box ??
-      (layout.rowSlots ? serverParts(layout, id) : nodeBox(layout.metrics, point)),
+      (layout.rowSlots ? serverBoxesOf(layout, id) : nodeBox(layout.metrics, point)),
   );
 
 const stages = [
@@ -42,7 +42,7 @@ describe('the layout of the stage', () => {
           const all = boxes(layout);
           const stage = { left: 0, top: 0, right: width, bottom: height };
           all.forEach((box, place) => {
-            expect(insideBox(box, stage), `${servers} servers, ${clients} clients`).toBe(true);
+            expect(isBoxInside(box, stage), `${servers} servers, ${clients} clients`).toBe(true);
             for (const other of all.slice(place + 1)) {
               expect(boxesOverlap(box, other), `${servers} servers, ${clients} clients`).toBe(
                 false,
@@ -68,8 +68,8 @@ describe('the layout of the stage', () => {
     };
     const planned = { servers: names('n', 5), clients: names('c', 3) };
     const nodes = { planned, clients: planned.clients, homes: new Map(), positions };
-    const frame = frameStage({ width: 540, height: 282 }, nodes, { hasOverlay: false });
-    const { points } = layoutStage(arrangeStage(nodes, frame), positions, frame.covered);
+    const frame = chooseStageBounds({ width: 540, height: 282 }, nodes, { hasOverlay: false });
+    const { points } = layoutStage(defaultNodePositions(nodes, frame), positions, frame.covered);
     expect(points.get('c2')!.x).toBeGreaterThan(points.get('n5')!.x);
   });
 
@@ -158,7 +158,7 @@ describe('the layout of the stage', () => {
     const layout = layOut(5, 1, 1000, 500, { n1: [point.x / 1000, point.y / 500] });
     const { box } = layout.clients.get('c1')!;
     for (const id of names('n', 5)) {
-      for (const part of serverParts(layout, id)) {
+      for (const part of serverBoxesOf(layout, id)) {
         expect(boxesOverlap(box, part), id).toBe(false);
       }
     }
@@ -206,7 +206,7 @@ describe('the layout of the stage', () => {
         (servers, clients, width, height, x, y) => {
           const layout = layOut(servers, clients, width, height, { n1: [x, y], c1: [y, x] });
           const stage = { left: -0.01, top: -0.01, right: width + 0.01, bottom: height + 0.01 };
-          for (const box of boxes(layout)) expect(insideBox(box, stage)).toBe(true);
+          for (const box of boxes(layout)) expect(isBoxInside(box, stage)).toBe(true);
         },
       ),
       { numRuns: 60 },
@@ -251,7 +251,7 @@ it('keeps labels off the values below small discs', () => {
   const point = layout.points.get('n5')!;
   const top = point.y + layout.metrics.radius + 12;
   const value = { left: point.x - 48, right: point.x + 48, top, bottom: top + 16 };
-  expect(obstaclesOf(layout).some((box) => insideBox(value, box))).toBe(true);
+  expect(obstaclesOf(layout).some((box) => isBoxInside(value, box))).toBe(true);
 });
 
 it.each([

@@ -5,11 +5,11 @@ import type { Box, Point, Size } from './geometry.ts';
  * How much of a server is drawn. From most to least: its chips (stored values) with a note (`full`), chips without a
  * note (`compact`, `small`), chips without the role (`marked`), only the name (`tiny`), and a plain disc (`dot`).
  */
-export type Detail = 'full' | 'compact' | 'small' | 'marked' | 'tiny' | 'dot';
+export type NodeDetailLevel = 'full' | 'compact' | 'small' | 'marked' | 'tiny' | 'dot';
 
 /** The dimensions of a node in stage units. `box` is relative to its centre. */
 export interface NodeMetrics {
-  readonly detail: Detail;
+  readonly detail: NodeDetailLevel;
   /** The outer radius of the ring. */
   readonly radius: number;
   readonly box: Box;
@@ -19,7 +19,7 @@ export interface NodeMetrics {
 const VALUE_PIXELS = 128;
 
 /** Room for `x=3 y=4` below a small disc. */
-export const MIN_VALUE_PIXELS = 98;
+export const MIN_VALUE_TEXT_PIXELS = 98;
 
 /** Discs with a smaller radius than this reserve a narrower row of chips below them. */
 const MIN_RADIUS_FOR_VALUE = 24;
@@ -27,7 +27,7 @@ const TWO_CHIPS_PIXELS = 76;
 const ONE_CHIP_PIXELS = 55;
 
 /** The minimum gap between nodes. */
-export const SPACE_BETWEEN = 6;
+export const MIN_NODE_GAP = 6;
 
 const around = (radius: number, above: number, below: number, half: number): Box => ({
   left: -half,
@@ -37,7 +37,7 @@ const around = (radius: number, above: number, below: number, half: number): Box
 });
 
 /** Returns a node's dimensions for a level of detail and a radius. */
-export const nodeMetrics = (detail: Detail, radius: number): NodeMetrics => {
+export const nodeMetrics = (detail: NodeDetailLevel, radius: number): NodeMetrics => {
   const widest = Math.max(radius + 9, VALUE_PIXELS / 2);
   switch (detail) {
     case 'full':
@@ -46,7 +46,7 @@ export const nodeMetrics = (detail: Detail, radius: number): NodeMetrics => {
       return { detail, radius, box: around(radius, 26, 34, widest) };
     case 'small': {
       const narrow = radius < 20 ? ONE_CHIP_PIXELS : TWO_CHIPS_PIXELS;
-      const below = radius < MIN_RADIUS_FOR_VALUE ? narrow : MIN_VALUE_PIXELS;
+      const below = radius < MIN_RADIUS_FOR_VALUE ? narrow : MIN_VALUE_TEXT_PIXELS;
       const half = Math.max(radius + 7, below / 2);
       return { detail, radius, box: around(radius, 24, 30, half) };
     }
@@ -68,7 +68,10 @@ export const nodeBox = (metrics: NodeMetrics, point: Point): Box => ({
 });
 
 /** Returns separate boxes for the disc and for the log below it, which fit more tightly than `nodeBox`. */
-export const nodeParts = (metrics: NodeMetrics, point: Point): readonly [disc: Box, log: Box] => {
+export const nodePartBoxes = (
+  metrics: NodeMetrics,
+  point: Point,
+): readonly [disc: Box, log: Box] => {
   const half = metrics.radius + 9;
   const whole = nodeBox(metrics, point);
   const waist = point.y + metrics.radius + 9;
@@ -80,7 +83,7 @@ export const nodeParts = (metrics: NodeMetrics, point: Point): readonly [disc: B
 
 /** Returns the range of disc radii for a level of detail. */
 export const radiusRange = (
-  detail: Detail,
+  detail: NodeDetailLevel,
   size: Size,
 ): readonly [largest: number, smallest: number] => {
   switch (detail) {
@@ -99,11 +102,18 @@ export const radiusRange = (
 };
 
 /** The levels of detail, most detailed first. */
-export const DETAILS: readonly Detail[] = ['full', 'compact', 'small', 'marked', 'tiny', 'dot'];
+export const NODE_DETAIL_LEVELS: readonly NodeDetailLevel[] = [
+  'full',
+  'compact',
+  'small',
+  'marked',
+  'tiny',
+  'dot',
+];
 
 /** Returns the less detailed of two metrics. */
-export const smallerOf = (one: NodeMetrics, other: NodeMetrics): NodeMetrics => {
-  const less = DETAILS.indexOf(one.detail) - DETAILS.indexOf(other.detail);
+export const lessDetailedMetricsOf = (one: NodeMetrics, other: NodeMetrics): NodeMetrics => {
+  const less = NODE_DETAIL_LEVELS.indexOf(one.detail) - NODE_DETAIL_LEVELS.indexOf(other.detail);
   if (less !== 0) return less > 0 ? one : other;
   return one.radius < other.radius ? one : other;
 };
@@ -125,7 +135,7 @@ const MAX_WORD_LENGTH = 10;
 const MAX_EPOCH_CONDENSING = 1.3;
 
 /** Fits `term 12`, `config 2` or else `t12` into a disc, `y` pixels below its centre. `length` is set if it must be condensed. */
-export const fitEpoch = (
+export const fitEpochLabel = (
   word: string,
   epoch: number,
   radius: number,

@@ -6,10 +6,10 @@ import {
   clientPlacement,
 } from './client-placement.ts';
 import { type Box, boxesOverlap, growBox, ORIGIN, type Point } from './geometry.ts';
-import { SPACE_BETWEEN } from './node-metrics.ts';
+import { MIN_NODE_GAP } from './node-metrics.ts';
 
 /** The position that a client's card aims for, and the constraints on where it may go. */
-export interface CardTarget {
+export interface ClientCardTargetPosition {
   readonly id: NodeId;
   readonly point: Point;
   /** The area that a card of some size must stay in. */
@@ -22,7 +22,7 @@ export interface CardTarget {
 }
 
 /** The placed card of each client. */
-export type Cards = ReadonlyMap<NodeId, ClientPlacement>;
+export type ClientCardPlacements = ReadonlyMap<NodeId, ClientPlacement>;
 
 /**
  * Moving a card horizontally costs this many times as much as moving it vertically, so that it slides along the stage's
@@ -42,7 +42,7 @@ const stopsNear = (wanted: number, first: number, last: number, edges: readonly 
 
 /** Places a card at its target, or as near to it as the obstacles allow. Returns undefined if there is no room. */
 export const placeCard = (
-  { accepts, areaFor, point, staysOnFlank }: CardTarget,
+  { accepts, areaFor, point, staysOnFlank }: ClientCardTargetPosition,
   size: CardSize,
   obstacles: readonly Box[],
 ): ClientPlacement | undefined => {
@@ -73,7 +73,7 @@ export const placeCard = (
   return best;
 };
 
-const boxesOf = (cards: Cards, gap = SPACE_BETWEEN): readonly Box[] =>
+const boxesOf = (cards: ClientCardPlacements, gap = MIN_NODE_GAP): readonly Box[] =>
   [...cards.values()].map(({ box }) => growBox(box, gap));
 
 /**
@@ -81,10 +81,10 @@ const boxesOf = (cards: Cards, gap = SPACE_BETWEEN): readonly Box[] =>
  * costs less than `budget`.
  */
 export const placeCards = (
-  targets: readonly CardTarget[],
+  targets: readonly ClientCardTargetPosition[],
   obstacles: readonly Box[],
   budget = Number.POSITIVE_INFINITY,
-): { readonly cards: Cards; readonly cost: number } | null => {
+): { readonly cards: ClientCardPlacements; readonly cost: number } | null => {
   for (const size of CARD_SIZES.slice(targets.length > MAX_FULL_CARDS ? 1 : 0)) {
     if (size.cost >= budget) break;
     const cards = new Map<NodeId, ClientPlacement>();
@@ -103,10 +103,10 @@ export const placeCards = (
  * is left out.
  */
 export const addCards = (
-  placed: Cards,
-  targets: readonly CardTarget[],
+  placed: ClientCardPlacements,
+  targets: readonly ClientCardTargetPosition[],
   obstacles: readonly Box[],
-): Cards => {
+): ClientCardPlacements => {
   const cards = new Map(placed);
   const [first] = placed.values();
   const sizes = CARD_SIZES.slice(

@@ -1,9 +1,9 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import { NOTE_HEIGHT, TRAY_HEIGHT } from '../chips/chip-geometry.ts';
-import { centreWithin } from '../labels/text-fit.ts';
-import { roleAbove, rowTop } from '../nodes/glyph-geometry.ts';
+import { CHIP_TRAY_HEIGHT, ROW_NOTE_HEIGHT } from '../chips/chip-geometry.ts';
+import { labelCentreWithinSpan } from '../labels/text-fit.ts';
+import { roleBaselineAboveDisc, rowTop } from '../nodes/glyph-geometry.ts';
 import { type Box, boxAround, moveBox, ORIGIN, type Point, type Size } from './geometry.ts';
-import { type NodeMetrics, nodeParts } from './node-metrics.ts';
+import { type NodeMetrics, nodePartBoxes } from './node-metrics.ts';
 
 /**
  * A row slot: the room for a server's row of chips outside the circle. A server without one has its role above its disc
@@ -24,7 +24,7 @@ export interface RowSlot {
 }
 
 /** The positions and sizes of nodes, and of the servers' rows. */
-export interface DockedLayout {
+export interface LayoutWithRowSlots {
   readonly size: Size;
   readonly metrics: NodeMetrics;
   /** The centres of servers' discs and clients' cards. */
@@ -44,7 +44,7 @@ export const ROW_SLOT_GAP = 15;
  * The height of a role's line of text, the baseline's offset within that line, and the width reserved for a role beside
  * the top server.
  */
-export const ROLE_LINE = { height: 20, baseline: 15, width: 96 } as const;
+export const ROLE_LINE_METRICS = { height: 20, baseline: 15, width: 96 } as const;
 
 const ROLE_PADDING = 4;
 /** A role starts this much nearer to its disc than the row does, so that it does not seem to label a chip. */
@@ -59,13 +59,13 @@ export const rowSlotBox = ({ radius }: NodeMetrics, rowSlot: RowSlot): Box => {
   const sign = side === 'left' || side === 'above' ? -1 : 1;
   const centre = isBeside(rowSlot)
     ? { x: sign * (reach + width / 2), y: 0 }
-    : { x: 0, y: sign * (reach + TRAY_HEIGHT / 2) };
-  return boxAround(centre, width / 2, TRAY_HEIGHT / 2);
+    : { x: 0, y: sign * (reach + CHIP_TRAY_HEIGHT / 2) };
+  return boxAround(centre, width / 2, CHIP_TRAY_HEIGHT / 2);
 };
 
 const roleBox = (metrics: NodeMetrics, rowSlot: RowSlot): Box => {
   const row = rowSlotBox(metrics, rowSlot);
-  const { height, width } = ROLE_LINE;
+  const { height, width } = ROLE_LINE_METRICS;
   if (isBeside(rowSlot) || rowSlot.isStacked) {
     const top = rowSlot.side === 'above' ? row.top - height - ROLE_PADDING : row.bottom;
     return { ...row, top, bottom: top + height };
@@ -77,11 +77,15 @@ const roleBox = (metrics: NodeMetrics, rowSlot: RowSlot): Box => {
 };
 
 /** Returns the boxes that a server reserves: its disc, its row with the note and, if it has a row slot, its role. */
-export const partsAt = (metrics: NodeMetrics, point: Point, rowSlot?: RowSlot): readonly Box[] => {
-  if (rowSlot === undefined) return nodeParts(metrics, point);
+export const serverBoxesAt = (
+  metrics: NodeMetrics,
+  point: Point,
+  rowSlot?: RowSlot,
+): readonly Box[] => {
+  if (rowSlot === undefined) return nodePartBoxes(metrics, point);
   const row = rowSlotBox(metrics, rowSlot);
   const reach = metrics.radius + ROW_SLOT_GAP / 2;
-  const note = metrics.detail === 'full' ? NOTE_HEIGHT : 0;
+  const note = metrics.detail === 'full' ? ROW_NOTE_HEIGHT : 0;
   return [
     boxAround(ORIGIN, reach, reach),
     rowSlot.side === 'below'
@@ -92,13 +96,13 @@ export const partsAt = (metrics: NodeMetrics, point: Point, rowSlot?: RowSlot): 
 };
 
 /** Returns the boxes that a server of a layout reserves. */
-export const serverParts = (
-  { rowSlots, metrics, points }: DockedLayout,
+export const serverBoxesOf = (
+  { rowSlots, metrics, points }: LayoutWithRowSlots,
   id: NodeId,
-): readonly Box[] => partsAt(metrics, points.get(id) ?? ORIGIN, rowSlots?.get(id));
+): readonly Box[] => serverBoxesAt(metrics, points.get(id) ?? ORIGIN, rowSlots?.get(id));
 
 /** Returns the top of a server's row, relative to the centre of its disc. */
-export const rowTopOf = ({ rowSlots, metrics }: DockedLayout, id: NodeId): number => {
+export const rowTopOf = ({ rowSlots, metrics }: LayoutWithRowSlots, id: NodeId): number => {
   const rowSlot = rowSlots?.get(id);
   return rowSlot ? rowSlotBox(metrics, rowSlot).top : rowTop(metrics);
 };
@@ -107,16 +111,20 @@ export const rowTopOf = ({ rowSlots, metrics }: DockedLayout, id: NodeId): numbe
  * Returns the top of the line for a row's note, relative to the row's top. The note is above the row, unless the row is
  * below its disc.
  */
-export const noteTopOf = ({ rowSlots }: DockedLayout, id: NodeId, hasChips: boolean): number => {
-  if (!hasChips) return (TRAY_HEIGHT - NOTE_HEIGHT) / 2;
+export const rowNoteTopOf = (
+  { rowSlots }: LayoutWithRowSlots,
+  id: NodeId,
+  hasChips: boolean,
+): number => {
+  if (!hasChips) return (CHIP_TRAY_HEIGHT - ROW_NOTE_HEIGHT) / 2;
   const { isStacked = false, side = 'below' } = rowSlots?.get(id) ?? {};
-  const role = isStacked ? ROLE_LINE.height : 0;
-  return side === 'below' ? TRAY_HEIGHT + role : -NOTE_HEIGHT - role;
+  const role = isStacked ? ROLE_LINE_METRICS.height : 0;
+  return side === 'below' ? CHIP_TRAY_HEIGHT + role : -ROW_NOTE_HEIGHT - role;
 };
 
 /** Returns the middle of a role's baseline, relative to the centre of its disc. A long role moves in from the stage's edge. */
-export const rolePoint = (
-  { rowSlots, metrics, points, size }: DockedLayout,
+export const roleLabelPoint = (
+  { rowSlots, metrics, points, size }: LayoutWithRowSlots,
   id: NodeId,
   width: number,
 ): Point => {
@@ -125,35 +133,41 @@ export const rolePoint = (
   const padded = width + 2 * ROLE_PADDING;
   const stage = { left: Math.min(-x, -radius), right: Math.max(size.width - x, radius) };
   const rowSlot = rowSlots?.get(id);
-  if (rowSlot === undefined) return { x: centreWithin(stage, padded), y: roleAbove(metrics) };
+  if (rowSlot === undefined)
+    return { x: labelCentreWithinSpan(stage, padded), y: roleBaselineAboveDisc(metrics) };
   const { left, right, top } = roleBox(metrics, rowSlot);
-  if (rowSlot.isStacked) return { x: centreWithin(stage, padded), y: top + ROLE_LINE.baseline };
+  if (rowSlot.isStacked)
+    return { x: labelCentreWithinSpan(stage, padded), y: top + ROLE_LINE_METRICS.baseline };
   const tuck = isBeside(rowSlot) ? ROLE_TUCK : 0;
   return {
     x:
       rowSlot.side === 'left'
         ? Math.max(right + tuck - padded / 2, stage.left + padded / 2)
         : Math.min(left - tuck + padded / 2, stage.right - padded / 2),
-    y: top + ROLE_LINE.baseline,
+    y: top + ROLE_LINE_METRICS.baseline,
   };
 };
 
 /** Returns the width that is reserved for a server's role. */
-export const roleRoom = ({ rowSlots, metrics }: DockedLayout, id: NodeId): number => {
+export const roleLabelWidth = ({ rowSlots, metrics }: LayoutWithRowSlots, id: NodeId): number => {
   const rowSlot = rowSlots?.get(id);
   const { left, right } = rowSlot ? roleBox(metrics, rowSlot) : metrics.box;
   return right - left;
 };
 
 /** Returns the middle of the baseline of a second line next to the role, on the side away from the row of chips. */
-export const secondRolePoint = (layout: DockedLayout, id: NodeId, width: number): Point => {
-  const { x, y } = rolePoint(layout, id, width);
-  return { x, y: y + Math.sign(y - rowTopOf(layout, id)) * ROLE_LINE.baseline };
+export const secondRoleLinePoint = (
+  layout: LayoutWithRowSlots,
+  id: NodeId,
+  width: number,
+): Point => {
+  const { x, y } = roleLabelPoint(layout, id, width);
+  return { x, y: y + Math.sign(y - rowTopOf(layout, id)) * ROLE_LINE_METRICS.baseline };
 };
 
 /**
  * Returns 1 if a paused server's badge goes on its right, or -1 if it goes on the left because the server's labels are
  * on the right.
  */
-export const badgeDirection = ({ rowSlots }: DockedLayout, id: NodeId): number =>
+export const badgeDirection = ({ rowSlots }: LayoutWithRowSlots, id: NodeId): number =>
   (rowSlots?.get(id)?.side ?? 'left') === 'left' ? 1 : -1;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { planStage } from './stage-plan.ts';
-import { circleScale, DESK, HALL, stageScale } from './stage-scale.ts';
+import { circleScale, DESKTOP_SIZING, PRESENTATION_SIZING, stageScale } from './stage-scale.ts';
 
 const names = (letter: string, count: number): string[] =>
   Array.from({ length: count }, (_, place) => `${letter}${place + 1}`);
 
-const scaleOf = (width: number, height: number, servers = 5, sizing = DESK): number =>
+const scaleOf = (width: number, height: number, servers = 5, sizing = DESKTOP_SIZING): number =>
   stageScale(
     { width, height },
     servers,
@@ -25,11 +25,13 @@ describe('the scale of type and marks', () => {
   });
 
   it('is half as large again while presenting, when nothing else takes room', () => {
-    expect(scaleOf(1_920, 930, 5, HALL) / scaleOf(1_580, 662)).toBeCloseTo(1.5, 1);
+    expect(scaleOf(1_920, 930, 5, PRESENTATION_SIZING) / scaleOf(1_580, 662)).toBeCloseTo(1.5, 1);
   });
 
   it('stays near a hall’s size above a question on a 720p projector', () => {
-    expect(14 * circleScale({ width: 844, height: 469 }, 5, HALL)).toBeGreaterThan(19);
+    expect(14 * circleScale({ width: 844, height: 469 }, 5, PRESENTATION_SIZING)).toBeGreaterThan(
+      19,
+    );
   });
 
   it('grows only as far as every node can still show its value', () => {

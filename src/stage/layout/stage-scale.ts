@@ -1,6 +1,6 @@
 import { clamp } from '../../sim/data/arithmetic.ts';
 import type { Size } from './geometry.ts';
-import type { Detail } from './node-metrics.ts';
+import type { NodeDetailLevel } from './node-metrics.ts';
 
 /**
  * The stage size in CSS pixels at which the scale is 1. A larger stage magnifies marks and text.
@@ -31,7 +31,7 @@ const MAX_TRIED = 12;
 const MIN_FOR_LOGS = 0.88;
 
 /** Returns whether nodes at this level of detail show their value. */
-const showsValue = (detail: Detail): boolean => detail === 'full' || detail === 'compact';
+const showsValue = (detail: NodeDetailLevel): boolean => detail === 'full' || detail === 'compact';
 
 /** Returns the scales to try, from the largest down to the least. */
 const scalesFrom = (most: number, least: number, servers: number): readonly number[] => {
@@ -65,7 +65,7 @@ const leastScaleInHall = (pixels: Size, servers: number): number => {
 };
 
 /** The rules that choose a stage's scale for one kind of viewing: at a desk or in a lecture hall. */
-export interface Sizing {
+export interface StageSizing {
   /** The size in stage units that a circle of servers needs, with their rows of chips beside it. */
   readonly circle: Size;
   readonly leastScale: (pixels: Size, servers: number) => number;
@@ -73,14 +73,14 @@ export interface Sizing {
 }
 
 /** The sizing for a reader at a screen. */
-export const DESK: Sizing = {
+export const DESKTOP_SIZING: StageSizing = {
   circle: { width: 920, height: 500 },
   leastScale: () => 1,
   wantedScale: (pixels) => scaleToFit(pixels, USUAL),
 };
 
 /** The sizing for a presentation, in which the servers' rows of chips are shorter. */
-export const HALL: Sizing = {
+export const PRESENTATION_SIZING: StageSizing = {
   circle: { width: 740, height: 420 },
   leastScale: leastScaleInHall,
   wantedScale: (pixels) =>
@@ -97,7 +97,7 @@ const FULL_HD = { width: 1_260, height: 750, scale: 1.65 };
  * Returns the scale that leaves room for the servers' rows of chips beside their circle, but no less than keeps the
  * text legible.
  */
-export const circleScale = (pixels: Size, servers: number, sizing: Sizing): number =>
+export const circleScale = (pixels: Size, servers: number, sizing: StageSizing): number =>
   Math.max(
     sizing.leastScale(pixels, servers),
     pixels.width >= FULL_HD.width &&
@@ -115,8 +115,8 @@ export const circleScale = (pixels: Size, servers: number, sizing: Sizing): numb
 export const stageScale = (
   pixels: Size,
   servers: number,
-  sizing: Sizing,
-  detailAt: (units: Size) => Detail,
+  sizing: StageSizing,
+  detailAt: (units: Size) => NodeDetailLevel,
 ): number => {
   const least = sizing.leastScale(pixels, servers);
   const most = Math.min(

@@ -2,30 +2,30 @@ import { type RefObject, useEffect, useState } from 'react';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { epochColour } from '../../ui/epoch.ts';
-import { useStageView } from '../use-stage.ts';
-import { listDrawnMarks, type MarkKind } from './drawn-marks.ts';
+import { useStageViewModel } from '../use-stage.ts';
+import { type LegendMarkKind, listLegendMarksOnStage } from './drawn-marks.ts';
 import { legendEntries } from './entries.tsx';
 import styles from './Legend.module.css';
-import { listDeclaredMarks, sampleMarks } from './possible-marks.ts';
+import { listLegendMarksOfProtocol, sampleLegendMarksFromStory } from './possible-marks.ts';
 
 /**
  * Returns the kinds of mark that a protocol can draw, found by sampling its stories. It samples one story in each task,
  * so that the dialog opens at once, and is empty until all are done.
  */
-const usePossibleMarks = (protocol: Protocol | null): readonly MarkKind[] => {
-  const [marks, setMarks] = useState<readonly MarkKind[]>([]);
+const usePossibleMarks = (protocol: Protocol | null): readonly LegendMarkKind[] => {
+  const [marks, setMarks] = useState<readonly LegendMarkKind[]>([]);
   useEffect(() => {
     if (protocol === null) return;
     let timer = 0;
-    const sample = (index: number, found: readonly MarkKind[]): void => {
+    const sample = (index: number, found: readonly LegendMarkKind[]): void => {
       const story = protocol.scenarios[index];
       if (story === undefined) setMarks(found);
       else
         timer = window.setTimeout(() =>
-          sample(index + 1, [...found, ...sampleMarks(protocol, story.scenario)]),
+          sample(index + 1, [...found, ...sampleLegendMarksFromStory(protocol, story.scenario)]),
         );
     };
-    sample(0, listDeclaredMarks(protocol));
+    sample(0, listLegendMarksOfProtocol(protocol));
     return () => clearTimeout(timer);
   }, [protocol]);
   return marks;
@@ -41,8 +41,8 @@ interface LegendProps {
  * can draw.
  */
 export const Legend = ({ stage, onClose }: LegendProps) => {
-  const protocol = useStageView((view) => view.protocol);
-  const [drawn] = useState(() => listDrawnMarks(stage.current ?? document));
+  const protocol = useStageViewModel((view) => view.protocol);
+  const [drawn] = useState(() => listLegendMarksOnStage(stage.current ?? document));
   const possible = usePossibleMarks(protocol);
   const all = legendEntries(protocol?.epochWord ?? '');
   const sections = {

@@ -6,7 +6,7 @@ import type { EventRecord, NodeState } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { MarkKind } from './drawn-marks.ts';
+import type { LegendMarkKind } from './drawn-marks.ts';
 
 /**
  * The number of events sampled from each story. That is enough to show its kinds of state and message, and takes a few
@@ -14,13 +14,15 @@ import type { MarkKind } from './drawn-marks.ts';
  */
 const SAMPLED_EVENTS = 300;
 
-const when = (condition: unknown, ...kinds: readonly MarkKind[]): readonly MarkKind[] =>
-  condition ? kinds : [];
+const when = (
+  condition: unknown,
+  ...kinds: readonly LegendMarkKind[]
+): readonly LegendMarkKind[] => (condition ? kinds : []);
 
 /**
  * Lists the marks (symbols on the stage) that any run can have, and those that follow from what a protocol declares.
  */
-export const listDeclaredMarks = (protocol: Protocol): readonly MarkKind[] => [
+export const listLegendMarksOfProtocol = (protocol: Protocol): readonly LegendMarkKind[] => [
   'crashed',
   'paused',
   'slowDisk',
@@ -45,7 +47,7 @@ export const listDeclaredMarks = (protocol: Protocol): readonly MarkKind[] => [
   ...when(protocol.quorumPairing, 'gathering', 'quorum', 'overlap'),
 ];
 
-const marksOfState = (protocol: Protocol, state: NodeState): readonly MarkKind[] => {
+const marksOfState = (protocol: Protocol, state: NodeState): readonly LegendMarkKind[] => {
   const { leads, quorums, standing = 'voter', suspects, tone } = nodeDescriptionOf(protocol, state);
   const { copies, instrument, logs = [] } = storedCopiesOf(protocol, state);
   const shown = [
@@ -72,7 +74,7 @@ const marksOfState = (protocol: Protocol, state: NodeState): readonly MarkKind[]
   ];
 };
 
-const marksOfEvent = (protocol: Protocol, record: EventRecord): readonly MarkKind[] => {
+const marksOfEvent = (protocol: Protocol, record: EventRecord): readonly LegendMarkKind[] => {
   const family =
     record.kind === 'deliver' && protocol.describeMessage(record.message.message).family;
   return [
@@ -85,7 +87,10 @@ const marksOfEvent = (protocol: Protocol, record: EventRecord): readonly MarkKin
  * Plays the start of a story, and lists the kinds of mark that its states and messages would draw. Returns none if the
  * run throws a `ScenarioError`.
  */
-export const sampleMarks = (protocol: Protocol, scenario: Scenario): readonly MarkKind[] => {
+export const sampleLegendMarksFromStory = (
+  protocol: Protocol,
+  scenario: Scenario,
+): readonly LegendMarkKind[] => {
   try {
     const run = Run.start(protocol, scenario, { monitors: false });
     run.advanceSome(scenario.untilMicros, SAMPLED_EVENTS);

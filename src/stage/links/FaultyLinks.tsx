@@ -4,8 +4,8 @@ import type { Box } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import styles from './FaultyLinks.module.css';
 import { listFaultyLinks } from './faulty-links.ts';
-import { faultyLaneOf, faultyPathsOf } from './faulty-paths.ts';
-import { findFaultyServers, placeServerLabel } from './faulty-servers.ts';
+import { laneOfFaultyLink, svgPathsOfFaultyLinks } from './faulty-paths.ts';
+import { findServersWithFaultyLinks, placeServerLabel } from './faulty-servers.ts';
 import { LinkLabel, placeLinkLabel } from './LinkLabel.tsx';
 
 /** If more links than this need their own label, none gets one, because the labels would hide the messages. */
@@ -24,9 +24,9 @@ export const FaultyLinks = ({ layout, obstacles }: FaultyLinksProps) => {
   useSession(({ revision }) => revision);
   const run = useSession((state) => state.run);
   const faulty = run ? listFaultyLinks(run) : [];
-  const servers = findFaultyServers(faulty, [...layout.points.keys()]);
+  const servers = findServersWithFaultyLinks(faulty, [...layout.points.keys()]);
   const links = faulty.filter(({ from, to }) => layout.points.has(from) && layout.points.has(to));
-  const paths = faultyPathsOf(layout, links);
+  const paths = svgPathsOfFaultyLinks(layout, links);
   const labelled = links.filter(({ amounts, from, to }) =>
     [from, to].every((id) => servers.get(id) !== amounts),
   );
@@ -48,7 +48,7 @@ export const FaultyLinks = ({ layout, obstacles }: FaultyLinksProps) => {
         labelled.map((link) => {
           const { amounts, from, isBothWays, to } = link;
           const text = isBothWays ? amounts : `${amounts} to ${to}`;
-          const box = placeLinkLabel(faultyLaneOf(layout, link), text, taken);
+          const box = placeLinkLabel(laneOfFaultyLink(layout, link), text, taken);
           if (!box) return null;
           taken.push(box);
           return <LinkLabel key={linkKey(from, to)} box={box} text={text} />;

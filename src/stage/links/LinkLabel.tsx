@@ -4,7 +4,7 @@ import {
   boxAround,
   boxesOverlap,
   distanceToBox,
-  type Lane,
+  type MessageLane,
   type Point,
 } from '../layout/geometry.ts';
 import { laneX, laneY } from './lanes.ts';
@@ -18,7 +18,11 @@ export const labelBoxAt = (centre: Point, text: string): Box =>
   boxAround(centre, textWidth(text) / 2 + 4, LABEL_HEIGHT / 2);
 
 /** Returns a box on a link where a label covers nothing, if there is one. */
-export const placeLinkLabel = (lane: Lane, text: string, taken: readonly Box[]): Box | undefined =>
+export const placeLinkLabel = (
+  lane: MessageLane,
+  text: string,
+  taken: readonly Box[],
+): Box | undefined =>
   LABEL_SHARES.map((share) =>
     labelBoxAt({ x: laneX(lane, share), y: laneY(lane, share) }, text),
   ).find(

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import { type Lane, ORIGIN } from '../layout/geometry.ts';
+import { type MessageLane, ORIGIN } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import type { FaultyLink } from './faulty-links.ts';
 import { laneBetween, lanePath, lineBetween } from './lanes.ts';
@@ -13,8 +13,10 @@ const MAX_WHOLE_LINES = 80;
 const STUB_RADII = 2;
 
 /** Returns the lane of a faulty link. Only a fault in one direction needs that direction's own lane. */
-export const faultyLaneOf = (layout: StageLayout, { from, isBothWays, to }: FaultyLink): Lane =>
-  (isBothWays ? lineBetween : laneBetween)(layout, from, to);
+export const laneOfFaultyLink = (
+  layout: StageLayout,
+  { from, isBothWays, to }: FaultyLink,
+): MessageLane => (isBothWays ? lineBetween : laneBetween)(layout, from, to);
 
 const stubPath = (
   { metrics: { radius }, points }: StageLayout,
@@ -32,12 +34,12 @@ const stubPath = (
  * Returns each faulty link's SVG path. If there are very many, each is only a stub, at whichever end has more faulty
  * links.
  */
-export const faultyPathsOf = (
+export const svgPathsOfFaultyLinks = (
   layout: StageLayout,
   links: readonly FaultyLink[],
 ): readonly string[] => {
   if (links.length <= MAX_WHOLE_LINES)
-    return links.map((link) => lanePath(faultyLaneOf(layout, link)));
+    return links.map((link) => lanePath(laneOfFaultyLink(layout, link)));
   const counts = new Map<NodeId, number>();
   const countOf = (id: NodeId): number => counts.get(id) ?? 0;
   for (const id of links.flatMap(({ from, to }) => [from, to])) counts.set(id, countOf(id) + 1);

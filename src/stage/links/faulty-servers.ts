@@ -14,7 +14,7 @@ const RING_PIXELS = 8;
  * Returns the servers whose links to all other servers (at least two) have the same fault, each with the text of that
  * fault.
  */
-export const findFaultyServers = (
+export const findServersWithFaultyLinks = (
   links: readonly FaultyLink[],
   nodeIds: readonly NodeId[],
 ): ReadonlyMap<NodeId, string> => {

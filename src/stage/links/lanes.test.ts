@@ -1,23 +1,26 @@
 import { describe, expect, it } from 'vitest';
-import { cardOf } from '../layout/client-placement.ts';
-import { distance, type Lane, type Point } from '../layout/geometry.ts';
+import { cardSizeOf } from '../layout/client-placement.ts';
+import { distance, type MessageLane, type Point } from '../layout/geometry.ts';
 import { layoutStage } from '../layout/layout.ts';
 import { planStage } from '../layout/stage-plan.ts';
 import {
-  circleExit,
+  circleExitPoint,
   laneBetween,
   lanePath,
   laneX,
   laneY,
   lineBetween,
-  rectangleExit,
+  rectangleExitPoint,
 } from './lanes.ts';
 
 const layout = layoutStage(planStage(['n1', 'n2', 'n3'], ['c1'], { width: 1000, height: 500 }), {
   n1: [0.3, 0.5],
   n2: [0.7, 0.5],
 });
-const at = (lane: Lane, share: number): Point => ({ x: laneX(lane, share), y: laneY(lane, share) });
+const at = (lane: MessageLane, share: number): Point => ({
+  x: laneX(lane, share),
+  y: laneY(lane, share),
+});
 
 describe('a lane', () => {
   it('begins and ends at the borders of the two discs', () => {
@@ -30,7 +33,7 @@ describe('a lane', () => {
   it('begins at the edge of a client’s card', () => {
     const { x, y } = laneBetween(layout, 'c1', 'n1').start;
     const card = layout.points.get('c1')!;
-    const { width, height } = cardOf(layout.clients.get('c1')!);
+    const { width, height } = cardSizeOf(layout.clients.get('c1')!);
     expect(
       Math.max(Math.abs(x - card.x) - width / 2, Math.abs(y - card.y) - height / 2),
     ).toBeCloseTo(3);
@@ -67,7 +70,7 @@ describe('the line of a client', () => {
     n2: [0.8, 0.5],
     n3: [0.8, 0.1],
   });
-  const clearance = (lane: Lane): number => {
+  const clearance = (lane: MessageLane): number => {
     const disc = inTheWay.points.get('n1')!;
     const shares = Array.from({ length: 21 }, (_, place) => place / 20);
     return Math.min(...shares.map((share) => distance(at(lane, share), disc)));
@@ -93,12 +96,15 @@ describe('the line of a client', () => {
 
 describe('borders', () => {
   it('are crossed on the straight line to the target', () => {
-    expect(circleExit({ x: 0, y: 0 }, { x: 30, y: 40 }, 10)).toEqual({ x: 6, y: 8 });
-    expect(rectangleExit({ x: 0, y: 0 }, { x: 100, y: 10 }, 20, 10)).toEqual({ x: 20, y: 2 });
-    expect(rectangleExit({ x: 0, y: 0 }, { x: 5, y: -100 }, 20, 10)).toEqual({ x: 0.5, y: -10 });
+    expect(circleExitPoint({ x: 0, y: 0 }, { x: 30, y: 40 }, 10)).toEqual({ x: 6, y: 8 });
+    expect(rectangleExitPoint({ x: 0, y: 0 }, { x: 100, y: 10 }, 20, 10)).toEqual({ x: 20, y: 2 });
+    expect(rectangleExitPoint({ x: 0, y: 0 }, { x: 5, y: -100 }, 20, 10)).toEqual({
+      x: 0.5,
+      y: -10,
+    });
   });
 
   it('fall back to the centre when the target lies inside', () => {
-    expect(circleExit({ x: 0, y: 0 }, { x: 1, y: 1 }, 10)).toEqual({ x: 0, y: 0 });
+    expect(circleExitPoint({ x: 0, y: 0 }, { x: 1, y: 1 }, 10)).toEqual({ x: 0, y: 0 });
   });
 });

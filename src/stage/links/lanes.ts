@@ -1,17 +1,17 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import { cardOf } from '../layout/client-placement.ts';
+import { cardSizeOf } from '../layout/client-placement.ts';
 import {
   type Box,
   distance,
   distanceToBox,
   interpolate,
-  type Lane,
+  type MessageLane,
   ORIGIN,
   type Point,
   pathThrough,
 } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
-import { serverParts } from '../layout/row-slots.ts';
+import { serverBoxesOf } from '../layout/row-slots.ts';
 
 const BOW_SHARE = 0.05;
 const GREATEST_BOW = 9;
@@ -19,13 +19,13 @@ const GREATEST_BOW = 9;
 const STANDOFF = 3;
 
 /** Returns the point at which the line from `centre` to `target` leaves a circle. */
-export const circleExit = (centre: Point, target: Point, radius: number): Point => {
+export const circleExitPoint = (centre: Point, target: Point, radius: number): Point => {
   const far = distance(centre, target);
   return far <= radius ? centre : interpolate(centre, target, radius / far);
 };
 
 /** Returns the point at which the line from `centre` to `target` leaves a rectangle. */
-export const rectangleExit = (
+export const rectangleExitPoint = (
   centre: Point,
   target: Point,
   halfWidth: number,
@@ -42,13 +42,13 @@ export const borderPoint = (layout: StageLayout, id: NodeId, target: Point): Poi
   const centre = layout.points.get(id) ?? target;
   const client = layout.clients.get(id);
   return client
-    ? rectangleExit(
+    ? rectangleExitPoint(
         centre,
         target,
-        cardOf(client).width / 2 + STANDOFF,
-        cardOf(client).height / 2 + STANDOFF,
+        cardSizeOf(client).width / 2 + STANDOFF,
+        cardSizeOf(client).height / 2 + STANDOFF,
       )
-    : circleExit(centre, target, layout.metrics.radius + STANDOFF);
+    : circleExitPoint(centre, target, layout.metrics.radius + STANDOFF);
 };
 
 /** The offsets to try when bending a client's line around discs, smallest first. */
@@ -69,7 +69,7 @@ const ROW_DETOURS = [
 ];
 const MAX_BOW_SHARE = 0.25;
 
-const curve = (start: Point, end: Point, bow: number): Lane => {
+const curve = (start: Point, end: Point, bow: number): MessageLane => {
   const length = distance(start, end);
   const middle = interpolate(start, end, 0.5);
   const acrossX = length === 0 ? 0 : -(end.y - start.y) / length;
@@ -94,7 +94,12 @@ const barredFor = (
   confine ? [] : reserved.filter((box) => distanceToBox(points.get(client) ?? ORIGIN, box) > 0);
 
 /** Returns how far a client-server line bends to the left, as seen from the client. */
-const detour = (layout: StageLayout, client: NodeId, server: NodeId, straight: Lane): number => {
+const detour = (
+  layout: StageLayout,
+  client: NodeId,
+  server: NodeId,
+  straight: MessageLane,
+): number => {
   const reach = layout.metrics.radius + CLEARANCE;
   const others = [...layout.points].filter(
     ([id]) => id !== server && id !== client && !layout.clients.has(id),
@@ -113,7 +118,7 @@ const detour = (layout: StageLayout, client: NodeId, server: NodeId, straight: L
 };
 
 /** Returns the straight line from one node's border to another's. */
-export const straightLane = (layout: StageLayout, from: NodeId, to: NodeId): Lane => {
+export const straightLane = (layout: StageLayout, from: NodeId, to: NodeId): MessageLane => {
   const origin = layout.points.get(from) ?? { x: 0, y: 0 };
   const target = layout.points.get(to) ?? origin;
   return curve(borderPoint(layout, from, target), borderPoint(layout, to, origin), 0);
@@ -123,13 +128,17 @@ export const straightLane = (layout: StageLayout, from: NodeId, to: NodeId): Lan
  * Returns a line from a client to a server that misses all discs, rows of chips and headings. Returns undefined if
  * there is none, or if the server has no row slot.
  */
-const lineAroundRows = (layout: StageLayout, client: NodeId, server: NodeId): Lane | undefined => {
+const lineAroundRows = (
+  layout: StageLayout,
+  client: NodeId,
+  server: NodeId,
+): MessageLane | undefined => {
   const { rowSlots, points, size } = layout;
   if (!rowSlots?.has(server)) return undefined;
   const straight = straightLane(layout, client, server);
   const boxes = [
     ...barredFor(layout, client),
-    ...[...rowSlots.keys()].flatMap((id) => serverParts(layout, id).slice(id === server ? 1 : 0)),
+    ...[...rowSlots.keys()].flatMap((id) => serverBoxesOf(layout, id).slice(id === server ? 1 : 0)),
     ...[...layout.clients].flatMap(([id, { box }]) => (id === client ? [] : box)),
   ];
   const isClearAt = (x: number, y: number): boolean =>
@@ -154,7 +163,7 @@ const lineAroundRows = (layout: StageLayout, client: NodeId, server: NodeId): La
   return undefined;
 };
 
-const clientLine = (layout: StageLayout, client: NodeId, server: NodeId): Lane => {
+const clientLine = (layout: StageLayout, client: NodeId, server: NodeId): MessageLane => {
   const straight = straightLane(layout, client, server);
   return (
     lineAroundRows(layout, client, server) ??
@@ -162,14 +171,14 @@ const clientLine = (layout: StageLayout, client: NodeId, server: NodeId): Lane =
   );
 };
 
-const directLine = (layout: StageLayout, from: NodeId, to: NodeId): Lane => {
+const directLine = (layout: StageLayout, from: NodeId, to: NodeId): MessageLane => {
   if (layout.clients.has(from)) return clientLine(layout, from, to);
   if (!layout.clients.has(to)) return straightLane(layout, from, to);
   const { start, control, end } = clientLine(layout, to, from);
   return { ...curve(end, start, 0), control };
 };
 
-const lineOverRow = (layout: StageLayout, from: NodeId, to: NodeId): Lane => {
+const lineOverRow = (layout: StageLayout, from: NodeId, to: NodeId): MessageLane => {
   const direct = directLine(layout, from, to);
   const mayDetour =
     layout.points.size <= MAX_NODES_FOR_DETOURS &&
@@ -178,25 +187,25 @@ const lineOverRow = (layout: StageLayout, from: NodeId, to: NodeId): Lane => {
   return mayDetour ? curve(direct.start, direct.end, detour(layout, from, to, direct)) : direct;
 };
 
-const confined = (layout: StageLayout, from: NodeId, to: NodeId, lane: Lane): Lane =>
+const confined = (layout: StageLayout, from: NodeId, to: NodeId, lane: MessageLane): MessageLane =>
   layout.confine?.(from, to, lane) ?? lane;
 
 /**
  * Returns the line shared by both directions between two nodes. It is straight between servers, and
  * bends around other discs between a client and a server. Like every lane, it stays on its side of a partition.
  */
-export const lineBetween = (layout: StageLayout, from: NodeId, to: NodeId): Lane =>
+export const lineBetween = (layout: StageLayout, from: NodeId, to: NodeId): MessageLane =>
   confined(layout, from, to, directLine(layout, from, to));
 
 /**
  * Like `lineBetween`, but a line between two servers bends around any server between them, so that it does not seem to
  * pass through that server.
  */
-export const lineAroundServers = (layout: StageLayout, from: NodeId, to: NodeId): Lane =>
+export const lineAroundServers = (layout: StageLayout, from: NodeId, to: NodeId): MessageLane =>
   confined(layout, from, to, lineOverRow(layout, from, to));
 
 /** Returns the curve that messages follow from one node to another. The two directions bow to opposite sides. */
-export const laneBetween = (layout: StageLayout, from: NodeId, to: NodeId): Lane => {
+export const laneBetween = (layout: StageLayout, from: NodeId, to: NodeId): MessageLane => {
   const line = lineOverRow(layout, from, to);
   const { start, end } = line;
   const length = distance(start, end);
@@ -211,7 +220,11 @@ export const laneBetween = (layout: StageLayout, from: NodeId, to: NodeId): Lane
   });
 };
 
-const coordinateAt = ({ start, control, end, via }: Lane, share: number, axis: 'x' | 'y') => {
+const coordinateAt = (
+  { start, control, end, via }: MessageLane,
+  share: number,
+  axis: 'x' | 'y',
+) => {
   if (via !== undefined) {
     const position = share * (via.length - 1);
     const index = Math.floor(position);
@@ -223,19 +236,19 @@ const coordinateAt = ({ start, control, end, via }: Lane, share: number, axis: '
 };
 
 /** Returns the x coordinate at a fraction of a lane. */
-export const laneX = (lane: Lane, share: number): number => coordinateAt(lane, share, 'x');
+export const laneX = (lane: MessageLane, share: number): number => coordinateAt(lane, share, 'x');
 
 /** Returns the y coordinate at a fraction of a lane. */
-export const laneY = (lane: Lane, share: number): number => coordinateAt(lane, share, 'y');
+export const laneY = (lane: MessageLane, share: number): number => coordinateAt(lane, share, 'y');
 
 /** Returns the point at a fraction of a lane. */
-export const pointOn = (lane: Lane, share: number): Point => ({
+export const pointOnLane = (lane: MessageLane, share: number): Point => ({
   x: laneX(lane, share),
   y: laneY(lane, share),
 });
 
 /** The lane as SVG path data. */
-export const lanePath = ({ start, control, end, via }: Lane): string =>
+export const lanePath = ({ start, control, end, via }: MessageLane): string =>
   via === undefined
     ? `M${start.x.toFixed(1)} ${start.y.toFixed(1)}Q${control.x.toFixed(1)} ${control.y.toFixed(1)} ${end.x.toFixed(1)} ${end.y.toFixed(1)}`
     : pathThrough(via);

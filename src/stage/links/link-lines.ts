@@ -12,7 +12,7 @@ import { type StageSelection, useContextSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { distance, distanceToSegment, type Point, type Segment } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
-import { stagePoint } from '../pointer/gesture.ts';
+import { pointerToStagePoint } from '../pointer/gesture.ts';
 import { borderPoint } from './lanes.ts';
 
 /** Returns the link nearest to a point within `reach` pixels, or null. */
@@ -46,7 +46,7 @@ const MAX_IDLE_LINKS = 450;
 const MAX_MESH_LINKS = 120;
 
 /** Returns the links that are drawn even when idle, or null if there are too many. */
-export const idleLinks = (
+export const linksDrawnWhenIdle = (
   servers: readonly NodeId[],
   existing: readonly ServerLink[] | null,
 ): readonly ServerLink[] | null => {
@@ -69,7 +69,7 @@ export const linkSegments = (
   });
 
 /** Returns the straight links inside each side of a partition, including those of its clients. */
-export const linksWithin = (
+export const linksWithinPartitionSides = (
   parts: readonly ClusterMembers[],
   layout: Pick<StageLayout, 'points'>,
 ): readonly Segment[] =>
@@ -118,7 +118,7 @@ export const clickedLink = (
   links: Links,
   layout: StageLayout,
 ): StageSelection | null => {
-  const at = stagePoint(event.currentTarget.ownerSVGElement, event);
+  const at = pointerToStagePoint(event.currentTarget.ownerSVGElement, event);
   const pressed = linkAt(at, links, layout, REACH_PIXELS);
   return pressed === null ? null : { kind: 'link', from: pressed[0], to: pressed[1] };
 };

@@ -3,9 +3,9 @@ import { arrangeToolbar } from '../../session/actions/arrange-tools.ts';
 import { isServerLeftToClient, routeRequest } from '../../session/actions/request-routing.ts';
 import type { SessionState } from '../../session/state.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import type { StageView } from '../stage-view.ts';
-import { structureOf } from '../structure.ts';
-import { stageViewOf } from '../use-stage.ts';
+import type { StageViewModel } from '../stage-view.ts';
+import { quorumSystemToShow } from '../structure.ts';
+import { stageViewModelOf } from '../use-stage.ts';
 
 /**
  * For each playback mode, the most servers for which the next request's target is computed. Routing a request looks at
@@ -21,7 +21,7 @@ interface Contact {
 
 const NOBODY: Contact = { client: null, server: null };
 
-const findContact = ({ mode, run, selection }: SessionState, view: StageView): Contact => {
+const findContact = ({ mode, run, selection }: SessionState, view: StageViewModel): Contact => {
   if (!run || !isFreePlay(run.scenario) || view.nodes.size > MAX_SERVERS[mode]) return NOBODY;
   const waiting = [...view.clients.values()].find((it) => it.waitingSinceMicros !== null);
   if (waiting) return { client: null, server: waiting.server };
@@ -37,7 +37,7 @@ const findContact = ({ mode, run, selection }: SessionState, view: StageView): C
 const contacts = new WeakMap<SessionState, Contact>();
 
 const contactOf = (state: SessionState): Contact => {
-  const view = stageViewOf(state);
+  const view = stageViewModelOf(state);
   const contact = contacts.get(state) ?? (view ? findContact(state, view) : NOBODY);
   contacts.set(state, contact);
   return contact;
@@ -47,7 +47,7 @@ const contactOf = (state: SessionState): Contact => {
  * Returns the server to which this client would send a request if the toolbar's first button were pressed now, in free
  * play. Null if the request would not come from this client.
  */
-export const nextServerOf = (state: SessionState, id: NodeId): NodeId | null => {
+export const serverForNextRequestOf = (state: SessionState, id: NodeId): NodeId | null => {
   const { client, server } = contactOf(state);
   return client === id ? server : null;
 };
@@ -59,7 +59,7 @@ export const nextServerOf = (state: SessionState, id: NodeId): NodeId | null => 
 const contactRoleOf = (state: SessionState, id: NodeId): string => {
   const role = state.run?.protocol.contactRole;
   if (role === undefined || contactOf(state).server !== id) return '';
-  const view = stageViewOf(state);
+  const view = stageViewModelOf(state);
   return view?.summary.servers.some(
     ({ description, id: other }) =>
       description.leads || description.role === role || view.labels.get(other)?.role === role,
@@ -69,8 +69,8 @@ const contactRoleOf = (state: SessionState, id: NodeId): string => {
 };
 
 /** Returns the role that a server will play in the next request, if its state does not show one yet. */
-export const awaitedRoleOf = (state: SessionState, id: NodeId): string => {
-  const view = stageViewOf(state);
-  const structure = state.run && view && structureOf(state.run, view);
+export const roleInNextRequestOf = (state: SessionState, id: NodeId): string => {
+  const view = stageViewModelOf(state);
+  const structure = state.run && view && quorumSystemToShow(state.run, view);
   return contactRoleOf(state, id) || (structure?.roleOf?.(id) ?? '');
 };

@@ -1,8 +1,8 @@
-import { type Box, interpolate, type Lane } from '../layout/geometry.ts';
+import { type Box, interpolate, type MessageLane } from '../layout/geometry.ts';
 import { laneX, laneY } from './lanes.ts';
 
 /** Returns the part of a lane up to a fraction of it. */
-export const laneUpTo = (lane: Lane, share: number): Lane => {
+export const laneUpTo = (lane: MessageLane, share: number): MessageLane => {
   const end = { x: laneX(lane, share), y: laneY(lane, share) };
   if (lane.via === undefined)
     return { ...lane, control: interpolate(lane.start, lane.control, share), end };
@@ -13,7 +13,7 @@ export const laneUpTo = (lane: Lane, share: number): Lane => {
 const END_SHARES = Array.from({ length: 24 }, (_, step) => 1 - step / 48);
 
 /** Returns a lane without the end that runs behind any of the boxes, so that its arrowhead shows. */
-export const laneShortOf = (lane: Lane, boxes: readonly Box[]): Lane => {
+export const laneShortOf = (lane: MessageLane, boxes: readonly Box[]): MessageLane => {
   const share = END_SHARES.find((each) => {
     const [x, y] = [laneX(lane, each), laneY(lane, each)];
     return !boxes.some(

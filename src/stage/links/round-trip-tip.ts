@@ -5,7 +5,7 @@ import type { Run } from '../../sim/run/run.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
 
 /** Returns the tooltip with a link's current round-trip time, or undefined unless both its ends are in regions. */
-export const roundTripTip = (run: Run | null, from: NodeId, to: NodeId): string | undefined => {
+export const roundTripTooltip = (run: Run | null, from: NodeId, to: NodeId): string | undefined => {
   if (!run?.scenario.regions) return undefined;
   const { scenario, world } = run;
   const [one, other] = [from, to].map(

@@ -9,7 +9,7 @@ import { type Box, distanceToBox, type Point } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { textBoxesOf } from '../layout/text-boxes.ts';
 import { HALO_PIXELS } from '../nodes/glyph-geometry.ts';
-import { coversMark, placeButton } from './place-button.ts';
+import { buttonCoversMark, placeButton } from './place-button.ts';
 import styles from './StageMenu.module.css';
 
 const BUTTON_PIXELS = { width: 60, height: 24 };
@@ -57,7 +57,7 @@ export const CrashButton = ({
   const slot = [centre.x, centre.y, metrics.radius, scale].join();
   // Keep the button still as labels come and go. It moves only with its server, or to uncover a badge such as “in both”
   // while the pointer is elsewhere.
-  if (placed?.slot !== slot || (!isPointedAt && coversMark(placed.point, button, marks))) {
+  if (placed?.slot !== slot || (!isPointedAt && buttonCoversMark(placed.point, button, marks))) {
     const point = placeButton(
       centre,
       metrics.radius + HALO_PIXELS + GAP_PIXELS,
@@ -66,7 +66,8 @@ export const CrashButton = ({
       obstacles.filter(isBeside),
       marks,
     );
-    if (placed?.slot !== slot || !coversMark(point, button, marks)) setPlaced({ slot, point });
+    if (placed?.slot !== slot || !buttonCoversMark(point, button, marks))
+      setPlaced({ slot, point });
   }
   const point = placed?.point;
   if (point === undefined || (kind !== 'kill' && kind !== 'restart')) return null;

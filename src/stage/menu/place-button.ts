@@ -1,7 +1,7 @@
 import {
   type Box,
   boxAround,
-  insideBox,
+  isBoxInside,
   type Point,
   type Size,
   totalOverlap,
@@ -15,7 +15,7 @@ const DIRECTIONS = 16;
 const MARK_WEIGHT = 100;
 
 /** Whether a button at a point covers one of these marks. */
-export const coversMark = (point: Point, button: Size, marks: readonly Box[]): boolean =>
+export const buttonCoversMark = (point: Point, button: Size, marks: readonly Box[]): boolean =>
   totalOverlap(boxAround(point, button.width / 2, button.height / 2), marks) > 0;
 
 /**
@@ -46,7 +46,7 @@ export const placeButton = (
     const covered = totalOverlap(box, obstacles) + MARK_WEIGHT * totalOverlap(box, marks);
     return {
       point,
-      cost: insideBox(box, bounds)
+      cost: isBoxInside(box, bounds)
         ? covered - Math.cos(angle - outwards)
         : Number.POSITIVE_INFINITY,
     };

@@ -2,7 +2,7 @@ import { clamp } from '../../sim/data/arithmetic.ts';
 import { boxAt } from '../layout/free-space.ts';
 import { type Box, type Point, type Size, totalOverlap } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
-import { nodeBox, nodeParts } from '../layout/node-metrics.ts';
+import { nodeBox, nodePartBoxes } from '../layout/node-metrics.ts';
 
 const GAP = 8;
 
@@ -29,7 +29,7 @@ export const placeMenu = (
     own.bottom,
     own.top - menu.height,
   ];
-  const obstacles = [own, ...[...points.values()].map((point) => nodeParts(metrics, point)[0])];
+  const obstacles = [own, ...[...points.values()].map((point) => nodePartBoxes(metrics, point)[0])];
   const covered = (box: Box): number => totalOverlap(box, obstacles);
   const { left, top } = ys
     .flatMap((y) =>

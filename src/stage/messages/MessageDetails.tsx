@@ -10,8 +10,8 @@ import { useIsQuestionOpen } from '../../session/story/use-is-question-open.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
 import { Button } from '../../ui/Button.tsx';
-import { Prose } from '../description/Prose.tsx';
-import { useRefusal } from '../votes/use-refusal.ts';
+import { StageSentence } from '../description/StageSentence.tsx';
+import { useVoteRefusalText } from '../votes/use-vote-refusal-text.ts';
 import styles from './MessageCard.module.css';
 
 /**
@@ -54,7 +54,7 @@ export const MessageDetails = ({ message, protocol }: MessageDetailsProps) => {
   const scenario = useSession((state) => state.run?.scenario);
   const isAsking = useIsQuestionOpen();
   const listing = useListing(protocol);
-  const refusal = useRefusal(message);
+  const refusal = useVoteRefusalText(message);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the run changes in place, with every action and question
   const explanation = useMemo(
     () => run && listing && explainMessage(run, listing, message),
@@ -68,7 +68,7 @@ export const MessageDetails = ({ message, protocol }: MessageDetailsProps) => {
       <div className={styles['body']} tabIndex={0}>
         {refusal && (
           <p data-refusal>
-            <Prose text={refusal} />
+            <StageSentence text={refusal} />
           </p>
         )}
         <Fields fields={fields.filter(({ isFolded }) => !isFolded)} />
@@ -80,7 +80,7 @@ export const MessageDetails = ({ message, protocol }: MessageDetailsProps) => {
         )}
         <p className={styles['when']}>When it arrives, at {formatTime(message.arrivesAtMicros)}</p>
         <p data-spoken>
-          <Prose text={reaction ?? ''} />
+          <StageSentence text={reaction ?? ''} />
         </p>
         {handler && (
           <p className={styles['handler']}>

@@ -48,7 +48,7 @@ const Cells = ({ count }: { readonly count: 1 | 2 | 3 }) => {
 };
 
 /** The drawing of each shape, centred on the origin. */
-export const messageBodies: Readonly<Record<MessageShape, React.ReactNode>> = {
+export const messageShapeElements: Readonly<Record<MessageShape, React.ReactNode>> = {
   data1: <Cells count={1} />,
   data2: <Cells count={2} />,
   data3: <Cells count={3} />,
@@ -95,7 +95,7 @@ export const MessageShapes = memo(({ ref }: { readonly ref: RefObject<SVGDefsEle
           <g data-part="ink">
             <circle className={styles['target']} r={14} />
             <path className={styles['tail']} data-part="tail" />
-            {messageBodies[shape]}
+            {messageShapeElements[shape]}
           </g>
         </g>
       </g>

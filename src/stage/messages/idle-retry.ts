@@ -7,7 +7,7 @@ import type { MessageInFlight } from '../../sim/run/record.ts';
  * Returns whether a message merely retries a cut link after Play has passed the ending (the last caption about the
  * user's action). Such a message gets no chip or label, since its symbol and cross say enough.
  */
-export const isIdleRetry = (
+export const isRetryOverCutLinkAfterEnding = (
   { playCaption, run }: SessionState,
   message: MessageInFlight,
 ): boolean => {

@@ -1,18 +1,18 @@
 import { fractionTravelled, type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import { translate } from '../../ui/svg-translate.ts';
-import { laneBetween, pointOn } from '../links/lanes.ts';
+import { laneBetween, pointOnLane } from '../links/lanes.ts';
 import type { RecentlyLostMessage } from '../stage-view.ts';
-import type { MessageRoutes } from './message-track.ts';
-import { lossOpacity } from './progress.ts';
+import type { MessageRouteLayout } from './message-track.ts';
+import { lostMessageOpacity } from './progress.ts';
 
 interface Cross {
   readonly element: SVGElement;
   loss: RecentlyLostMessage | null;
-  ways: MessageRoutes | null;
+  ways: MessageRouteLayout | null;
 }
 
 /** Draws the crosses of lost messages with pooled elements. */
-export class LossCrosses {
+export class LostMessageCrosses {
   readonly #makeElement: () => SVGElement;
   readonly #crosses: Cross[] = [];
 
@@ -24,7 +24,7 @@ export class LossCrosses {
   /** Places a cross for each loss, and hides the unused elements. */
   show(
     losses: readonly RecentlyLostMessage[],
-    ways: MessageRoutes,
+    ways: MessageRouteLayout,
     isFaded: (message: MessageInFlight) => boolean,
   ): void {
     while (this.#crosses.length < losses.length)
@@ -44,7 +44,7 @@ export class LossCrosses {
     for (const { element, loss } of this.#crosses)
       if (loss)
         element.style.strokeOpacity = String(
-          Math.round(lossOpacity(loss.atMicros, micros) * 50) / 50,
+          Math.round(lostMessageOpacity(loss.atMicros, micros) * 50) / 50,
         );
   }
 }
@@ -52,13 +52,13 @@ export class LossCrosses {
 const place = (
   element: SVGElement,
   loss: RecentlyLostMessage,
-  { cutShare, glide, layout }: MessageRoutes,
+  { cutShare, glide, layout }: MessageRouteLayout,
 ): void => {
   const { message, atMicros, atCut } = loss;
   const { from, to } = message;
   const share = atCut ? cutShare(from, to) : fractionTravelled(message, atMicros);
-  const { x, y } = pointOn(laneBetween(layout, from, to), share);
+  const { x, y } = pointOnLane(laneBetween(layout, from, to), share);
   element.setAttribute('data-loss', messageIdOf(message));
   element.style.transform = translate(x, y);
-  glide?.shift(element, (each) => pointOn(laneBetween(each, from, to), share), translate(x, y));
+  glide?.shift(element, (each) => pointOnLane(laneBetween(each, from, to), share), translate(x, y));
 };

@@ -3,7 +3,7 @@ import type { MessageFamily } from '../../sim/protocol/descriptions.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
 import { inFlight } from '../../sim/testing/records.ts';
-import { MessageBatch, type MessageRoute } from './message-batch.ts';
+import { BatchedMessageRenderer, type MessageRoute } from './message-batch.ts';
 
 /** A path that only remembers what was drawn. */
 class Path {
@@ -43,13 +43,13 @@ const guide: MessageRoute = {
 const nobody = (): boolean => false;
 
 let paths: Path[] = [];
-let crowd: MessageBatch;
+let crowd: BatchedMessageRenderer;
 
 beforeEach(() => {
   paths = [];
   // There is no DOM here, and the batch uses only what the stubs provide.
   const layer = { append: () => undefined } as unknown as SVGGElement;
-  crowd = new MessageBatch(layer, (_isHollow, isFaded) => {
+  crowd = new BatchedMessageRenderer(layer, (_isHollow, isFaded) => {
     const path = new Path(isFaded);
     paths.push(path);
     return path as unknown as SVGPathElement;

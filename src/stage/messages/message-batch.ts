@@ -4,7 +4,7 @@ import type { MessageFamily } from '../../sim/protocol/descriptions.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import { cssColour, EMPTY_PALETTE } from '../../ui/epoch.ts';
-import type { Lane, Point } from '../layout/geometry.ts';
+import type { MessageLane, Point } from '../layout/geometry.ts';
 import { laneX, laneY } from '../links/lanes.ts';
 import { laneProgress } from './progress.ts';
 
@@ -25,7 +25,7 @@ const HOLLOW: ReadonlySet<MessageFamily> = new Set(['acknowledgement', 'refusal'
 
 /** A message's lane and the fraction of it at which the link is cut. */
 export interface MessageRoute {
-  readonly lane: Lane;
+  readonly lane: MessageLane;
   readonly cutShare: number;
 }
 
@@ -45,7 +45,7 @@ interface Kind {
 }
 
 /** Draws many messages as one SVG path per family and colour, which is far cheaper than an element each. */
-export class MessageBatch {
+export class BatchedMessageRenderer {
   palette = EMPTY_PALETTE;
   readonly #layer: SVGGElement;
   readonly #makePath: (isHollow: boolean, isFaded: boolean) => SVGPathElement;

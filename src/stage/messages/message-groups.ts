@@ -17,7 +17,7 @@ export interface MessageGroup {
 }
 
 /** The messages in flight, split into individual ones and groups. */
-export interface Traffic {
+export interface GroupedMessagesInFlight {
   readonly singles: readonly MessageInFlight[];
   readonly groups: readonly MessageGroup[];
 }
@@ -25,7 +25,7 @@ export interface Traffic {
 /** Above this many messages in flight, all are drawn as small shapes in a few batched paths. */
 export const MAX_INDIVIDUAL_MESSAGES = 120;
 /** Above this many messages in one direction of a link, they are grouped. */
-export const MAX_PER_LINK = 6;
+export const MAX_MESSAGES_PER_LINK = 6;
 /** The messages of a group are at most `1 / PARTS_OF_WAY` of the lane apart. */
 const PARTS_OF_WAY = 6;
 
@@ -56,11 +56,11 @@ const mean = (messages: readonly MessageInFlight[], of: 'sentAtMicros' | 'arrive
  * Groups messages by link and arrival time. A message stays in the same group throughout its flight,
  * and `chosen` is never grouped.
  */
-export const groupMessages = (
+export const groupMessagesInFlight = (
   messages: readonly MessageInFlight[],
   chosen: MessageId | null,
-): Traffic => {
-  if (messages.length <= MAX_PER_LINK || messages.length > MAX_INDIVIDUAL_MESSAGES)
+): GroupedMessagesInFlight => {
+  if (messages.length <= MAX_MESSAGES_PER_LINK || messages.length > MAX_INDIVIDUAL_MESSAGES)
     return { singles: messages, groups: [] };
   const byLink = new Map<LinkKey, MessageInFlight[]>();
   for (const message of messages) {
@@ -69,13 +69,14 @@ export const groupMessages = (
     if (others === undefined) byLink.set(key, [message]);
     else others.push(message);
   }
-  const crowded = [...byLink].filter(([, here]) => here.length > MAX_PER_LINK);
+  const crowded = [...byLink].filter(([, here]) => here.length > MAX_MESSAGES_PER_LINK);
   if (crowded.length === 0) return { singles: messages, groups: [] };
 
   const window = windowMicros(messages);
   const singles: MessageInFlight[] = [];
   const groups: MessageGroup[] = [];
-  for (const here of byLink.values()) if (here.length <= MAX_PER_LINK) singles.push(...here);
+  for (const here of byLink.values())
+    if (here.length <= MAX_MESSAGES_PER_LINK) singles.push(...here);
   for (const [link, here] of crowded) {
     const together = new Map<number, MessageInFlight[]>();
     for (const message of here) {

@@ -6,8 +6,8 @@ import type { StageLayout } from '../layout/layout.ts';
 import { nodeMetrics } from '../layout/node-metrics.ts';
 import { laneBetween, laneX, laneY } from '../links/lanes.ts';
 import type { RecentlyLostMessage } from '../stage-view.ts';
-import { MessagePool } from './message-pool.ts';
-import type { MessageRoutes } from './message-track.ts';
+import { MessageElementPool } from './message-pool.ts';
+import type { MessageRouteLayout } from './message-track.ts';
 
 /** A stub with the element members that the pool uses, since there is no DOM here. */
 class Mark {
@@ -66,18 +66,18 @@ const layout: StageLayout = {
   clients: new Map(),
 };
 const CUT_SHARE = 0.8;
-const ways: MessageRoutes = { layout, cutShare: () => CUT_SHARE };
+const ways: MessageRouteLayout = { layout, cutShare: () => CUT_SHARE };
 
 const message = (sequence: number, more: Partial<MessageInFlight> = {}): MessageInFlight =>
   inFlight({ sequence, message: { type: 'token' }, ...more });
 
 let layer: Mark;
-let pool: MessagePool;
+let pool: MessageElementPool;
 
 beforeEach(() => {
   layer = new Mark('layer');
   // The pool uses only what the stubs provide.
-  pool = new MessagePool(
+  pool = new MessageElementPool(
     layer as unknown as SVGGElement,
     new Mark('') as unknown as ParentNode,
     () => 0,

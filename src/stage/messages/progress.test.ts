@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { LOSS_SHOWN_MICROS, laneProgress, lossOpacity, remainingFraction } from './progress.ts';
+import {
+  LOST_MESSAGE_FADE_MICROS,
+  laneProgress,
+  lostMessageOpacity,
+  timerRemainingFraction,
+} from './progress.ts';
 
 const message = {
   sentAtMicros: 1_000,
@@ -54,18 +59,18 @@ describe('a message in flight', () => {
 describe('a timer', () => {
   it('runs down from one to zero', () => {
     const timer = { setAtMicros: 100, firesAtMicros: 300 };
-    expect(remainingFraction(timer, 100)).toBe(1);
-    expect(remainingFraction(timer, 150)).toBe(0.75);
-    expect(remainingFraction(timer, 300)).toBe(0);
-    expect(remainingFraction(timer, 900)).toBe(0);
+    expect(timerRemainingFraction(timer, 100)).toBe(1);
+    expect(timerRemainingFraction(timer, 150)).toBe(0.75);
+    expect(timerRemainingFraction(timer, 300)).toBe(0);
+    expect(timerRemainingFraction(timer, 900)).toBe(0);
   });
 });
 
 describe('a loss', () => {
   it('shows from when it happens and fades with virtual time', () => {
-    expect(lossOpacity(500, 499)).toBe(0);
-    expect(lossOpacity(500, 500)).toBe(1);
-    expect(lossOpacity(500, 500 + LOSS_SHOWN_MICROS / 2)).toBe(0.5);
-    expect(lossOpacity(500, 500 + LOSS_SHOWN_MICROS * 2)).toBe(0);
+    expect(lostMessageOpacity(500, 499)).toBe(0);
+    expect(lostMessageOpacity(500, 500)).toBe(1);
+    expect(lostMessageOpacity(500, 500 + LOST_MESSAGE_FADE_MICROS / 2)).toBe(0.5);
+    expect(lostMessageOpacity(500, 500 + LOST_MESSAGE_FADE_MICROS * 2)).toBe(0);
   });
 });

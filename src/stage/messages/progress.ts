@@ -1,11 +1,11 @@
 import { clamp } from '../../sim/data/arithmetic.ts';
 import type { TimerView } from '../../sim/protocol/world-view.ts';
 import { fractionTravelled, type MessageInFlight } from '../../sim/run/record.ts';
-import { type Box, boxAround, type Lane } from '../layout/geometry.ts';
+import { type Box, boxAround, type MessageLane } from '../layout/geometry.ts';
 import { laneX, laneY } from '../links/lanes.ts';
 
 /** The virtual time over which a lost message's cross fades. */
-export const LOSS_SHOWN_MICROS = 60_000;
+export const LOST_MESSAGE_FADE_MICROS = 60_000;
 
 /** The fraction of its path at which a message waits if the network holds it past its arrival time. */
 const HELD_SHARE = 0.75;
@@ -30,11 +30,11 @@ export const laneProgress = (
 const SHAPE_RADIUS = 9;
 
 /** Returns the box of a message's shape at a fraction of its lane. */
-export const shapeBox = (lane: Lane, share: number): Box =>
+export const shapeBox = (lane: MessageLane, share: number): Box =>
   boxAround({ x: laneX(lane, share), y: laneY(lane, share) }, SHAPE_RADIUS, SHAPE_RADIUS);
 
 /** Returns the fraction of a timer that is left. */
-export const remainingFraction = (
+export const timerRemainingFraction = (
   timer: Pick<TimerView, 'setAtMicros' | 'firesAtMicros'>,
   micros: number,
 ): number => {
@@ -43,5 +43,5 @@ export const remainingFraction = (
 };
 
 /** Returns the opacity of a lost message's cross, which is 0 before the loss. */
-export const lossOpacity = (atMicros: number, micros: number): number =>
-  micros < atMicros ? 0 : Math.max(0, 1 - (micros - atMicros) / LOSS_SHOWN_MICROS);
+export const lostMessageOpacity = (atMicros: number, micros: number): number =>
+  micros < atMicros ? 0 : Math.max(0, 1 - (micros - atMicros) / LOST_MESSAGE_FADE_MICROS);

@@ -8,13 +8,13 @@ import { createSession } from '../../session/store.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { openFreePlayForPair } from '../../session/two-clusters/testing/open-pair.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
-import { nameOf, watchStage } from '../testing/watched-stage.ts';
+import { messageIdentityOf, recordStageAnimations } from '../testing/watched-stage.ts';
 
 const LATE_MILLIS = 150;
 
 const playWrite = async () => {
   const { run, session } = await openFreePlay(await loadProtocol('raft'), undefined, {}, 1_000_000);
-  const stage = await watchStage(session);
+  const stage = await recordStageAnimations(session);
   session.play();
   sendDefaultWrite(undefined, session);
   const playLateUntil = async (isThere) => {
@@ -83,7 +83,7 @@ describe('on a slow device', () => {
     const [message] = session.store.getState().upcoming;
     change(session, message);
     const sent = [...run().records.between(0, run().eventCount)].flatMap((each) => each.sent);
-    expect(sent.map(nameOf)).toContain(nameOf(message));
+    expect(sent.map(messageIdentityOf)).toContain(messageIdentityOf(message));
     expect(session.store.getState().upcoming).toEqual([]);
   });
 
@@ -114,7 +114,7 @@ describe('on a slow device', () => {
     async (side) => {
       const pair = await openFreePlayForPair('raft');
       await pair.compare('primary-backup');
-      const stage = await watchStage(pair.first);
+      const stage = await recordStageAnimations(pair.first);
       pair.first.play();
       sendDefaultWrite(undefined, pair.first);
       await stage.frame();
@@ -137,7 +137,7 @@ describe('on a slow device', () => {
         play: true,
       });
       session.setSpeed(0.05);
-      const stage = await watchStage(session);
+      const stage = await recordStageAnimations(session);
       while (session.store.getState().mode === 'playing') {
         await stage.frame();
         stage.wait(200 + 37 * phase);

@@ -4,11 +4,11 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { sendDefaultWrite } from '../../session/actions/instant-requests.ts';
 import { partitionServers } from '../../session/network/create-partition.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
-import { watchStage } from '../testing/watched-stage.ts';
+import { recordStageAnimations } from '../testing/watched-stage.ts';
 
 const startPlaying = async (id = 'raft') => {
   const { run, session } = await openFreePlay(await loadProtocol(id), undefined, {}, 1_000_000);
-  const stage = await watchStage(session);
+  const stage = await recordStageAnimations(session);
   session.animate();
   session.play();
   return { run, session, stage };

@@ -6,7 +6,7 @@ import { openFreePlayForImpatientWalk } from '../../session/testing/hasty-walk.t
 import { actAtRandom, createRandomPicker } from '../../session/testing/walks.ts';
 import { streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
-import { nameOf, watchStage } from '../testing/watched-stage.ts';
+import { messageIdentityOf, recordStageAnimations } from '../testing/watched-stage.ts';
 
 const STEPS = 12;
 const GAPS_MILLIS = [0, 0, 0, 30, 60, 150, 280];
@@ -37,7 +37,7 @@ export const tests: SharedTests = (protocol) => {
         const play = await openFreePlayForImpatientWalk(protocol, seed);
         const { run, session } = play;
         const pick = createRandomPicker(streamKey(seed, protocol.id));
-        const stage = await watchStage(session);
+        const stage = await recordStageAnimations(session);
         session.play();
         actAtRandom(play, pick);
         for (let step = 0; step < STEPS; step++) {
@@ -60,7 +60,7 @@ export const tests: SharedTests = (protocol) => {
         const whole = Run.start(protocol, run().scenario);
         whole.advanceTo(run().nowMicros);
         const sent = [...whole.records.between(0, whole.eventCount)].flatMap((each) => each.sent);
-        expect(sent.map(nameOf)).toEqual(expect.arrayContaining([...stage.seen.keys()]));
+        expect(sent.map(messageIdentityOf)).toEqual(expect.arrayContaining([...stage.seen.keys()]));
       }
     },
   );

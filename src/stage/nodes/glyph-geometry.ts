@@ -5,17 +5,17 @@ import type { NodeMetrics } from '../layout/node-metrics.ts';
 export const HALO_PIXELS = 10;
 
 /** The smallest disc radius that fits a second line under the name. */
-export const MIN_FOR_TWO_LINES = 22;
+export const MIN_RADIUS_FOR_TWO_LINES = 22;
 
 /** Returns the stroke width of a disc's ring. It is thinner on small discs, which need the room for their name. */
-export const ringPixels = ({ radius }: NodeMetrics): number => (radius < 18 ? 3 : 3.5);
+export const timeoutRingWidth = ({ radius }: NodeMetrics): number => (radius < 18 ? 3 : 3.5);
 
 /** Returns a circle that starts at the top. An SVG circle starts at the right, and rotating it would cost time on every frame. */
-export const ringPath = (radius: number): string =>
+export const timeoutRingPath = (radius: number): string =>
   `M0-${radius}A${radius} ${radius} 0 0 1 0 ${radius}A${radius} ${radius} 0 0 1 0-${radius}`;
 
 /** Returns the font size of the name in a disc. */
-export const nameSize = (radius: number): string => {
+export const nameFontSize = (radius: number): string => {
   if (radius >= 34) return 'var(--stage-name)';
   if (radius >= 26) return 'var(--stage-label)';
   return radius >= 24 ? 'var(--stage-text)' : 'var(--stage-small)';
@@ -25,19 +25,21 @@ const NAME_CLEARANCE = 3;
 
 /** Returns the width to which a name must be condensed to stay inside its ring, or undefined if it fits. */
 export const condensedNameWidth = (name: string, metrics: NodeMetrics): number | undefined => {
-  const room = 2 * (metrics.radius - ringPixels(metrics)) - NAME_CLEARANCE;
+  const room = 2 * (metrics.radius - timeoutRingWidth(metrics)) - NAME_CLEARANCE;
   // Measure every digit as 0, because the name's font makes all digits equally wide.
   return textWidth(name.replace(/\d/g, '0')) > room ? room : undefined;
 };
 
 /** Returns the baselines of the two lines in a disc. */
-export const baselines = (radius: number): { readonly name: number; readonly epoch: number } => {
+export const discTextBaselines = (
+  radius: number,
+): { readonly name: number; readonly epoch: number } => {
   if (radius >= 34) return { name: 0, epoch: 18 };
   return { name: -1, epoch: radius >= 28 ? 16 : 13 };
 };
 
 /** Returns the baseline of the role label above a disc. */
-export const roleAbove = ({ detail, radius }: NodeMetrics): number =>
+export const roleBaselineAboveDisc = ({ detail, radius }: NodeMetrics): number =>
   -radius - (detail === 'full' || detail === 'compact' ? 13 : 12);
 
 /**

@@ -7,22 +7,23 @@ import { milliseconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { conflictMarks } from '../chips/conflict-marks.ts';
-import { rowsOf } from '../chips/rows.ts';
-import { type StageView, StageViewBuilder } from '../stage-view.ts';
-import { dataFaults, overlapFaults } from '../testing/chip-faults.ts';
-import { layOut, SCREENS } from '../testing/screens.ts';
-import { conflictsOf, laggingReplicas } from './marked-replicas.ts';
+import { chipRowsOf } from '../chips/rows.ts';
+import { type StageViewModel, StageViewModelBuilder } from '../stage-view.ts';
+import { listChipDataErrors, listChipOverlaps } from '../testing/chip-faults.ts';
+import { layOutRunAsPage, STORY_STAGE_SIZES } from '../testing/screens.ts';
+import { laggingReplicas, markedConflictsOf } from './marked-replicas.ts';
 
 /** Returns the servers that are tagged as behind, and the chips that have a conflict's bar. */
-const markedReplicas = (run: Run, view: StageView, isPlaying: boolean) => ({
+const markedReplicas = (run: Run, view: StageViewModel, isPlaying: boolean) => ({
   behind: laggingReplicas(run, view, isPlaying),
   conflict:
-    conflictsOf(run, view).length === 0
+    markedConflictsOf(run, view).length === 0
       ? []
-      : [...rowsOf(view, layOut(run, view, SCREENS[0]).layout)].flatMap(([id, row]) =>
-          conflictMarks(id, row, conflictsOf(run, view)).map(
-            ({ x }) => `${id} ${row.chips.find((chip) => chip.x === x)?.copy?.label}`,
-          ),
+      : [...chipRowsOf(view, layOutRunAsPage(run, view, STORY_STAGE_SIZES[0]).layout)].flatMap(
+          ([id, row]) =>
+            conflictMarks(id, row, markedConflictsOf(run, view)).map(
+              ({ x }) => `${id} ${row.chips.find((chip) => chip.x === x)?.copy?.label}`,
+            ),
         ),
 });
 
@@ -41,7 +42,8 @@ const afterWrite = (side: readonly string[], millis: number) => {
   const operation = { kind: 'put', key: 'x', value: '9' } as const;
   run.intervene({ kind: 'operation', client: 'c1', operation, to: 'n3' });
   run.advanceTo(milliseconds(1_500 + millis));
-  return (isPlaying: boolean) => markedReplicas(run, new StageViewBuilder().build(run), isPlaying);
+  return (isPlaying: boolean) =>
+    markedReplicas(run, new StageViewModelBuilder().build(run), isPlaying);
 };
 
 it('marks a minority that has missed a write as behind', () => {
@@ -60,7 +62,7 @@ it('marks the entries at which a stale leader’s log forks from the majority’
 
 const marksAt = (run: Run, millis: number) => {
   run.seekTo(milliseconds(millis));
-  return markedReplicas(run, new StageViewBuilder().build(run), false);
+  return markedReplicas(run, new StageViewModelBuilder().build(run), false);
 };
 const play = async (id: string, story: string) =>
   storyRun(await loadProtocol(id), `# (ends 2 s)\n${story}`);
@@ -140,15 +142,19 @@ it.each(['raft', 'multi-paxos', 'zab', 'viewstamped-replication'])(
       );
       const run = Run.start(protocol, { ...scenario, seed }, { monitors: false });
       run.seekTo(milliseconds(5_000));
-      const builder = new StageViewBuilder();
-      const layouts = SCREENS.map((screen) => layOut(run, builder.build(run), screen).layout);
+      const builder = new StageViewModelBuilder();
+      const layouts = STORY_STAGE_SIZES.map(
+        (screen) => layOutRunAsPage(run, builder.build(run), screen).layout,
+      );
       for (let millis = 5_000; millis < 5_060; millis += 6) {
         run.seekTo(milliseconds(millis));
         const view = builder.build(run);
-        expect(conflictsOf(run, view)).toHaveLength(1);
+        expect(markedConflictsOf(run, view)).toHaveLength(1);
         expect(laggingReplicas(run, view, false), `seed ${seed}, ${millis} ms`).toEqual([]);
         for (const layout of layouts)
-          expect([...dataFaults(view, layout), ...overlapFaults(view, layout)]).toEqual([]);
+          expect([...listChipDataErrors(view, layout), ...listChipOverlaps(view, layout)]).toEqual(
+            [],
+          );
       }
     }
   },
@@ -163,7 +169,7 @@ it.each([
   async (id, key) => {
     const run = await play(id, `with nodes 6\n1 s c1 get ${key}`);
     run.seekTo(milliseconds(1_500));
-    const [[head, second], [, third]] = new StageViewBuilder().build(run).topology.edges;
+    const [[head, second], [, third]] = new StageViewModelBuilder().build(run).topology.edges;
     run.intervene({
       kind: 'setLink',
       from: head,
@@ -199,7 +205,7 @@ it.each(['chain-replication', 'raft', 'multi-paxos', 'zab', 'viewstamped-replica
       run.advanceTo(milliseconds(1_600));
       while (run.stepForward() && run.nowMicros < milliseconds(4_700)) {
         if ([undefined, deposed].includes(currentLeader(run)?.id)) continue;
-        const behind = laggingReplicas(run, new StageViewBuilder().build(run), false);
+        const behind = laggingReplicas(run, new StageViewModelBuilder().build(run), false);
         expect(
           behind.filter((server) => server !== deposed),
           `seed ${seed}, ${run.nowMicros} µs`,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { neighbour } from './neighbour.ts';
+import { nodeInArrowKeyDirection } from './neighbour.ts';
 
 const points = new Map([
   ['n1', { x: 500, y: 100 }],
@@ -12,16 +12,16 @@ const points = new Map([
 
 describe('arrow keys between nodes', () => {
   it('lead to the nearest node in that direction', () => {
-    expect(neighbour(points, 'n1', 'ArrowRight')).toBe('n2');
-    expect(neighbour(points, 'n1', 'ArrowLeft')).toBe('n5');
-    expect(neighbour(points, 'n2', 'ArrowDown')).toBe('n3');
-    expect(neighbour(points, 'n4', 'ArrowRight')).toBe('n3');
-    expect(neighbour(points, 'n4', 'ArrowUp')).toBe('n5');
+    expect(nodeInArrowKeyDirection(points, 'n1', 'ArrowRight')).toBe('n2');
+    expect(nodeInArrowKeyDirection(points, 'n1', 'ArrowLeft')).toBe('n5');
+    expect(nodeInArrowKeyDirection(points, 'n2', 'ArrowDown')).toBe('n3');
+    expect(nodeInArrowKeyDirection(points, 'n4', 'ArrowRight')).toBe('n3');
+    expect(nodeInArrowKeyDirection(points, 'n4', 'ArrowUp')).toBe('n5');
   });
 
   it('lead nowhere at the edge and for other keys', () => {
-    expect(neighbour(points, 'n1', 'ArrowUp')).toBeNull();
-    expect(neighbour(points, 'n1', 'Enter')).toBeNull();
+    expect(nodeInArrowKeyDirection(points, 'n1', 'ArrowUp')).toBeNull();
+    expect(nodeInArrowKeyDirection(points, 'n1', 'Enter')).toBeNull();
   });
 
   it('reach every node from every other, wherever they stand', () => {
@@ -33,7 +33,7 @@ describe('arrow keys between nodes', () => {
           const reached = new Set([start]);
           for (const id of reached) {
             for (const key of ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown']) {
-              const next = neighbour(points, id, key);
+              const next = nodeInArrowKeyDirection(points, id, key);
               if (next !== null) reached.add(next);
             }
           }

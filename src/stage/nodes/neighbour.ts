@@ -52,7 +52,7 @@ const isConnected = (points: ReadonlyMap<NodeId, Point>): boolean => {
  * Returns the node to which an arrow key leads, or null. That is normally the nearest node in the key's direction. If
  * that rule would leave some node unreachable, Left and Right visit every node in turn instead.
  */
-export const neighbour = (
+export const nodeInArrowKeyDirection = (
   points: ReadonlyMap<NodeId, Point>,
   from: NodeId,
   key: string,

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { boxesOverlap, distanceToBox } from '../layout/geometry.ts';
-import { compose } from '../testing/compose.ts';
-import { playMessily } from '../testing/messy-run.ts';
-import { WINDOWS } from '../testing/screens.ts';
-import { stageViewOf } from '../use-stage.ts';
+import { composeStage } from '../testing/compose.ts';
+import { playWriteCrashAndPartition } from '../testing/messy-run.ts';
+import { FREE_PLAY_STAGE_SIZES } from '../testing/screens.ts';
+import { stageViewModelOf } from '../use-stage.ts';
 import { laggingReplicas } from './marked-replicas.ts';
-import { placeTags } from './place-tags.ts';
+import { placeLaggingTags } from './place-tags.ts';
 
 it.each([
   ['raft', 5, [1, 2]],
@@ -17,18 +17,18 @@ it.each([
   const faults: string[] = [];
   let tagCount = 0;
   for (const seed of seeds)
-    await playMessily(protocol, seed, { nodes }, ({ run, session }) => {
+    await playWriteCrashAndPartition(protocol, seed, { nodes }, ({ run, session }) => {
       const state = session.store.getState();
-      const view = stageViewOf(state);
+      const view = stageViewModelOf(state);
       const ids = laggingReplicas(run(), view, false);
-      for (const window of ids.length > 0 ? WINDOWS : []) {
-        const stage = compose(state, window);
+      for (const window of ids.length > 0 ? FREE_PLAY_STAGE_SIZES : []) {
+        const stage = composeStage(state, window);
         const { metrics, points } = stage.layout;
         const discs = view.members.servers.map((server) => points.get(server));
         const words = stage.texts.filter((box) =>
           discs.every((disc) => distanceToBox(disc, box) > 0),
         );
-        const tags = [...placeTags(ids, view, stage)];
+        const tags = [...placeLaggingTags(ids, view, stage)];
         tagCount += tags.length;
         for (const [server, box] of tags) {
           const others = tags.filter(([other]) => other !== server).map(([, each]) => each);

@@ -12,14 +12,14 @@ import {
 } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { badgeDirection } from '../layout/row-slots.ts';
-import { pointAt } from '../quorums/outline.ts';
-import { boxBeyond, centreOf, isFree } from '../quorums/place-label.ts';
+import { pointAtDistanceAndAngle } from '../quorums/outline.ts';
+import { boxBeyondPoint, centreOf, isBoxUnobstructed } from '../quorums/place-label.ts';
 import type { QuorumSurroundings } from '../quorums/place-quorums.ts';
-import type { StageView } from '../stage-view.ts';
+import type { StageViewModel } from '../stage-view.ts';
 import { tagCentre } from './glyph-geometry.ts';
 
 /** The size of the tag “behind”. */
-export const TAG_SIZE = { width: textWidth('behind') + 6, height: 16 } as const;
+export const LAGGING_TAG_SIZE = { width: textWidth('behind') + 6, height: 16 } as const;
 
 /** The gaps to try between a disc and its tag. The last is wide enough to clear a badge. */
 const GAPS = [2, 0.25, 10];
@@ -33,10 +33,10 @@ const ANGLES = [0, DIRECTIONS / 2]
   .map((step) => (2 * Math.PI * step) / DIRECTIONS - Math.PI / 2);
 
 /** What a tag keeps clear of. */
-export type TagSurroundings = Omit<QuorumSurroundings, 'obstacles'>;
+export type TagObstacles = Omit<QuorumSurroundings, 'obstacles'>;
 
 /** Returns the boxes of the badges on a disc's edge: suspected, slow disk, paused and Byzantine. */
-const badgeBoxes = ({ labels, nodes }: StageView, layout: StageLayout, id: NodeId): Box[] => {
+const badgeBoxes = ({ labels, nodes }: StageViewModel, layout: StageLayout, id: NodeId): Box[] => {
   const centre = layout.points.get(id) ?? ORIGIN;
   const turn = (badgeDirection(layout, id) * Math.PI) / 4;
   return [
@@ -45,7 +45,11 @@ const badgeBoxes = ({ labels, nodes }: StageView, layout: StageLayout, id: NodeI
     ...(nodes.get(id)?.status === 'paused' ? [turn - Math.PI / 2] : []),
     ...(nodes.get(id)?.traitor ? [-turn - Math.PI / 2] : []),
   ].map((angle) =>
-    boxAround(pointAt(centre, layout.metrics.radius, angle), BADGE_RADIUS, BADGE_RADIUS),
+    boxAround(
+      pointAtDistanceAndAngle(centre, layout.metrics.radius, angle),
+      BADGE_RADIUS,
+      BADGE_RADIUS,
+    ),
   );
 };
 
@@ -59,10 +63,10 @@ const misses = (segments: readonly Segment[], box: Box): boolean =>
  * Places each server's “behind” tag just outside its ring, nearer to that server than to any other, and off the links
  * where there is room. A server that is hemmed in on every side has its tag on its upper edge.
  */
-export const placeTags = (
+export const placeLaggingTags = (
   ids: readonly NodeId[],
-  view: StageView,
-  { boundaries, layout, links, sides, texts }: TagSurroundings,
+  view: StageViewModel,
+  { boundaries, layout, links, sides, texts }: TagObstacles,
 ): ReadonlyMap<NodeId, Box> => {
   const { metrics, points, reserved = [], size } = layout;
   const borders = boundaries.flatMap(({ line }) => segmentsOf(line));
@@ -81,24 +85,30 @@ export const placeTags = (
   for (const { centre, id, radius } of rings.filter((ring) => ids.includes(ring.id))) {
     const taken = [...words, ...placed.values()];
     const free = GAPS.flatMap((gap) =>
-      ANGLES.map((angle) => boxBeyond(pointAt(centre, radius + gap, angle), angle, TAG_SIZE)),
+      ANGLES.map((angle) =>
+        boxBeyondPoint(
+          pointAtDistanceAndAngle(centre, radius + gap, angle),
+          angle,
+          LAGGING_TAG_SIZE,
+        ),
+      ),
     ).filter(
       (box) =>
-        isFree(box, taken, size) &&
+        isBoxUnobstructed(box, taken, size) &&
         misses(borders, box) &&
         rings.every(
           (ring) =>
             distanceToBox(ring.centre, box) >= Math.max(ring.radius, distanceToBox(centre, box)),
         ),
     );
-    const roomy = free.filter((box) => isFree(box, reserved, size));
+    const roomy = free.filter((box) => isBoxUnobstructed(box, reserved, size));
     const edge = { x: centre.x, y: centre.y + tagCentre(metrics) };
     placed.set(
       id,
       roomy.find((box) => misses(links, box)) ??
         roomy[0] ??
         free[0] ??
-        boxAround(edge, TAG_SIZE.width / 2, TAG_SIZE.height / 2),
+        boxAround(edge, LAGGING_TAG_SIZE.width / 2, LAGGING_TAG_SIZE.height / 2),
     );
   }
   return placed;

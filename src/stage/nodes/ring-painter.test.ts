@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { stopClock } from '../../runtime/testing/test-clock.ts';
-import { FakeMark } from '../testing/compositor.ts';
-import { RingPainter } from './ring-painter.ts';
+import { FakeAnimatedElement } from '../testing/compositor.ts';
+import { TimeoutRingPainter } from './ring-painter.ts';
 
 const timer = { setAtMicros: 0, firesAtMicros: 40_000 };
 const bearingAt = (rate) => ({
@@ -13,13 +13,13 @@ const bearingAt = (rate) => ({
 const createRing = () => {
   stopClock(0);
   const attributes = { display: 'none' };
-  const halves = [new FakeMark(), new FakeMark()];
+  const halves = [new FakeAnimatedElement(), new FakeAnimatedElement()];
   const element = {
     querySelectorAll: () => halves,
     setAttribute: (name, value) => Object.assign(attributes, { [name]: value }),
     removeAttribute: (name) => delete attributes[name],
   };
-  return { attributes, halves, painter: new RingPainter(element, element) };
+  return { attributes, halves, painter: new TimeoutRingPainter(element, element) };
 };
 
 it('shows the time that is left on two turning halves, without any frame', async () => {

@@ -1,13 +1,13 @@
 import type { ReadonlyClockTrajectory } from '../../session/playback/trajectory.ts';
 import type { TimerView } from '../../sim/protocol/world-view.ts';
-import { remainingFraction } from '../messages/progress.ts';
-import { Mover } from '../motion/mover.ts';
-import { type Track, VANISHED } from '../motion/track.ts';
+import { timerRemainingFraction } from '../messages/progress.ts';
+import { ElementAnimator } from '../motion/element-animator.ts';
+import { HIDDEN_TRANSFORM, type MotionTrack } from '../motion/track.ts';
 
 /**
  * The `pathLength` of a ring with no time left. The arc is a dash of one unit, which is invisible on a path this long.
  */
-export const EMPTY_RING_LENGTH = 100_000;
+export const EMPTY_RING_PATH_LENGTH = 100_000;
 
 /**
  * A ring that takes longer than this to run down is not animated on the compositor. It moves only a few pixels in a
@@ -21,7 +21,7 @@ type Timer = Pick<TimerView, 'setAtMicros' | 'firesAtMicros'>;
  * Returns the rotation by which the right half (0) or the left half (1) of a ring turns out of its clipping window as
  * the timer runs down.
  */
-export const halfTrackOf = (timer: Timer, half: number): Track => {
+export const halfRingMotionTrackOf = (timer: Timer, half: number): MotionTrack => {
   const stepMicros = (timer.firesAtMicros - timer.setAtMicros) / 2;
   const endMicros = timer.firesAtMicros - half * stepMicros;
   return {
@@ -30,8 +30,10 @@ export const halfTrackOf = (timer: Timer, half: number): Track => {
     stepMicros,
     vanishes: true,
     transformAt(micros) {
-      const degrees = 360 * remainingFraction(timer, micros) - 180 * (half + 1);
-      return micros > endMicros ? VANISHED : `rotate(${Math.min(0, degrees).toFixed(2)}deg)`;
+      const degrees = 360 * timerRemainingFraction(timer, micros) - 180 * (half + 1);
+      return micros > endMicros
+        ? HIDDEN_TRANSFORM
+        : `rotate(${Math.min(0, degrees).toFixed(2)}deg)`;
     },
   };
 };
@@ -40,17 +42,17 @@ export const halfTrackOf = (timer: Timer, half: number): Track => {
  * Shows a timer's remaining time on a ring. The compositor cannot shorten an arc, so while a ring runs down quickly,
  * the arc is replaced by two half rings that rotate out of their clipping windows.
  */
-export class RingPainter {
+export class TimeoutRingPainter {
   readonly #arc: SVGElement;
   readonly #halves: SVGElement;
-  readonly #movers: readonly Mover[];
+  readonly #movers: readonly ElementAnimator[];
   #share: number | null = null;
-  #turning: (Timer & { readonly tracks: readonly Track[] }) | null = null;
+  #turning: (Timer & { readonly tracks: readonly MotionTrack[] }) | null = null;
 
   constructor(arc: SVGElement, halves: SVGElement) {
     this.#arc = arc;
     this.#halves = halves;
-    this.#movers = [...halves.querySelectorAll('path')].map((path) => new Mover(path));
+    this.#movers = [...halves.querySelectorAll('path')].map((path) => new ElementAnimator(path));
   }
 
   get isTurning(): boolean {
@@ -77,7 +79,10 @@ export class RingPainter {
       this.#turning.firesAtMicros !== firesAtMicros
     ) {
       const timer = { firesAtMicros, setAtMicros };
-      this.#turning = { ...timer, tracks: this.#movers.map((_, half) => halfTrackOf(timer, half)) };
+      this.#turning = {
+        ...timer,
+        tracks: this.#movers.map((_, half) => halfRingMotionTrackOf(timer, half)),
+      };
     }
     for (const [half, track] of this.#turning.tracks.entries())
       this.#movers[half]?.draw(track, micros, bearing);
@@ -89,7 +94,7 @@ export class RingPainter {
   draw(timer: Timer | undefined, micros: number, radius: number): void {
     this.stop();
     const steps = Math.round(4 * Math.PI * radius);
-    this.#drawShare(timer ? Math.round(remainingFraction(timer, micros) * steps) / steps : 0);
+    this.#drawShare(timer ? Math.round(timerRemainingFraction(timer, micros) * steps) / steps : 0);
   }
 
   /** Stops the animation of the two halves, and hides them. */
@@ -105,6 +110,6 @@ export class RingPainter {
     this.#share = share;
     // Set the arc's length through `pathLength`, so that the dash stays one unit long. Changing the dash instead would
     // recompute the ring's style.
-    this.#arc.setAttribute('pathLength', String(Math.min(1 / share, EMPTY_RING_LENGTH)));
+    this.#arc.setAttribute('pathLength', String(Math.min(1 / share, EMPTY_RING_PATH_LENGTH)));
   }
 }

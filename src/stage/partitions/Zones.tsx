@@ -1,14 +1,14 @@
 import { memo } from 'react';
 import { pathThrough, type Size } from '../layout/geometry.ts';
 import type { SideStatus } from '../stage-view.ts';
-import { type Zones as GroundsShape, outlinesOf } from './boundaries.ts';
+import { type PartitionZones, zoneOutlinesOf } from './boundaries.ts';
 import styles from './Zones.module.css';
 import type { ZoneLabel } from './zone-labels.ts';
 
 interface GroundsProps {
   readonly sideStatuses: readonly SideStatus[];
   /** The shapes of the sides' zones, or null while there is no partition. */
-  readonly grounds: GroundsShape | null;
+  readonly grounds: PartitionZones | null;
   readonly size: Size;
   readonly isPreview: boolean;
 }
@@ -44,7 +44,7 @@ export const ZoneBackgrounds = memo(({ sideStatuses, grounds, size, isPreview }:
     {sideStatuses.map(({ part, able }, place) => {
       if (grounds === null && able === true) return null;
       const area = grounds?.areas?.[place];
-      const path = outlinesOf(grounds, place, size)
+      const path = zoneOutlinesOf(grounds, place, size)
         .map((outline) => pathThrough(outline, true))
         .join('');
       return (
@@ -85,13 +85,13 @@ export const ZoneLabels = memo(({ sideStatuses, labels }: GroundLabelsProps) => 
   </g>
 ));
 
-interface BoundariesProps {
-  readonly grounds: Pick<GroundsShape, 'boundaries'>;
+interface PartitionBoundariesProps {
+  readonly grounds: Pick<PartitionZones, 'boundaries'>;
   readonly onHeal: (groups: readonly [number, number]) => void;
 }
 
 /** Draws the dashed lines between zones. Clicking one heals every link across it. */
-export const Boundaries = memo(({ grounds, onHeal }: BoundariesProps) => (
+export const PartitionBoundaries = memo(({ grounds, onHeal }: PartitionBoundariesProps) => (
   <g>
     {grounds.boundaries.map(({ groups, line }) => {
       const path = pathThrough(line);

@@ -3,14 +3,14 @@ import { describe, expect, it } from 'vitest';
 import {
   boxAround,
   distance,
-  insidePolygon,
   interpolate,
-  type Lane,
+  isInsidePolygon,
+  type MessageLane,
   type Point,
   polygonArea,
 } from '../layout/geometry.ts';
-import { boundaryFraction, type ZoneOutline } from './boundaries.ts';
-import { CELL } from './grid.ts';
+import { laneFractionAtBoundary, type ZoneOutline } from './boundaries.ts';
+import { GRID_CELL_SIZE } from './grid.ts';
 import { growZones, type NodeWithSide } from './grow-zones.ts';
 
 const size = { width: 1000, height: 500 };
@@ -20,7 +20,7 @@ const site = (x: number, y: number, group: number): NodeWithSide => {
   return { point: { x, y }, group, body, box: body };
 };
 
-const straight = (start: Point, end: Point): Lane => ({
+const straight = (start: Point, end: Point): MessageLane => ({
   start,
   control: interpolate(start, end, 0.5),
   end,
@@ -28,7 +28,7 @@ const straight = (start: Point, end: Point): Lane => ({
 });
 
 const holds = (outlines: readonly ZoneOutline[], point: Point): boolean =>
-  outlines.filter((outline) => insidePolygon(point, outline)).length % 2 === 1;
+  outlines.filter((outline) => isInsidePolygon(point, outline)).length % 2 === 1;
 
 /** Up to 25 nodes in three groups, at least 50 pixels apart. */
 const anySites = fc
@@ -66,7 +66,8 @@ describe('the zones of the groups', () => {
     const { boundaries } = growZones([site(300, 250, 0), site(700, 250, 1)], size);
     expect(boundaries).toHaveLength(1);
     expect(boundaries[0]!.groups).toEqual([0, 1]);
-    for (const { x } of boundaries[0]!.line) expect(Math.abs(x - 500)).toBeLessThanOrEqual(CELL);
+    for (const { x } of boundaries[0]!.line)
+      expect(Math.abs(x - 500)).toBeLessThanOrEqual(GRID_CELL_SIZE);
     const ys = boundaries[0]!.line.map(({ y }) => y);
     expect(Math.min(...ys)).toBe(0);
     expect(Math.max(...ys)).toBe(500);
@@ -137,7 +138,7 @@ describe('the zones of the groups', () => {
         const { boundaries } = growZones(sites, size);
         for (const from of sites) {
           for (const to of sites) {
-            const share = boundaryFraction(straight(from.point, to.point), boundaries);
+            const share = laneFractionAtBoundary(straight(from.point, to.point), boundaries);
             if (from.group !== to.group) expect(share).not.toBeNull();
           }
         }
@@ -147,18 +148,20 @@ describe('the zones of the groups', () => {
   });
 });
 
-describe('boundaryFraction', () => {
+describe('laneFractionAtBoundary', () => {
   const line = [0, 500].map((y) => ({ x: 500, y }));
   const boundaries = [{ groups: [0, 1] as const, line }];
   it('returns the position of the first boundary', () => {
     expect(
-      boundaryFraction(straight({ x: 300, y: 250 }, { x: 700, y: 250 }), boundaries),
+      laneFractionAtBoundary(straight({ x: 300, y: 250 }, { x: 700, y: 250 }), boundaries),
     ).toBeCloseTo(0.5);
     expect(
-      boundaryFraction(straight({ x: 400, y: 250 }, { x: 900, y: 250 }), boundaries),
+      laneFractionAtBoundary(straight({ x: 400, y: 250 }, { x: 900, y: 250 }), boundaries),
     ).toBeCloseTo(0.2);
   });
   it('is null for a lane that crosses none', () => {
-    expect(boundaryFraction(straight({ x: 10, y: 10 }, { x: 400, y: 250 }), boundaries)).toBeNull();
+    expect(
+      laneFractionAtBoundary(straight({ x: 10, y: 10 }, { x: 400, y: 250 }), boundaries),
+    ).toBeNull();
   });
 });

@@ -2,7 +2,7 @@ import {
   type Box,
   distance,
   firstIntersection,
-  type Lane,
+  type MessageLane,
   type Point,
   type Size,
 } from '../layout/geometry.ts';
@@ -15,23 +15,26 @@ import { laneX, laneY } from '../links/lanes.ts';
 export type ZoneOutline = readonly Point[];
 
 /** The line between two zones. */
-export interface Boundary {
+export interface ZoneBoundary {
   readonly groups: readonly [number, number];
   readonly line: readonly Point[];
 }
 
 /** The area of the stage that belongs to each side of a partition, and the boundaries between them. */
-export interface Zones {
+export interface PartitionZones {
   /** Set if the zones are rectangles with a gap between them. */
   readonly areas?: readonly Box[];
   readonly outlines: ReadonlyMap<number, readonly ZoneOutline[]>;
-  readonly boundaries: readonly Boundary[];
+  readonly boundaries: readonly ZoneBoundary[];
 }
 
 const SHARE_SAMPLES = 32;
 
 /** Returns the fraction of a lane at which it first crosses a boundary, or null. */
-export const boundaryFraction = (lane: Lane, boundaries: readonly Boundary[]): number | null => {
+export const laneFractionAtBoundary = (
+  lane: MessageLane,
+  boundaries: readonly ZoneBoundary[],
+): number | null => {
   if (boundaries.length === 0) return null;
   let from = lane.start;
   const samples = lane.via === undefined ? SHARE_SAMPLES : lane.via.length - 1;
@@ -59,8 +62,8 @@ const wholeStage = ({ width, height }: Size): readonly ZoneOutline[] => [
 ];
 
 /** Returns the outlines of the zone with the given index, or of the whole stage if there is no partition. */
-export const outlinesOf = (
-  grounds: Zones | null,
+export const zoneOutlinesOf = (
+  grounds: PartitionZones | null,
   place: number,
   size: Size,
 ): readonly ZoneOutline[] =>

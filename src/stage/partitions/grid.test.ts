@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { CELL, Grid } from './grid.ts';
+import { GRID_CELL_SIZE, StageCellGrid } from './grid.ts';
 
-const grid = new Grid({ width: 1_016, height: 496 });
-const REACH = 4 * CELL;
+const grid = new StageCellGrid({ width: 1_016, height: 496 });
+const REACH = 4 * GRID_CELL_SIZE;
 
 it.each([3, 61, 997, 2_503])(
   'measures distances within a reach as a whole flood does, and visits few other cells (step %i)',

@@ -2,9 +2,9 @@ import { clamp } from '../../sim/data/arithmetic.ts';
 import { type Box, distance, interpolate, type Point, type Size } from '../layout/geometry.ts';
 
 /** The approximate side of a cell, in stage units. */
-export const CELL = 8;
+export const GRID_CELL_SIZE = 8;
 /** The smaller cell size for a phone, where two sides' labels can be closer together than a usual cell is wide. */
-export const PHONE_CELL = 4;
+export const PHONE_GRID_CELL_SIZE = 4;
 
 /** A priority queue of cells. Costs are small, so it has one bucket for each whole number. */
 type Queue = number[][];
@@ -31,14 +31,14 @@ const enterNeighbours = (
 };
 
 /** The stage divided into cells, which are numbered row by row. */
-export class Grid {
+export class StageCellGrid {
   readonly columns: number;
   readonly rows: number;
   readonly count: number;
   readonly side: number;
   readonly #size: Size;
 
-  constructor(size: Size, side: number = CELL) {
+  constructor(size: Size, side: number = GRID_CELL_SIZE) {
     this.#size = size;
     this.side = side;
     this.columns = Math.ceil(size.width / this.side);

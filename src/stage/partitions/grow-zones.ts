@@ -1,7 +1,7 @@
 import { type Box, distance, growBox, type Point, type Size } from '../layout/geometry.ts';
-import type { Zones } from './boundaries.ts';
-import { CELL, Grid } from './grid.ts';
-import { traceZones } from './trace-zones.ts';
+import type { PartitionZones } from './boundaries.ts';
+import { GRID_CELL_SIZE, StageCellGrid } from './grid.ts';
+import { zonesFromGridCells } from './trace-zones.ts';
 
 /** A node and its side of a partition. */
 export interface NodeWithSide {
@@ -21,8 +21,8 @@ export interface NodeWithSide {
 const UNCLAIMED = -1;
 
 /** The least distance between cells that different sides claim. `GOOD_GAP` is the preferred distance. */
-const MIN_GAP = 2 * CELL;
-const GOOD_GAP = 4 * CELL;
+const MIN_GAP = 2 * GRID_CELL_SIZE;
+const GOOD_GAP = 4 * GRID_CELL_SIZE;
 
 /** The cost, in cells of detour, of a cell that is close to another side or under another side's label. */
 const TIGHT_WEIGHT = 5;
@@ -53,10 +53,10 @@ class Claims {
   blockedLinks = 0;
   /** For each cell, the side whose text usually covers it. */
   readonly #words: Int32Array;
-  readonly #grid: Grid;
+  readonly #grid: StageCellGrid;
   readonly #sites: readonly NodeWithSide[];
 
-  constructor(grid: Grid, sites: readonly NodeWithSide[]) {
+  constructor(grid: StageCellGrid, sites: readonly NodeWithSide[]) {
     this.#grid = grid;
     this.#sites = sites;
     this.owners = new Int32Array(grid.count).fill(UNCLAIMED);
@@ -64,7 +64,7 @@ class Claims {
     this.#words = this.owners.slice();
     // A margin, where there is room for one, keeps the boundary's rounded corners off the labels.
     for (const { group, box } of sites)
-      for (const cell of grid.cellsIn(growBox(box, CELL))) this.labels[cell] = group;
+      for (const cell of grid.cellsIn(growBox(box, GRID_CELL_SIZE))) this.labels[cell] = group;
     for (const { group, box, body } of sites) {
       const left = Math.max(box.left, body.left - WORDS.reach);
       const right = Math.min(box.right, body.right + WORDS.reach);
@@ -138,8 +138,12 @@ const lengthOf = (line: readonly Point[]): number =>
  * Divides the stage so that each side's zone is one piece that holds its nodes and as many of its
  * straight links as possible. Whichever side claims first has the simpler zone, so several orders are tried.
  */
-export const growZones = (sites: readonly NodeWithSide[], size: Size, cellSide = CELL): Zones => {
-  const grid = new Grid(size, cellSide);
+export const growZones = (
+  sites: readonly NodeWithSide[],
+  size: Size,
+  cellSide = GRID_CELL_SIZE,
+): PartitionZones => {
+  const grid = new StageCellGrid(size, cellSide);
   const groups = [...new Set(sites.map(({ group }) => group))];
   // A side with only one node needs no path to join its nodes.
   const joined = groups.filter((group) => sites.filter((site) => site.group === group).length > 1);
@@ -156,7 +160,7 @@ export const growZones = (sites: readonly NodeWithSide[], size: Size, cellSide =
       claims.listCells(),
       (cell, source) => labels[cell] === owners[source],
     );
-    const zones = traceZones(
+    const zones = zonesFromGridCells(
       grid,
       origins.map((source) => owners[source] ?? 0),
       (point) => distances[grid.cellAt(point)] ?? 0,

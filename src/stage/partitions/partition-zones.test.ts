@@ -4,11 +4,11 @@ import {
   linkKey,
   undirectedLinksOf,
 } from '../../narration/cluster/partitions.ts';
-import { insidePolygon } from '../layout/geometry.ts';
+import { isInsidePolygon } from '../layout/geometry.ts';
 import { layoutStage } from '../layout/layout.ts';
 import { planStage } from '../layout/stage-plan.ts';
-import { Grid } from './grid.ts';
-import { partitionZones } from './partition-zones.ts';
+import { StageCellGrid } from './grid.ts';
+import { computePartitionZones } from './partition-zones.ts';
 
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7', 'n8', 'n9'];
 const clients = ['c1', 'c2'];
@@ -25,12 +25,12 @@ const cutOff = (side: readonly string[]) =>
 
 describe('the zones of a partitioned cluster', () => {
   it('do not exist without a partition', () => {
-    expect(partitionZones(layout, connectedComponents(members, new Set()))).toBeNull();
+    expect(computePartitionZones(layout, connectedComponents(members, new Set()))).toBeNull();
   });
 
   it('flood the whole stage once for each order in which the sides can claim it', () => {
-    const grow = vi.spyOn(Grid.prototype, 'grow');
-    partitionZones(layout, connectedComponents(members, cutOff(['n1', 'n5'])));
+    const grow = vi.spyOn(StageCellGrid.prototype, 'grow');
+    computePartitionZones(layout, connectedComponents(members, cutOff(['n1', 'n5'])));
     expect(grow).toHaveBeenCalledTimes(2);
   });
 
@@ -40,12 +40,12 @@ describe('the zones of a partitioned cluster', () => {
       const side = all.filter((_, place) => ((pattern >> place) & 1) === 1);
       const parts = connectedComponents(members, cutOff(side));
       if (parts.length < 2) continue;
-      const grounds = partitionZones(layout, parts)!;
+      const grounds = computePartitionZones(layout, parts)!;
       parts.forEach((part, place) => {
         for (const id of [...part.servers, ...part.clients]) {
           const point = layout.points.get(id)!;
           const loops = grounds.outlines.get(place)!;
-          const inside = loops.filter((loop) => insidePolygon(point, loop)).length % 2 === 1;
+          const inside = loops.filter((loop) => isInsidePolygon(point, loop)).length % 2 === 1;
           expect(inside, `${id} when ${side.join()} are cut off`).toBe(true);
         }
       });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { insidePolygon } from '../layout/geometry.ts';
+import { isInsidePolygon } from '../layout/geometry.ts';
 import { layoutStage } from '../layout/layout.ts';
 import { planStage } from '../layout/stage-plan.ts';
 import { regionOutline } from './region-outline.ts';
@@ -11,7 +11,7 @@ it('runs around the nodes of a region and no others', () => {
   const outline = regionOutline(layout, ['n2', 'n3']);
   const within = servers.filter((id) => {
     const point = layout.points.get(id);
-    return point !== undefined && insidePolygon(point, outline);
+    return point !== undefined && isInsidePolygon(point, outline);
   });
   expect(within).toEqual(['n2', 'n3']);
 });

@@ -6,17 +6,17 @@ import {
   boxesAlong,
   distance,
   interpolate,
-  type Lane,
+  type MessageLane,
   type Point,
 } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { borderPoint } from '../links/lanes.ts';
-import { boundaryFraction, type Zones } from './boundaries.ts';
-import { CELL, Grid, PHONE_CELL } from './grid.ts';
-import { smooth } from './trace-zones.ts';
+import { laneFractionAtBoundary, type PartitionZones } from './boundaries.ts';
+import { GRID_CELL_SIZE, PHONE_GRID_CELL_SIZE, StageCellGrid } from './grid.ts';
+import { roundZoneCorners } from './trace-zones.ts';
 
 /** The distance that a route prefers to keep from a boundary. */
-const CLEARANCE = 2.5 * CELL;
+const CLEARANCE = 2.5 * GRID_CELL_SIZE;
 
 /** The cost, in cells of detour, of a cell near a boundary. `UNDER_NODE_WEIGHT` is the same for a cell under a node. */
 const NEAR_BOUNDARY_WEIGHT = 4;
@@ -29,7 +29,7 @@ const MAX_NODES = 40;
 const SAMPLE_SPACING = 4;
 
 /** Returns a lane along a polyline, sampled evenly so that messages keep a steady speed. */
-const laneAlong = (line: readonly Point[], { degrees, start }: Lane): Lane => {
+const laneAlong = (line: readonly Point[], { degrees, start }: MessageLane): MessageLane => {
   const via = line.slice(0, 1);
   let left = SAMPLE_SPACING;
   line.forEach((to, index) => {
@@ -46,10 +46,10 @@ const laneAlong = (line: readonly Point[], { degrees, start }: Lane): Lane => {
  * Returns a layout in which a link between two nodes of one side goes around the other sides' zones.
  * A route is searched when it is first needed.
  */
-export const withLinksInZones = (
+export const withLinksRoutedInsideZones = (
   layout: StageLayout,
   parts: readonly NetworkComponent[],
-  { boundaries }: Zones,
+  { boundaries }: PartitionZones,
 ): StageLayout => {
   if (layout.points.size > MAX_NODES) return layout;
   const sides = new Map(
@@ -58,7 +58,10 @@ export const withLinksInZones = (
     ),
   );
   // Finer than the zones' grid, so that a route fits through the narrowest part of a zone.
-  const grid = new Grid(layout.size, (layout.isOnPhone ? PHONE_CELL : CELL) / 2);
+  const grid = new StageCellGrid(
+    layout.size,
+    (layout.isOnPhone ? PHONE_GRID_CELL_SIZE : GRID_CELL_SIZE) / 2,
+  );
   const { radius } = layout.metrics;
   const weigh = lazy(() => {
     const onBoundary = boundaries.flatMap(({ line }) => grid.cellsAlong(line));
@@ -73,7 +76,7 @@ export const withLinksInZones = (
       return far < CLEARANCE ? NEAR_BOUNDARY_WEIGHT : 1;
     };
   });
-  const route = (from: NodeId, to: NodeId, direct: Lane): Lane | null => {
+  const route = (from: NodeId, to: NodeId, direct: MessageLane): MessageLane | null => {
     const origin = layout.points.get(from) ?? direct.start;
     const target = layout.points.get(to) ?? direct.end;
     const goal = grid.cellAt(target);
@@ -89,14 +92,16 @@ export const withLinksInZones = (
       ...bends,
       borderPoint(layout, to, bends.at(-1) ?? origin),
     ];
-    const rounded = laneAlong(smooth(line, false), direct);
-    if (boundaryFraction(rounded, boundaries) === null) return rounded;
+    const rounded = laneAlong(roundZoneCorners(line, false), direct);
+    if (laneFractionAtBoundary(rounded, boundaries) === null) return rounded;
     const angular = laneAlong(line, direct);
     // If a boundary grazes a card, it can also cross the line from the card's border to the first bend. In that case,
     // follow the grid's path exactly.
-    return boundaryFraction(angular, boundaries) === null ? angular : laneAlong(corners, direct);
+    return laneFractionAtBoundary(angular, boundaries) === null
+      ? angular
+      : laneAlong(corners, direct);
   };
-  const routes = new Map<LinkKey, Lane | null>();
+  const routes = new Map<LinkKey, MessageLane | null>();
   return {
     ...layout,
     // Copy the map, because the rows of chips are cached by its identity, and their notes depend on the boundary.
@@ -104,7 +109,7 @@ export const withLinksInZones = (
     reserved: boundaries.flatMap(({ line }) => boxesAlong(line, NOTE_CLEARANCE)),
     confine: (from, to, direct) => {
       const isWithinSide = sides.has(from) && sides.get(from) === sides.get(to);
-      if (!isWithinSide || boundaryFraction(direct, boundaries) === null) return direct;
+      if (!isWithinSide || laneFractionAtBoundary(direct, boundaries) === null) return direct;
       const key = linkKey(from, to);
       if (!routes.has(key)) routes.set(key, route(from, to, direct));
       return routes.get(key) ?? direct;

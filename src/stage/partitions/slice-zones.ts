@@ -7,18 +7,22 @@ import {
   type Size,
 } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
-import type { Boundary, ZoneOutline, Zones } from './boundaries.ts';
-import { isInRegion, type Slice, straighten } from './slicing.ts';
+import type { PartitionZones, ZoneBoundary, ZoneOutline } from './boundaries.ts';
+import { isInsidePartitionLine, type PartitionLine, straightenPartitionLine } from './slicing.ts';
 
 /**
  * Returns which side of a slice (a line that the user drew across the stage) a connected component is on: true for the
  * slice's `region`. Null if the component spans both sides.
  */
-const sideOfPart = (slice: Slice, part: NetworkComponent, layout: StageLayout): boolean | null => {
+const sideOfPart = (
+  slice: PartitionLine,
+  part: NetworkComponent,
+  layout: StageLayout,
+): boolean | null => {
   const sides = new Set(
     [...part.servers, ...part.clients].flatMap((id) => {
       const point = layout.points.get(id);
-      return point === undefined ? [] : [isInRegion(slice, point)];
+      return point === undefined ? [] : [isInsidePartitionLine(slice, point)];
     }),
   );
   return sides.size === 1 ? [...sides][0] === true : null;
@@ -26,7 +30,7 @@ const sideOfPart = (slice: Slice, part: NetworkComponent, layout: StageLayout): 
 
 /** A slice and the side of it that each component is on. */
 interface Divider {
-  readonly slice: Slice;
+  readonly slice: PartitionLine;
   readonly sides: readonly boolean[];
 }
 
@@ -36,7 +40,7 @@ interface Divider {
  * cannot be computed from several curved lines, so the others are straightened.
  */
 const dividersFor = (
-  slices: readonly Slice[],
+  slices: readonly PartitionLine[],
   parts: readonly NetworkComponent[],
   layout: StageLayout,
 ): readonly Divider[] | null => {
@@ -44,7 +48,7 @@ const dividersFor = (
   /** Components that are not yet separated have the same key. */
   let keys = parts.map(() => '');
   for (const drawn of [...slices].reverse()) {
-    const slice = dividers.length === 0 ? drawn : straighten(drawn, layout.size);
+    const slice = dividers.length === 0 ? drawn : straightenPartitionLine(drawn, layout.size);
     const sides = parts.map((part) => sideOfPart(slice, part, layout));
     if (!sides.every((side) => side !== null)) continue;
     const next = keys.map((key, place) => `${key}${sides[place] === true ? 1 : 0}`);
@@ -82,7 +86,7 @@ const wholeStage = ({ width, height }: Size): ZoneOutline => [
 ];
 
 /** Returns a function that is positive for points inside a straight slice's region. */
-const withinStraight = ({ line, region }: Slice): ((point: Point) => number) => {
+const withinStraight = ({ line, region }: PartitionLine): ((point: Point) => number) => {
   const [from = { x: 0, y: 0 }] = line;
   const to = line.at(-1) ?? from;
   const turn = ({ x, y }: Point): number =>
@@ -137,10 +141,10 @@ const stepsAlong = (line: readonly Point[]): readonly Point[] =>
 
 /** Returns the parts of a slice at which the zones of two different components meet. */
 const boundariesAlong = (
-  slice: Slice,
+  slice: PartitionLine,
   size: Size,
   partAt: (point: Point) => number | null,
-): readonly Boundary[] => {
+): readonly ZoneBoundary[] => {
   const boundaries: { readonly groups: readonly [number, number]; readonly line: Point[] }[] = [];
   const steps = stepsAlong(slice.line);
   steps.forEach((to, place) => {
@@ -171,18 +175,18 @@ const boundariesAlong = (
 };
 
 /** Returns the zones bounded by the drawn lines, or null if the lines do not separate the sides. */
-export const sliceZones = (
-  slices: readonly Slice[],
+export const zonesFromDrawnLines = (
+  slices: readonly PartitionLine[],
   parts: readonly NetworkComponent[],
   layout: StageLayout,
-): Zones | null => {
+): PartitionZones | null => {
   const dividers = dividersFor(slices, parts, layout);
   if (dividers === null || dividers.length === 0) return null;
   const { size } = layout;
   const places = parts.map((_, place) => place);
   const partAt = (point: Point): number | null => {
     const place = places.find((each) =>
-      dividers.every(({ slice, sides }) => isInRegion(slice, point) === sides[each]),
+      dividers.every(({ slice, sides }) => isInsidePartitionLine(slice, point) === sides[each]),
     );
     return place ?? null;
   };

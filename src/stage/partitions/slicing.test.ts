@@ -3,11 +3,16 @@ import { describe, expect, it } from 'vitest';
 import { planLinkChanges } from '../../narration/cluster/link-changes.ts';
 import { type CutLinks, connectedComponents } from '../../narration/cluster/partitions.ts';
 import { cutsAfterPartition } from '../../session/network/create-partition.ts';
-import { insidePolygon, type Point, type Size } from '../layout/geometry.ts';
+import { isInsidePolygon, type Point, type Size } from '../layout/geometry.ts';
 import { layoutStage } from '../layout/layout.ts';
 import { planStage } from '../layout/stage-plan.ts';
-import { partitionZones } from './partition-zones.ts';
-import { extendLine, isInRegion, sideOfSlice, sliceAlong } from './slicing.ts';
+import { computePartitionZones } from './partition-zones.ts';
+import {
+  extendDrawnLine,
+  isInsidePartitionLine,
+  nodesOnSmallerSide,
+  partitionLineAlong,
+} from './slicing.ts';
 
 const NO_CUTS: CutLinks = new Set();
 
@@ -69,11 +74,11 @@ describe('a line from edge to edge', () => {
           const { members, layout } = clusterOf(nodes, clientCount, size, shares);
           const from = onEdge(start, size);
           const to = onEdge(start + round, size);
-          const slice = sliceAlong([from, to], size);
+          const slice = partitionLineAlong([from, to], size);
           const left = [...layout.points].filter(([, point]) => isLeftOf(from, to, point));
           const isParting = left.length > 0 && left.length < layout.points.size;
           if (slice === null) return;
-          const side = sideOfSlice(slice, members.servers, layout.points);
+          const side = nodesOnSmallerSide(slice, members.servers, layout.points);
           expect(side !== null).toBe(isParting);
           if (side === null) return;
           partings++;
@@ -96,7 +101,7 @@ describe('a line from edge to edge', () => {
             expect(sorted([...part.servers, ...part.clients])).toEqual(own);
           }
           // The boundary follows the drawn line, and each node is in its component's zone.
-          const grounds = partitionZones(layout, parts, [slice]);
+          const grounds = computePartitionZones(layout, parts, [slice]);
           for (const { line } of grounds?.boundaries ?? []) {
             for (const { x, y } of line) {
               const off = Math.abs((to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x));
@@ -121,8 +126,9 @@ const square = layoutStage(planStage(['n1', 'n2', 'n3', 'n4'], ['c1'], size), {
   c1: [0.1, 0.9],
 });
 const cutOffBy = (line: readonly Point[]): readonly string[] | null => {
-  const slice = sliceAlong(line, size);
-  const side = slice === null ? null : sideOfSlice(slice, ['n1', 'n2', 'n3', 'n4'], square.points);
+  const slice = partitionLineAlong(line, size);
+  const side =
+    slice === null ? null : nodesOnSmallerSide(slice, ['n1', 'n2', 'n3', 'n4'], square.points);
   return side === null ? null : sorted(side);
 };
 
@@ -172,44 +178,45 @@ describe('any other line', () => {
 
   it('is not extended by points too close to the last one', () => {
     const line = [{ x: 0, y: 0 }];
-    expect(extendLine(line, { x: 3, y: 0 })).toBe(line);
-    expect(extendLine(line, { x: 30, y: 0 })).toHaveLength(2);
+    expect(extendDrawnLine(line, { x: 3, y: 0 })).toBe(line);
+    expect(extendDrawnLine(line, { x: 30, y: 0 })).toHaveLength(2);
   });
 });
 
 describe('the zones after several slices', () => {
   const members = { servers: ['n1', 'n2', 'n3', 'n4'], clients: [] };
   const straight = (from: Point, to: Point) => {
-    const slice = sliceAlong([from, to], size);
+    const slice = partitionLineAlong([from, to], size);
     if (slice === null) throw new Error('Too short to part anything.');
     return slice;
   };
   const upright = straight({ x: 550, y: 0 }, { x: 560, y: 600 });
   const level = straight({ x: 0, y: 300 }, { x: 1_000, y: 310 });
   const apart = [upright, level].reduce<CutLinks>((cuts, slice) => {
-    const side = sideOfSlice(slice, members.servers, square.points) ?? new Set();
+    const side = nodesOnSmallerSide(slice, members.servers, square.points) ?? new Set();
     return cutsAfterPartition(members, cuts, side);
   }, NO_CUTS);
 
   it('follow both lines, and assign every point by its side of each', () => {
     const parts = connectedComponents(members, apart);
     expect(parts).toHaveLength(4);
-    const grounds = partitionZones(square, parts, [upright, level]);
+    const grounds = computePartitionZones(square, parts, [upright, level]);
     expect(grounds?.boundaries).toHaveLength(4);
     for (let x = 25; x < size.width; x += 50) {
       for (let y = 25; y < size.height; y += 50) {
         const point = { x, y };
         const on = parts.filter(
           (_, place) =>
-            (grounds?.outlines.get(place) ?? []).filter((outline) => insidePolygon(point, outline))
-              .length %
+            (grounds?.outlines.get(place) ?? []).filter((outline) =>
+              isInsidePolygon(point, outline),
+            ).length %
               2 ===
             1,
         );
         const own = parts.filter((part) => {
           const there = square.points.get(part.servers[0] ?? '') ?? point;
           return [upright, level].every(
-            (slice) => isInRegion(slice, there) === isInRegion(slice, point),
+            (slice) => isInsidePartitionLine(slice, there) === isInsidePartitionLine(slice, point),
           );
         });
         expect(on).toEqual(own);
@@ -219,6 +226,8 @@ describe('the zones after several slices', () => {
 
   it('return to halfway between nodes if the lines no longer separate the sides', () => {
     const parts = connectedComponents(members, apart);
-    expect(partitionZones(square, parts, [upright])).toEqual(partitionZones(square, parts));
+    expect(computePartitionZones(square, parts, [upright])).toEqual(
+      computePartitionZones(square, parts),
+    );
   });
 });

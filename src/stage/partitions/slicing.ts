@@ -1,8 +1,8 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import {
   distance,
-  insidePolygon,
   interpolate,
+  isInsidePolygon,
   type Point,
   polygonArea,
   type Size,
@@ -12,13 +12,13 @@ import type { ZoneOutline } from './boundaries.ts';
 const MIN_STEP_PIXELS = 6;
 
 /** Appends a point to a drawn line, unless it is very close to the last one. */
-export const extendLine = (line: readonly Point[], point: Point): readonly Point[] => {
+export const extendDrawnLine = (line: readonly Point[], point: Point): readonly Point[] => {
   const last = line.at(-1);
   return last !== undefined && distance(last, point) < MIN_STEP_PIXELS ? line : [...line, point];
 };
 
 /** A line that divides the stage in two. */
-export interface Slice {
+export interface PartitionLine {
   /** The drawn line, extended past the stage's edges. */
   readonly line: readonly Point[];
   /** The outline of one of the two sides (even-odd); it reaches beyond the stage. */
@@ -26,7 +26,7 @@ export interface Slice {
 }
 
 /** A shorter drag is treated as accidental. */
-export const MIN_PIXELS = 24;
+export const MIN_DRAG_PIXELS = 24;
 /** A line is extended in the direction of its last stretch of this many pixels, which smooths out hand tremor. */
 const END_PIXELS = 48;
 /** A line counts as a loop if the distance between its ends is less than this fraction of its length. */
@@ -36,7 +36,7 @@ const MIN_LOOP_AREA = 3_600;
 const ARC_STEPS = 24;
 
 /** Returns the length of a drawn line. */
-export const lengthOf = (line: readonly Point[]): number =>
+export const drawnLineLength = (line: readonly Point[]): number =>
   line.reduce((sum, point, place) => {
     const before = line[place - 1];
     return before === undefined ? sum : sum + distance(before, point);
@@ -73,11 +73,11 @@ const arc = (from: Point, to: Point, { width, height }: Size): readonly Point[] 
  * Extends a drawn line to the edges of the stage, or closes it if it is a loop. Returns null if it is
  * too short.
  */
-export const sliceAlong = (drawn: readonly Point[], size: Size): Slice | null => {
+export const partitionLineAlong = (drawn: readonly Point[], size: Size): PartitionLine | null => {
   const [first] = drawn;
   const last = drawn.at(-1);
-  const length = lengthOf(drawn);
-  if (first === undefined || last === undefined || length < MIN_PIXELS) return null;
+  const length = drawnLineLength(drawn);
+  if (first === undefined || last === undefined || length < MIN_DRAG_PIXELS) return null;
   if (distance(first, last) < length * LOOP_SHARE) {
     return polygonArea(drawn) < MIN_LOOP_AREA ? null : { line: [...drawn, first], region: drawn };
   }
@@ -89,23 +89,25 @@ export const sliceAlong = (drawn: readonly Point[], size: Size): Slice | null =>
 };
 
 /** Replaces a slice with the straight line between its ends. */
-export const straighten = ({ line }: Slice, size: Size): Slice => {
+export const straightenPartitionLine = ({ line }: PartitionLine, size: Size): PartitionLine => {
   const [start = { x: 0, y: 0 }] = line;
   const end = line.at(-1) ?? start;
   return { line: [start, end], region: [start, end, ...arc(end, start, size)] };
 };
 
 /** Whether a point lies on the side of the slice that its region outlines. */
-export const isInRegion = ({ region }: Slice, point: Point): boolean =>
-  insidePolygon(point, region);
+export const isInsidePartitionLine = ({ region }: PartitionLine, point: Point): boolean =>
+  isInsidePolygon(point, region);
 
 /** Returns the nodes on the smaller side of a slice, or null if all nodes are on one side. */
-export const sideOfSlice = (
-  slice: Slice,
+export const nodesOnSmallerSide = (
+  slice: PartitionLine,
   servers: readonly NodeId[],
   points: ReadonlyMap<NodeId, Point>,
 ): ReadonlySet<NodeId> | null => {
-  const within = [...points].filter(([, point]) => isInRegion(slice, point)).map(([id]) => id);
+  const within = [...points]
+    .filter(([, point]) => isInsidePartitionLine(slice, point))
+    .map(([id]) => id);
   if (within.length === 0 || within.length === points.size) return null;
   const side = new Set(within);
   const others = new Set([...points.keys()].filter((id) => !side.has(id)));

@@ -10,10 +10,10 @@ import type { Session } from '../../session/store.ts';
 import { firstIntersection, type Point } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { laneX, laneY, lineBetween } from '../links/lanes.ts';
-import { idleLinks, linkedServer } from '../links/link-lines.ts';
-import { nextServerOf } from '../links/next-request.ts';
-import { stageViewOf } from '../use-stage.ts';
-import { lengthOf, MIN_PIXELS } from './slicing.ts';
+import { linkedServer, linksDrawnWhenIdle } from '../links/link-lines.ts';
+import { serverForNextRequestOf } from '../links/next-request.ts';
+import { stageViewModelOf } from '../use-stage.ts';
+import { drawnLineLength, MIN_DRAG_PIXELS } from './slicing.ts';
 
 /** The longest stroke that cuts only the links that it crosses. A longer line draws a partition. */
 const MAX_STROKE_PIXELS = 72;
@@ -34,23 +34,29 @@ const crosses = (line: readonly Point[], lane: ReturnType<typeof lineBetween>): 
  * Returns the working links that a short stroke crosses. Returns null if the line should draw a partition instead, as
  * it always does in a challenge or while the partition tool is active.
  */
-export const linksUnderStroke = (
+export const linksCrossedByStroke = (
   { limits, store }: Session,
   layout: StageLayout,
   line: readonly Point[],
 ): readonly ServerLink[] | null => {
   const state = store.getState();
-  const view = stageViewOf(state);
-  const length = lengthOf(line);
-  if (!view || limits || state.slicing || length < MIN_PIXELS / 2 || length > MAX_STROKE_PIXELS)
+  const view = stageViewModelOf(state);
+  const length = drawnLineLength(line);
+  if (
+    !view ||
+    limits ||
+    state.slicing ||
+    length < MIN_DRAG_PIXELS / 2 ||
+    length > MAX_STROKE_PIXELS
+  )
     return null;
   const ofClients = [...view.clients].flatMap(([id, { server }]): readonly ServerLink[] => {
-    const target = nextServerOf(state, id) ?? server;
+    const target = serverForNextRequestOf(state, id) ?? server;
     return target ? [[id, linkedServer(id, target, view.sideStatuses, layout)]] : [];
   });
   // Only drawn links can be cut. A graph topology's edges replace the mesh, and a hash ring's line is not a link.
   const { links, members, topology } = view;
-  const mesh = topology && !layout.isBoxed ? [] : idleLinks(members.servers, links);
+  const mesh = topology && !layout.isBoxed ? [] : linksDrawnWhenIdle(members.servers, links);
   const ofServers = topology?.kind === 'graph' ? topology.edges : mesh;
   const crossed = [...(ofServers ?? []), ...ofClients].filter(
     ([from, to]) =>

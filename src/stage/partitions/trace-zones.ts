@@ -1,7 +1,7 @@
 import { clamp } from '../../sim/data/arithmetic.ts';
 import { distance, distanceToSegment, interpolate, type Point } from '../layout/geometry.ts';
-import type { Boundary, ZoneOutline, Zones } from './boundaries.ts';
-import type { Grid } from './grid.ts';
+import type { PartitionZones, ZoneBoundary, ZoneOutline } from './boundaries.ts';
+import type { StageCellGrid } from './grid.ts';
 
 interface Run {
   readonly points: readonly Point[];
@@ -14,7 +14,7 @@ const ROUNDING_PIXELS = 24;
 const STEPS_PER_CORNER = 6;
 
 /** Rounds the corners, identically in either direction. An open line keeps its ends. */
-export const smooth = (points: readonly Point[], closed: boolean): readonly Point[] => {
+export const roundZoneCorners = (points: readonly Point[], closed: boolean): readonly Point[] => {
   const line: Point[] = [];
   points.forEach((corner, place) => {
     const before = points.at(place - 1);
@@ -47,7 +47,7 @@ interface GroupEdge {
 }
 
 /** Returns the edges of a group's cells, except those between two of its own cells. */
-const outerEdges = (grid: Grid, groups: Int32Array): Map<number, GroupEdge[]> => {
+const outerEdges = (grid: StageCellGrid, groups: Int32Array): Map<number, GroupEdge[]> => {
   const { columns, rows } = grid;
   // Create each corner only once, because edges are later joined by the identity of their corner objects.
   const corners: Point[] = [];
@@ -185,21 +185,21 @@ const fromTopLeft = (loop: readonly Point[]): readonly Point[] => {
  * Returns the zones of cells that are assigned to groups, with smooth boundaries and no gaps.
  * `clearanceAt` is the distance to the nearest thing that must stay in its zone.
  */
-export const traceZones = (
-  grid: Grid,
+export const zonesFromGridCells = (
+  grid: StageCellGrid,
   groups: Int32Array,
   clearanceAt: (point: Point) => number,
-): Zones => {
+): PartitionZones => {
   const edges = outerEdges(grid, groups);
   const slackAt = (point: Point): number =>
     clamp(0.6 * clearanceAt(point), MIN_SLACK_CELLS * grid.side, MAX_SLACK);
   const rounded = (points: readonly Point[], closed: boolean): readonly Point[] =>
     closed
-      ? smooth(simplify(fromTopLeft(points), slackAt).slice(0, -1), true)
-      : smooth(simplify(points, slackAt), false);
+      ? roundZoneCorners(simplify(fromTopLeft(points), slackAt).slice(0, -1), true)
+      : roundZoneCorners(simplify(points, slackAt), false);
   const junctions = junctionsOf(edges);
   const outlines = new Map<number, ZoneOutline[]>();
-  const boundaries: Boundary[] = [];
+  const boundaries: ZoneBoundary[] = [];
   for (const [group, own] of edges) {
     const groupOutlines: ZoneOutline[] = [];
     for (const loop of loopsOf(own)) {

@@ -1,8 +1,8 @@
-import { SMALL_TYPE } from '../labels/text-fit.ts';
-import { boxAt, placeInZone, squeezeIntoZone } from '../layout/free-space.ts';
+import { SMALL_FONT_SIZE } from '../labels/text-fit.ts';
+import { boxAt, placeLabelInZone, squeezeLabelIntoZone } from '../layout/free-space.ts';
 import type { Box, Segment, Size } from '../layout/geometry.ts';
 import type { SideStatus } from '../stage-view.ts';
-import { outlinesOf, type ZoneOutline, type Zones } from './boundaries.ts';
+import { type PartitionZones, type ZoneOutline, zoneOutlinesOf } from './boundaries.ts';
 
 /** The label that gives the status of one side of a partition, such as `2 of 5: unavailable`. */
 export interface ZoneLabel {
@@ -82,19 +82,19 @@ const isOnRight = ({ left, right }: Box, { width }: Size): boolean => left + rig
 const labelsIn = (
   { said, types, overLinks }: Attempt,
   sideStatuses: readonly SideStatus[],
-  grounds: Zones | null,
+  grounds: PartitionZones | null,
   { boxes, links }: InTheWay,
   size: Size,
 ): readonly (ZoneLabel | null)[] => {
   const taken = [...boxes];
   return sideStatuses.map((sideStatus, place) => {
     if (grounds === null && sideStatus.able === true) return null;
-    const outlines = outlinesOf(grounds, place, size);
+    const outlines = zoneOutlinesOf(grounds, place, size);
     const ways = waysToSay(sideStatus[said], types);
     for (const clearOf of overLinks ? [links, []] : [links]) {
       for (const { lines, type } of ways) {
         const words = sizeOf({ lines, type });
-        const corner = placeInZone(outlines, words, taken, size, MARGIN, clearOf);
+        const corner = placeLabelInZone(outlines, words, taken, size, MARGIN, clearOf);
         if (corner === null) continue;
         const box = boxAt(corner, words);
         taken.push(box);
@@ -118,12 +118,12 @@ const squeezeLabel = (
   obstacles: readonly Box[],
   size: Size,
 ): ZoneLabel | null => {
-  const count = { lines: brief.split(': ', 1), type: SMALL_TYPE };
-  const wordings = [...waysToSay(brief, [SMALL_TYPE]), count];
+  const count = { lines: brief.split(': ', 1), type: SMALL_FONT_SIZE };
+  const wordings = [...waysToSay(brief, [SMALL_FONT_SIZE]), count];
   for (const cornersInside of [4, 2])
     for (const wording of wordings) {
       const words = sizeOf(wording);
-      const corner = squeezeIntoZone(outlines, words, obstacles, size, cornersInside);
+      const corner = squeezeLabelIntoZone(outlines, words, obstacles, size, cornersInside);
       if (corner === null) continue;
       const box = boxAt(corner, words);
       return { ...wording, sentence, box, isRightAligned: isOnRight(box, size) };
@@ -145,7 +145,7 @@ const ATTEMPTS: readonly Attempt[] = [
  */
 export const placeZoneLabels = (
   sideStatuses: readonly SideStatus[],
-  grounds: Zones | null,
+  grounds: PartitionZones | null,
   inTheWay: InTheWay,
   size: Size,
 ): readonly (ZoneLabel | null)[] => {
@@ -166,7 +166,7 @@ export const placeZoneLabels = (
   ];
   return sideStatuses.map((sideStatus, place) => {
     const label =
-      labels[place] ?? squeezeLabel(sideStatus, outlinesOf(grounds, place, size), taken, size);
+      labels[place] ?? squeezeLabel(sideStatus, zoneOutlinesOf(grounds, place, size), taken, size);
     if (label !== null) taken.push(label.box);
     return label;
   });

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { distance, type Point } from '../layout/geometry.ts';
-import { extendLine } from '../partitions/slicing.ts';
+import { extendDrawnLine } from '../partitions/slicing.ts';
 
 /** The state of a drag on the stage. */
 export type StageDragState =
@@ -18,7 +18,7 @@ export type StageDragState =
 const DRAG_PIXELS = 5;
 
 /** Updates a gesture after a pointer move. A drag from a node moves it, and any other drag draws a partition. */
-export const updateGesture = (gesture: StageDragState, point: Point): StageDragState => {
+export const updateStageDrag = (gesture: StageDragState, point: Point): StageDragState => {
   switch (gesture.kind) {
     case 'press': {
       if (distance(gesture.at, point) <= DRAG_PIXELS) return gesture;
@@ -31,12 +31,12 @@ export const updateGesture = (gesture: StageDragState, point: Point): StageDragS
       return { ...gesture, to: { x: point.x + offset.x, y: point.y + offset.y } };
     }
     case 'slice':
-      return { kind: 'slice', line: extendLine(gesture.line, point) };
+      return { kind: 'slice', line: extendDrawnLine(gesture.line, point) };
   }
 };
 
 /** Converts a pointer position to stage units. */
-export const stagePoint = (
+export const pointerToStagePoint = (
   svg: SVGSVGElement | null | undefined,
   { clientX, clientY }: { readonly clientX: number; readonly clientY: number },
 ): Point => {

@@ -2,8 +2,8 @@ import { type PointerEvent, type RefObject, useEffect, useRef } from 'react';
 import { useContextSession } from '../../session/store.ts';
 import { panCamera, zoomCamera } from '../../session/view/camera.ts';
 import { distance, type Point, type Size } from '../layout/geometry.ts';
-import { stagePoint } from './gesture.ts';
-import { isInteractiveTarget, type Pinch, pinchOf, wheelFactor } from './zooming.ts';
+import { pointerToStagePoint } from './gesture.ts';
+import { isInteractiveTarget, type Pinch, pinchOf, wheelZoomFactor } from './zooming.ts';
 
 const LOW_WINDOW = '(max-height: 559px) and (max-width: 539px), (max-height: 319px)';
 
@@ -20,7 +20,7 @@ export const useCamera = (svg: RefObject<SVGSVGElement | null>, size: Size, give
   const grip = useRef<Pinch | null>(null);
 
   const place = (event: { clientX: number; clientY: number }): Point =>
-    stagePoint(svg.current, event);
+    pointerToStagePoint(svg.current, event);
   const share = ({ x, y }: Point) => ({ x: x / width, y: y / height });
 
   useEffect(() => {
@@ -31,11 +31,11 @@ export const useCamera = (svg: RefObject<SVGSVGElement | null>, size: Size, give
       if (!event.ctrlKey && matchMedia(LOW_WINDOW).matches) return;
       event.preventDefault();
       const isSideways = Math.abs(event.deltaX) > Math.abs(event.deltaY);
-      const at = stagePoint(element, event);
+      const at = pointerToStagePoint(element, event);
       const { camera } = session.store.getState();
       const next = isSideways
         ? panCamera(camera, { x: -event.deltaX / element.clientWidth, y: 0 })
-        : zoomCamera(camera, wheelFactor(event), { x: at.x / width, y: at.y / height });
+        : zoomCamera(camera, wheelZoomFactor(event), { x: at.x / width, y: at.y / height });
       session.lookAt(next);
     };
     // React's wheel listeners are passive, so they cannot prevent the page from scrolling.

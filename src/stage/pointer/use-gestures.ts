@@ -2,7 +2,7 @@ import { type PointerEvent, type RefObject, useEffect, useRef, useState } from '
 import { useContextSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Point } from '../layout/geometry.ts';
-import { type StageDragState, stagePoint, updateGesture } from './gesture.ts';
+import { pointerToStagePoint, type StageDragState, updateStageDrag } from './gesture.ts';
 import { isInteractiveTarget } from './zooming.ts';
 
 interface GestureOutcomes {
@@ -23,7 +23,7 @@ export const useGestures = (
   /** The browser fires a click at the end of a drag, which must be ignored. */
   const wasDrag = useRef(false);
 
-  const at = (event: PointerEvent): Point => stagePoint(svg.current, event);
+  const at = (event: PointerEvent): Point => pointerToStagePoint(svg.current, event);
   const drop = () => {
     latest.current = null;
     setGesture(null);
@@ -61,7 +61,7 @@ export const useGestures = (
     onPointerMove: (event: PointerEvent): void => {
       const now = latest.current;
       if (now === null || now.pointer !== event.pointerId) return;
-      const next = updateGesture(now.gesture, at(event));
+      const next = updateStageDrag(now.gesture, at(event));
       if (next === now.gesture) return;
       if (now.gesture.kind === 'press') svg.current?.setPointerCapture(event.pointerId);
       wasDrag.current = true;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cornerBox, emptiestCorner } from './zoom-corner.ts';
+import { emptiestCorner, zoomButtonsBox } from './zoom-corner.ts';
 
 const size = { width: 400, height: 300 };
 
@@ -9,7 +9,7 @@ describe('the zoom buttons', () => {
   });
 
   it('move away from obstacles', () => {
-    expect(emptiestCorner([cornerBox('top right', size)], size)).toBe('top left');
+    expect(emptiestCorner([zoomButtonsBox('top right', size)], size)).toBe('top left');
     const top = { left: 0, top: 0, right: 400, bottom: 40 };
     expect(emptiestCorner([top], size)).toBe('bottom right');
   });

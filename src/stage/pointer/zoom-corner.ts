@@ -12,7 +12,7 @@ const BUTTON_PIXELS = 32;
 const EDGE_PIXELS = 12;
 
 /** Returns the box that the zoom buttons cover in a corner. `scale` is CSS pixels per stage unit. */
-export const cornerBox = (
+export const zoomButtonsBox = (
   corner: Corner,
   { width, height }: Size,
   buttons: number = MAX_BUTTONS,
@@ -34,10 +34,10 @@ const TOLERATED_SHARE = 0.2;
 /** Returns the corner in which the zoom buttons cover the least, preferring the upper ones. */
 export const emptiestCorner = (obstacles: readonly Box[], size: Size, scale = 1): Corner => {
   const covered = (corner: Corner, buttons: number): number => {
-    const box = cornerBox(corner, size, buttons, scale);
+    const box = zoomButtonsBox(corner, size, buttons, scale);
     return totalOverlap(box, obstacles);
   };
-  const single = cornerBox('top left', size, 1, scale);
+  const single = zoomButtonsBox('top left', size, 1, scale);
   const tolerated = single.right * single.bottom * TOLERATED_SHARE;
   return (
     CORNERS.find((corner) => covered(corner, 1) <= tolerated) ??

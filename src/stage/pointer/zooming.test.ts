@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { pinchOf, wheelFactor } from './zooming.ts';
+import { pinchOf, wheelZoomFactor } from './zooming.ts';
 
 const wheel = (deltaY: number, more: { deltaMode?: number; ctrlKey?: boolean } = {}) =>
-  wheelFactor({ deltaY, deltaMode: 0, ctrlKey: false, ...more });
+  wheelZoomFactor({ deltaY, deltaMode: 0, ctrlKey: false, ...more });
 
 describe('the wheel', () => {
   it('zooms in when scrolled up and out when scrolled down', () => {

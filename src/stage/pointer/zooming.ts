@@ -25,7 +25,7 @@ const GREATEST_STEP_PIXELS = 120;
 const PINCH_PIXELS = 4;
 
 /** Returns the zoom factor for a wheel event, above 1 to zoom in. */
-export const wheelFactor = ({
+export const wheelZoomFactor = ({
   deltaY,
   deltaMode,
   ctrlKey,

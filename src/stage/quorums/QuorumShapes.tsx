@@ -1,7 +1,7 @@
 import { type Point, pathThrough } from '../layout/geometry.ts';
-import { type HeadingCount, PIP, pipsWidth } from './heading-counts.ts';
+import { type QuorumCountInHeading, VOTE_DOT_METRICS, voteDotsWidth } from './heading-counts.ts';
 import { centreOf, LINE_HEIGHT } from './place-label.ts';
-import { BADGE_SIZE, type QuorumMarks, type QuorumShape } from './place-quorums.ts';
+import { BADGE_SIZE, type QuorumLabelLayout, type QuorumShape } from './place-quorums.ts';
 import styles from './QuorumShapes.module.css';
 import { describeQuorum } from './quorum-view-model.ts';
 
@@ -33,7 +33,7 @@ export const QuorumShapes = ({ isPlaying, shapes }: QuorumShapesProps) => (
 );
 
 /** Draws the "in both" badge of a server that is in two intersecting quorums, centred on a point. */
-export const SharedBadge = ({ x, y }: Point) => (
+export const QuorumIntersectionBadge = ({ x, y }: Point) => (
   <g className={styles['badge']} transform={`translate(${x} ${y})`}>
     <rect
       x={-BADGE_SIZE.width / 2}
@@ -45,7 +45,7 @@ export const SharedBadge = ({ x, y }: Point) => (
   </g>
 );
 
-const Count = ({ box, viewModel, pips, text, title }: HeadingCount) => (
+const Count = ({ box, viewModel, pips, text, title }: QuorumCountInHeading) => (
   <g
     className={styles['count']}
     style={{ color: viewModel.colour }}
@@ -54,10 +54,10 @@ const Count = ({ box, viewModel, pips, text, title }: HeadingCount) => (
     data-tip={describeQuorum(viewModel)}
   >
     {pips.map((isCounted, index) => {
-      const x = PIP.radius + 1 + index * PIP.pitch;
-      return <circle key={x} cx={x} cy={1} r={PIP.radius} data-counted={isCounted} />;
+      const x = VOTE_DOT_METRICS.radius + 1 + index * VOTE_DOT_METRICS.pitch;
+      return <circle key={x} cx={x} cy={1} r={VOTE_DOT_METRICS.radius} data-counted={isCounted} />;
     })}
-    <text x={pipsWidth(pips)} y={6}>
+    <text x={voteDotsWidth(pips)} y={6}>
       <tspan>{title}</tspan>
       {`: ${text}`}
     </text>
@@ -65,7 +65,7 @@ const Count = ({ box, viewModel, pips, text, title }: HeadingCount) => (
 );
 
 /** Draws the quorums' counts and labels. */
-export const QuorumLabels = ({ counts, labels }: Omit<QuorumMarks, 'badges'>) => (
+export const QuorumLabels = ({ counts, labels }: Omit<QuorumLabelLayout, 'badges'>) => (
   <>
     {counts.map((count) => (
       <Count key={count.viewModel.key} {...count} />
@@ -89,9 +89,9 @@ export const QuorumLabels = ({ counts, labels }: Omit<QuorumMarks, 'badges'>) =>
 );
 
 /** Draws an "in both" badge at each server that two intersecting quorums share. */
-export const SharedBadges = ({ badges }: Pick<QuorumMarks, 'badges'>) =>
+export const QuorumIntersectionBadges = ({ badges }: Pick<QuorumLabelLayout, 'badges'>) =>
   badges.map(({ box, id }) => (
     <g key={id} data-in-both={id} data-tip={`${id} is a member of both quorums.`}>
-      <SharedBadge {...centreOf(box)} />
+      <QuorumIntersectionBadge {...centreOf(box)} />
     </g>
   ));

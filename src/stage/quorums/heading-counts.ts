@@ -1,12 +1,12 @@
-import { SMALL_TYPE, textWidth, wrapText } from '../labels/text-fit.ts';
+import { SMALL_FONT_SIZE, textWidth, wrapText } from '../labels/text-fit.ts';
 import type { Box } from '../layout/geometry.ts';
 import { widthOf } from '../sides/areas.ts';
-import { PLAIN_SIZE } from './place-label.ts';
-import { briefCount, shortestCount } from './quorum-text.ts';
+import { PLAIN_QUORUM_LABEL_SIZE } from './place-label.ts';
+import { briefQuorumCountText, shortestQuorumCountText } from './quorum-text.ts';
 import type { QuorumViewModel } from './quorum-view-model.ts';
 
 /** A quorum's count, written on the heading line of its side of a partition, or of the whole cluster. */
-export interface HeadingCount {
+export interface QuorumCountInHeading {
   readonly viewModel: QuorumViewModel;
   readonly box: Box;
   /** The dots before the text: one for each server that is needed, true once that server has been counted. */
@@ -16,7 +16,7 @@ export interface HeadingCount {
 }
 
 /** A quorum whose count is to be written, with the `remarks` that must accompany the count. */
-export interface CountRequest {
+export interface QuorumCountRequest {
   readonly viewModel: QuorumViewModel;
   readonly remarks: readonly string[];
   /** Optional remarks, which are written only if there is room. */
@@ -25,20 +25,20 @@ export interface CountRequest {
   readonly isForeign: boolean;
 }
 
-type Wording = Pick<HeadingCount, 'pips' | 'title' | 'text'>;
+type Wording = Pick<QuorumCountInHeading, 'pips' | 'title' | 'text'>;
 
-export const PIP = { radius: 5, pitch: 14 };
+export const VOTE_DOT_METRICS = { radius: 5, pitch: 14 };
 const MAX_PIPS = 7;
 const SPACE = 5;
 const SEPARATION = 14;
 const MIN_TITLE_WIDTH = 56;
 
 /** Returns the width that a count's dots take before its text. */
-export const pipsWidth = ({ length }: readonly boolean[]): number =>
-  length === 0 ? 0 : length * PIP.pitch + SPACE;
+export const voteDotsWidth = ({ length }: readonly boolean[]): number =>
+  length === 0 ? 0 : length * VOTE_DOT_METRICS.pitch + SPACE;
 
 const measure = ({ pips, text, title }: Wording): number =>
-  pipsWidth(pips) + textWidth(title) + textWidth(`: ${text}`, PLAIN_SIZE);
+  voteDotsWidth(pips) + textWidth(title) + textWidth(`: ${text}`, PLAIN_QUORUM_LABEL_SIZE);
 
 const pipsOf = ({ counts: [count, ...others] }: QuorumViewModel): readonly boolean[] =>
   count === undefined || others.length > 0 || count.needed > MAX_PIPS || count.note
@@ -51,7 +51,7 @@ const wordingsOf = ({
   isForeign,
   viewModel,
   remarks,
-}: CountRequest): readonly Wording[] => {
+}: QuorumCountRequest): readonly Wording[] => {
   const { isComplete, isEarlier, lines, title } = viewModel;
   const word = (pips: readonly boolean[], ...parts: readonly string[]): Wording => ({
     pips,
@@ -65,26 +65,27 @@ const wordingsOf = ({
   // Label an earlier quorum as such. Under `cannot commit`, an earlier commit would otherwise seem to contradict the
   // heading.
   const when = isEarlier ? ', earlier' : '';
-  const brief = briefCount(viewModel) + when;
+  const brief = briefQuorumCountText(viewModel) + when;
   const full = isPlain ? [brief] : lines;
   return [
     word(pips, ...full, ...asides),
     word(pips, brief, ...asides),
     word(pips, ...full),
     word(pips, brief),
-    word(pips, shortestCount(viewModel) + when),
-    word([], shortestCount(viewModel) + when),
+    word(pips, shortestQuorumCountText(viewModel) + when),
+    word([], shortestQuorumCountText(viewModel) + when),
   ];
 };
 
-const leastWidth = (request: CountRequest): number => Math.min(...wordingsOf(request).map(measure));
+const leastWidth = (request: QuorumCountRequest): number =>
+  Math.min(...wordingsOf(request).map(measure));
 
 /** Returns the width that shortening a title can save. */
-const titleSlack = ({ viewModel }: CountRequest): number =>
+const titleSlack = ({ viewModel }: QuorumCountRequest): number =>
   Math.max(0, textWidth(viewModel.title) - MIN_TITLE_WIDTH);
 
 /** Returns the fullest wording that fits, or else shortens the title and then the remarks. */
-const wordWithin = (request: CountRequest, width: number): Wording => {
+const wordWithin = (request: QuorumCountRequest, width: number): Wording => {
   const wordings = wordingsOf(request);
   const fitting = wordings.find((wording) => measure(wording) <= width);
   if (fitting) return fitting;
@@ -94,11 +95,12 @@ const wordWithin = (request: CountRequest, width: number): Wording => {
     request.viewModel.title,
     Math.max(MIN_TITLE_WIDTH, width - measure({ pips: [], title: '', text })),
   );
-  const room = ((width - measure({ pips: [], title, text: '' })) * SMALL_TYPE) / PLAIN_SIZE;
+  const room =
+    ((width - measure({ pips: [], title, text: '' })) * SMALL_FONT_SIZE) / PLAIN_QUORUM_LABEL_SIZE;
   return { pips: [], title, text: shorten(text, Math.ceil(room)) };
 };
 
-const write = (request: CountRequest, line: Box, isAtEnd = false): HeadingCount => {
+const write = (request: QuorumCountRequest, line: Box, isAtEnd = false): QuorumCountInHeading => {
   const wording = wordWithin(request, Math.ceil(widthOf(line)));
   const left = isAtEnd ? line.right - measure(wording) : line.left;
   return {
@@ -112,15 +114,15 @@ const write = (request: CountRequest, line: Box, isAtEnd = false): HeadingCount 
  * Writes each quorum's count at the start of a line. If two share one line, the second goes at its end, or is left out
  * if it does not fit.
  */
-export const writeCounts = (
-  requests: readonly CountRequest[],
+export const layoutQuorumCounts = (
+  requests: readonly QuorumCountRequest[],
   lines: readonly Box[],
-): readonly HeadingCount[] => {
+): readonly QuorumCountInHeading[] => {
   const [first, second] = requests;
   const [line, spare] = lines;
   if (first === undefined || line === undefined) return [];
   if (second === undefined) return [write(first, line)];
-  if (spare) return [write(first, line), ...writeCounts(requests.slice(1), lines.slice(1))];
+  if (spare) return [write(first, line), ...layoutQuorumCounts(requests.slice(1), lines.slice(1))];
   const excess = Math.max(0, leastWidth(first) + SEPARATION + leastWidth(second) - widthOf(line));
   const slack = titleSlack(first) + titleSlack(second);
   if (excess > slack) return [write(first, line)];

@@ -5,7 +5,7 @@ import { isSameValue } from '../../sim/data/same-value.ts';
 import { stateValueOf } from '../../sim/machine/statechart.ts';
 import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { isComplete, membersOf } from './quorum-text.ts';
+import { countedServersOf, isQuorumComplete } from './quorum-text.ts';
 
 const isUnordered = ({ protocol }: Run, { epoch, request }: TrackedQuorum): boolean =>
   isUserProtocol(protocol) && epoch === undefined && request === undefined;
@@ -28,12 +28,13 @@ const isEmptied = ({ world }: Run, { node, phase }: TrackedQuorum): boolean => {
  * Filters the quorums of a user's protocol that work like a lock. It leaves out a quorum that its server has released.
  * While a quorum is held, it also leaves out attempts that have no member yet, which would hide the holder's shape.
  */
-export const preferHeld = (
+export const withoutReleasedQuorums = (
   run: Run,
   gathering: readonly TrackedQuorum[],
   recent: readonly FinishedQuorum[],
 ): { readonly gathering: readonly TrackedQuorum[]; readonly recent: readonly FinishedQuorum[] } => {
-  const isWon = (quorum: FinishedQuorum): boolean => isUnordered(run, quorum) && isComplete(quorum);
+  const isWon = (quorum: FinishedQuorum): boolean =>
+    isUnordered(run, quorum) && isQuorumComplete(quorum);
   const standing = recent.filter(
     (each) =>
       !isWon(each) ||
@@ -43,6 +44,6 @@ export const preferHeld = (
   );
   const hasHolder = standing.some((each) => isWon(each) && isHeld(run, each));
   const isShown = (quorum: TrackedQuorum): boolean =>
-    !hasHolder || !isUnordered(run, quorum) || membersOf(quorum).length > 0;
+    !hasHolder || !isUnordered(run, quorum) || countedServersOf(quorum).length > 0;
   return { gathering: gathering.filter(isShown), recent: standing.filter(isShown) };
 };

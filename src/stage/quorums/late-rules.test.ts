@@ -4,7 +4,7 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { pageSession } from '../../session/store.ts';
 import { Run } from '../../sim/run/run.ts';
-import { StageViewBuilder } from '../stage-view.ts';
+import { StageViewModelBuilder } from '../stage-view.ts';
 import { chooseQuorums } from './choose-quorums.ts';
 import { shownQuorums } from './shown-quorums.ts';
 
@@ -48,7 +48,7 @@ it.each([
       [1_500, request('c1', operation)],
       [1_500, request('c2', operation)],
     ]);
-    const builder = new StageViewBuilder();
+    const builder = new StageViewModelBuilder();
     const thresholdsAt = (millis: number): number[] => {
       run.advanceTo(millis * 1_000);
       const view = builder.build(run);
@@ -85,7 +85,7 @@ it('shows each proposer in its own ballot, and no open count, as a second value 
     !run.broken.some(({ violation }) => /^Two values/.test(violation.sentence))
   )
     run.advanceTo(run.world.nextEventMicros());
-  const { nodes } = new StageViewBuilder().build(run);
+  const { nodes } = new StageViewModelBuilder().build(run);
   expect(nodes.get('n4')).toMatchObject({ role: 'Proposes A', epoch: 4 });
   expect(nodes.get('n2')).toMatchObject({ role: 'Proposes B (stale)', epoch: 2 });
   const selection = { kind: 'node', id: 'n4' } as const;

@@ -13,10 +13,10 @@ import type { SharedTests } from '../../protocols/testing/every-folder/shared-ru
 import { walkAtRandom, walkToolbar } from '../../session/testing/walks.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
-import { StageViewBuilder } from '../stage-view.ts';
+import { StageViewModelBuilder } from '../stage-view.ts';
 import { chooseQuorums } from './choose-quorums.ts';
-import { earlierQuorum } from './earlier-quorum.ts';
-import { membersOf } from './quorum-text.ts';
+import { earlierIntersectingQuorum } from './earlier-quorum.ts';
+import { countedServersOf } from './quorum-text.ts';
 import { describeQuorums, quorumViewModelsOf } from './quorum-view-model.ts';
 
 export const appliesTo = isRegistered;
@@ -89,7 +89,7 @@ const checkMembers = (
     .map(({ message }) => message.from);
   const primary =
     protocol.id === 'pbft' && phase === 'prepare' ? [`n${(epoch % scenario.nodes) + 1}`] : [];
-  const members = membersOf(quorum);
+  const members = countedServersOf(quorum);
   expect([node, ...primary, ...repliers], about).toEqual(expect.arrayContaining(members));
   // The complete quorum is the one that was gathering, and the reply that has just arrived.
   const { after, before, message } = records[event];
@@ -97,8 +97,10 @@ const checkMembers = (
     (each) => decisionKeyOf(each) === decisionKeyOf(quorum),
   );
   if (gathered === undefined) return;
-  expect(members, about).toEqual(expect.arrayContaining([...primary, ...membersOf(gathered)]));
-  expect([...membersOf(gathered), node, message?.from], about).toEqual(
+  expect(members, about).toEqual(
+    expect.arrayContaining([...primary, ...countedServersOf(gathered)]),
+  );
+  expect([...countedServersOf(gathered), node, message?.from], about).toEqual(
     expect.arrayContaining(members),
   );
 };
@@ -145,14 +147,14 @@ const checkRun = (run: Run): number => {
   const counted = past.filter(({ status }) => status === 'complete');
   for (const quorum of counted) {
     checkMembers(run, records, quorum);
-    const earlier = earlierQuorum(run, past, quorum);
+    const earlier = earlierIntersectingQuorum(run, past, quorum);
     if (earlier) checkPair(run, past, quorum, earlier);
   }
   return counted.length;
 };
 
 const checkViewModel = (run: Run): void => {
-  const view = new StageViewBuilder().build(run);
+  const view = new StageViewModelBuilder().build(run);
   const viewModels = quorumViewModelsOf(run, view, chooseQuorums(run, view));
   expect(describeQuorums(viewModels).join()).not.toMatch(/undefined|NaN|\[object/);
   expect(new Set(viewModels.map(({ key }) => key)).size).toBe(viewModels.length);

@@ -3,18 +3,22 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { draw, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
-import { distance, distanceToSegment, insidePolygon } from '../layout/geometry.ts';
+import { distance, distanceToSegment, isInsidePolygon } from '../layout/geometry.ts';
 import { withGridPositions } from '../layout/grid-positions.ts';
 import type { StageLayout } from '../layout/layout.ts';
-import { StageViewBuilder } from '../stage-view.ts';
-import { layOut, SCREENS } from '../testing/screens.ts';
-import { edgesOf, encloseMembers } from './outline.ts';
-import { outlinesOf } from './place-quorums.ts';
+import { StageViewModelBuilder } from '../stage-view.ts';
+import { layOutRunAsPage, STORY_STAGE_SIZES } from '../testing/screens.ts';
+import { encloseMembers, polygonEdgesOf } from './outline.ts';
+import { outlinesAroundServers } from './place-quorums.ts';
 
 const SIZES = [2, 3, 4, 5, 6, 7];
 const serversOf = (count: number) => Array.from({ length: count }, (_, index) => `n${index + 1}`);
 
-const layoutOf = (nodes: number, screen: (typeof SCREENS)[number], positions = {}): StageLayout => {
+const layoutOf = (
+  nodes: number,
+  screen: (typeof STORY_STAGE_SIZES)[number],
+  positions = {},
+): StageLayout => {
   const run = Run.start(raft, {
     ...freePlayOf(raft).scenario,
     nodes,
@@ -22,7 +26,7 @@ const layoutOf = (nodes: number, screen: (typeof SCREENS)[number], positions = {
     script: [],
     positions,
   });
-  return layOut(run, new StageViewBuilder().build(run), screen).layout;
+  return layOutRunAsPage(run, new StageViewModelBuilder().build(run), screen).layout;
 };
 
 const subsetsOf = (servers: readonly string[]) =>
@@ -34,7 +38,7 @@ const subsetsOf = (servers: readonly string[]) =>
 const faultsOf = (layout: StageLayout, servers: readonly string[]): readonly string[] =>
   subsetsOf(servers).flatMap((members, index) => {
     const { metrics, points } = layout;
-    const outlines = outlinesOf(layout, members, index % 3 === 0);
+    const outlines = outlinesAroundServers(layout, members, index % 3 === 0);
     const touchesMember = (id: string) =>
       !members.includes(id) &&
       members.some((each) => distance(points.get(each), points.get(id)) < 2 * metrics.radius + 2);
@@ -43,15 +47,17 @@ const faultsOf = (layout: StageLayout, servers: readonly string[]): readonly str
       .filter((id) => {
         const point = points.get(id);
         const clear = outlines.filter((outline) =>
-          edgesOf(outline).every((edge) => distanceToSegment(point, ...edge) >= metrics.radius),
+          polygonEdgesOf(outline).every(
+            (edge) => distanceToSegment(point, ...edge) >= metrics.radius,
+          ),
         );
-        const isInside = clear.some((outline) => insidePolygon(point, outline));
+        const isInside = clear.some((outline) => isInsidePolygon(point, outline));
         return members.includes(id) ? !isInside : isInside || clear.length < outlines.length;
       })
       .map((id) => `${id} with ${members} of ${servers.length}`);
   });
 
-describe.each(SCREENS)(
+describe.each(STORY_STAGE_SIZES)(
   'on $name, the shape of every subset encloses it and no other server',
   (screen) => {
     const scatter = (id: string) =>
@@ -76,9 +82,9 @@ describe.each(SCREENS)(
 );
 
 it.each([3, 5, 7])('draws every subset of a ring of %i as one shape on a laptop', (nodes) => {
-  const layout = layoutOf(nodes, SCREENS[0]);
+  const layout = layoutOf(nodes, STORY_STAGE_SIZES[0]);
   for (const members of subsetsOf(serversOf(nodes)))
-    expect(outlinesOf(layout, members, false)).toHaveLength(1);
+    expect(outlinesAroundServers(layout, members, false)).toHaveLength(1);
 });
 
 it.each([

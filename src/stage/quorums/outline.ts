@@ -2,8 +2,8 @@ import {
   convexHull,
   distance,
   distanceToSegment,
-  insidePolygon,
   intersection,
+  isInsidePolygon,
   type Point,
   type Segment,
 } from '../layout/geometry.ts';
@@ -24,13 +24,13 @@ const MIN_GAP = 1;
 const BEND_GAP = 7;
 
 /** Returns the point at a distance and angle from another. */
-export const pointAt = ({ x, y }: Point, reach: number, angle: number): Point => ({
+export const pointAtDistanceAndAngle = ({ x, y }: Point, reach: number, angle: number): Point => ({
   x: x + reach * Math.cos(angle),
   y: y + reach * Math.sin(angle),
 });
 
 /** Returns each item of a closed sequence with the next. */
-export const edgesOf = <Item>(items: readonly Item[]): readonly (readonly [Item, Item])[] =>
+export const polygonEdgesOf = <Item>(items: readonly Item[]): readonly (readonly [Item, Item])[] =>
   items.map((item, index) => [item, items[(index + 1) % items.length] ?? item]);
 
 /**
@@ -41,7 +41,7 @@ const roundedHull = (members: readonly Point[], reach: number): QuorumOutline =>
   Array.from({ length: POINTS_PER_TURN }, (_, index) => {
     const angle = ((index + 0.5) / POINTS_PER_TURN) * FULL_TURN;
     const extent = ({ x, y }: Point): number => x * Math.cos(angle) + y * Math.sin(angle);
-    return pointAt(
+    return pointAtDistanceAndAngle(
       members.reduce((best, each) => (extent(each) > extent(best) ? each : best)),
       reach,
       angle,
@@ -50,8 +50,8 @@ const roundedHull = (members: readonly Point[], reach: number): QuorumOutline =>
 
 /** Returns the distance from a point to an outline, which is negative inside it. */
 const signedDistance = (point: Point, outline: QuorumOutline): number =>
-  Math.min(...edgesOf(outline).map((edge) => distanceToSegment(point, ...edge))) *
-  (insidePolygon(point, outline) ? -1 : 1);
+  Math.min(...polygonEdgesOf(outline).map((edge) => distanceToSegment(point, ...edge))) *
+  (isInsidePolygon(point, outline) ? -1 : 1);
 
 /** Returns the direction of a belt's outward normal between two pulleys; NaN if they overlap. */
 const normalBetween = (from: Pulley, to: Pulley): number =>
@@ -59,13 +59,13 @@ const normalBetween = (from: Pulley, to: Pulley): number =>
   Math.acos((from.radius - to.radius) / distance(from, to));
 
 const beltAround = (pulleys: readonly Pulley[]): QuorumOutline =>
-  edgesOf(edgesOf(pulleys)).flatMap(([[previous, pulley], [, next]]) => {
+  polygonEdgesOf(polygonEdgesOf(pulleys)).flatMap(([[previous, pulley], [, next]]) => {
     const sign = Math.sign(pulley.radius);
     const start = normalBetween(previous, pulley);
     const sweep = (sign * (normalBetween(pulley, next) - start) + 2 * FULL_TURN) % FULL_TURN;
     const steps = Math.max(1, Math.ceil((sweep / FULL_TURN) * POINTS_PER_TURN));
     return Array.from({ length: steps + 1 }, (_, step) =>
-      pointAt(pulley, pulley.radius, start + (sign * sweep * step) / steps),
+      pointAtDistanceAndAngle(pulley, pulley.radius, start + (sign * sweep * step) / steps),
     );
   });
 
@@ -78,7 +78,7 @@ const bentHull = (
   reach: number,
   clearance: number,
 ): QuorumOutline => {
-  const edges = edgesOf(convexHull(members));
+  const edges = polygonEdgesOf(convexHull(members));
   const remoteness = (point: Point, [a, b]: Segment): number => {
     // The hull of two members has two coinciding edges. Prefer the one that faces the point.
     const isBehind = (b.x - a.x) * (point.y - a.y) > (b.y - a.y) * (point.x - a.x);
@@ -93,13 +93,13 @@ const bentHull = (
       .sort((one, other) => distance(edge[0], one) - distance(edge[0], other))
       .map((point) => ({ ...point, radius: -clearance })),
   ]);
-  return edgesOf(pulleys).some((pair) => Number.isNaN(normalBetween(...pair)))
+  return polygonEdgesOf(pulleys).some((pair) => Number.isNaN(normalBetween(...pair)))
     ? []
     : beltAround(pulleys);
 };
 
 const crossesItself = (outline: QuorumOutline): boolean =>
-  edgesOf(outline).some((edge, index, edges) =>
+  polygonEdgesOf(outline).some((edge, index, edges) =>
     edges
       .slice(index + 2, index === 0 ? -1 : undefined)
       .some((other) => intersection(...edge, ...other) !== null),

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { boxAround, boxesOverlap, segmentMeetsBox } from '../layout/geometry.ts';
 import { encloseMembers } from './outline.ts';
-import { placeLabel } from './place-label.ts';
+import { placeQuorumLabel } from './place-label.ts';
 
 const outlines = encloseMembers([{ x: 300, y: 300 }], [], 36, 13);
 
 const placeAmong = (taken) =>
-  placeLabel([{ kind: 'title', text: 'Elected n2' }], outlines, {
+  placeQuorumLabel([{ kind: 'title', text: 'Elected n2' }], outlines, {
     size: { width: 600, height: 600 },
     taken,
     reserved: [],

@@ -1,15 +1,15 @@
 import type { TrackedQuorum } from '../../narration/index.ts';
 import { cssColour, epochColour } from '../../ui/epoch.ts';
-import type { StageView } from '../stage-view.ts';
+import type { StageViewModel } from '../stage-view.ts';
 
-export const ACCENT = cssColour('accent');
+export const ACCENT_COLOUR = cssColour('accent');
 /** Groups of colours whose pale tints are hard to tell apart: the blues, teal and green, and green and olive. */
 const LOOK_ALIKES = [
-  [ACCENT, epochColour(4), epochColour(7)],
+  [ACCENT_COLOUR, epochColour(4), epochColour(7)],
   [epochColour(7), epochColour(1)],
   [epochColour(1), epochColour(6)],
 ];
-const SPARE_COLOURS = [ACCENT, ...[5, 1, 2, 3].map(epochColour)];
+const SPARE_COLOURS = [ACCENT_COLOUR, ...[5, 1, 2, 3].map(epochColour)];
 
 const looksAlike = (one: string, other: string): boolean =>
   one === other || LOOK_ALIKES.some((group) => group.includes(one) && group.includes(other));
@@ -18,9 +18,9 @@ const looksAlike = (one: string, other: string): boolean =>
  * Returns the colour of a quorum's write or epoch, or the accent colour if it has neither. If that is too like one of
  * `taken`, returns a spare colour.
  */
-export const colourOf = (
+export const quorumColourOf = (
   { copy, epoch }: TrackedQuorum,
-  { palette, summary }: StageView,
+  { palette, summary }: StageViewModel,
   ...taken: readonly string[]
 ): string => {
   const ofCopy = copy ? summary.colours.get(copy) : undefined;
@@ -28,6 +28,6 @@ export const colourOf = (
   return (
     [cssColour(own, palette), ...SPARE_COLOURS].find((each) =>
       taken.every((other) => !looksAlike(each, other)),
-    ) ?? ACCENT
+    ) ?? ACCENT_COLOUR
   );
 };

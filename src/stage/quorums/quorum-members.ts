@@ -7,25 +7,25 @@ const isMet = ({ have, needed, note }: QuorumMeter): boolean =>
   have.length >= needed && note === undefined;
 
 /** Formats a quorum's progress: `has 2, needs 3`, and then `3 is enough ✓`. */
-export const progressText = (meter: QuorumMeter): string =>
+export const quorumProgressText = (meter: QuorumMeter): string =>
   isMet(meter)
     ? `${meter.have.length} is enough ✓`
     : `has ${meter.have.length}, needs ${meter.needed}`;
 
 /** Says what a quorum meter (a server's count of replies) counts, and for which decision: `ACKs for x=7`. */
-export const meterTitle = ({ label, noun, quorum }: QuorumMeter): string =>
+export const quorumMeterTitle = ({ label, noun, quorum }: QuorumMeter): string =>
   `${noun === undefined ? '' : `${noun} for `}${label}${quorum === undefined ? '' : ` (${quorum})`}`;
 
 /** Formats a quorum's title and progress: `ACKs for x=7: has 2, needs 3`. */
 export const quorumText = (meter: QuorumMeter): string =>
-  `${meterTitle(meter)}: ${progressText(meter)}`;
+  `${quorumMeterTitle(meter)}: ${quorumProgressText(meter)}`;
 
 /** Returns a slot for each reply that is needed. An empty slot has no name, because any voter can fill it. */
-export const slotsOf = ({ have, needed }: QuorumMeter): readonly (NodeId | null)[] =>
+export const replySlotsOf = ({ have, needed }: QuorumMeter): readonly (NodeId | null)[] =>
   Array.from({ length: Math.max(needed, have.length) }, (_, index) => have[index] ?? null);
 
 /** Returns the meters of the first decision, which may need several quorums. */
-export const firstDecision = (meters: readonly QuorumMeter[]): readonly QuorumMeter[] =>
+export const metersOfFirstDecision = (meters: readonly QuorumMeter[]): readonly QuorumMeter[] =>
   meters.filter(
     ({ label, quorum }, index) =>
       index === 0 || (quorum !== undefined && label === meters[0]?.label),
@@ -40,7 +40,7 @@ const progressOf = ({ quorums: [meter] }: Waiter): number =>
  * Chooses the one node whose quorum is shown, among those waiting for one: the first of `preferred`, or else a leader,
  * then the node in the latest epoch, then the one whose quorum is closest to complete.
  */
-export const chooseWaiter = <Node extends Waiter>(
+export const chooseNodeAwaitingQuorum = <Node extends Waiter>(
   nodes: Iterable<Node>,
   preferred: readonly NodeId[],
 ): Node | undefined => {

@@ -4,33 +4,33 @@ import { linkKey } from '../../narration/cluster.ts';
 import type { TrackedQuorum } from '../../narration/index.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Count } from '../../sim/protocol/quorums.ts';
-import type { StageView } from '../stage-view.ts';
+import type { StageViewModel } from '../stage-view.ts';
 
 /** More servers than this are counted instead of named. */
 const MAX_NAMED = 3;
 
 /** Returns the servers that have been counted. */
-export const membersOf = ({ counts }: TrackedQuorum): readonly NodeId[] =>
+export const countedServersOf = ({ counts }: TrackedQuorum): readonly NodeId[] =>
   inNodeOrder([...new Set(counts.flatMap(({ have }) => have))]);
 
 /** Returns whether a quorum has made its decision. */
-export const isComplete = ({ status }: TrackedQuorum): boolean =>
+export const isQuorumComplete = ({ status }: TrackedQuorum): boolean =>
   status === 'complete' || status === 'uncounted';
 
 /**
  * Returns a line of text for each of a quorum's counts, followed by any notes. `when` replaces the noun after the
  * count: `3 of 5, in term 1`.
  */
-export const countLines = (quorum: TrackedQuorum, when?: string): readonly string[] => {
+export const quorumCountTextLines = (quorum: TrackedQuorum, when?: string): readonly string[] => {
   const { counts, node, noun, status } = quorum;
   const fraction = ({ have: { length }, needed, note, total }: Count): string =>
-    isComplete(quorum) || length >= needed || note !== undefined
+    isQuorumComplete(quorum) || length >= needed || note !== undefined
       ? `${length} of ${total}`
       : `${length} of the ${needed} needed`;
   const lineOf = (count: Count): string => {
     if (counts.length > 1) return `${count.quorum}: ${fraction(count)}`;
     // If the count has a note, the note says what is needed, so give only the bare count.
-    if (count.note !== undefined && !isComplete(quorum)) return fraction(count);
+    if (count.note !== undefined && !isQuorumComplete(quorum)) return fraction(count);
     // If the server has counted only itself, say so. A count of 1 would suggest that a reply has arrived.
     if (count.needed > 1 && count.have.length === 1 && count.have[0] === node)
       return `only ${node} itself; needs ${count.needed}`;
@@ -38,7 +38,7 @@ export const countLines = (quorum: TrackedQuorum, when?: string): readonly strin
     // incomplete quorum.
     if (status === 'gathering' && count.have.length >= count.needed)
       return `${node} has ${fraction(count)}, but still waits`;
-    if (!isComplete(quorum))
+    if (!isQuorumComplete(quorum))
       return `${node} ${status === 'abandoned' ? 'got' : 'counts'} ${fraction(count)}`;
     if (when !== undefined) return `${fraction(count)}, ${when}`;
     return noun === undefined ? `${fraction(count)}, at ${node}` : `${fraction(count)} ${noun}`;
@@ -50,7 +50,7 @@ export const countLines = (quorum: TrackedQuorum, when?: string): readonly strin
 type Counted = Pick<TrackedQuorum, 'counts'> & { readonly lines: readonly string[] };
 
 /** Returns a quorum's counts without their notes: `2 of the 3 needed`. */
-export const briefCount = ({ counts, lines }: Counted): string =>
+export const briefQuorumCountText = ({ counts, lines }: Counted): string =>
   counts
     .map(({ have: { length }, needed, note, quorum, total }) => {
       const count =
@@ -60,7 +60,7 @@ export const briefCount = ({ counts, lines }: Counted): string =>
     .join('; ') || lines.join('; ');
 
 /** Returns a quorum's counts in their shortest form: `3 of 5`, or `2, needs 3`. */
-export const shortestCount = ({ counts, lines }: Counted): string =>
+export const shortestQuorumCountText = ({ counts, lines }: Counted): string =>
   counts
     .map(({ have: { length }, needed, note, total }) =>
       length < needed && !note ? `${length}, needs ${needed}` : `${length} of ${total}`,
@@ -68,7 +68,7 @@ export const shortestCount = ({ counts, lines }: Counted): string =>
     .join('; ') || lines.join('; ');
 
 const obstacleOf = (
-  { cuts, messages, nodes }: StageView,
+  { cuts, messages, nodes }: StageViewModel,
   counter: NodeId,
   voter: NodeId,
 ): string | null => {
@@ -82,8 +82,8 @@ const obstacleOf = (
 };
 
 /** Says which voters a quorum lacks, if too few of them can reply: `n3 and n4 are cut off`. */
-export const lackText = (quorum: TrackedQuorum, view: StageView): string | null => {
-  if (isComplete(quorum)) return null;
+export const missingVotersText = (quorum: TrackedQuorum, view: StageViewModel): string | null => {
+  if (isQuorumComplete(quorum)) return null;
   const lacking = new Map(
     quorum.counts.flatMap(({ have, needed, of = view.members.servers }) => {
       const awaited = of.filter((id) => !have.includes(id));
@@ -102,7 +102,7 @@ export const lackText = (quorum: TrackedQuorum, view: StageView): string | null 
 };
 
 /** States which servers two quorums share, and nothing about what follows from that. */
-export const overlapText = (later: TrackedQuorum, shared: readonly NodeId[]): string => {
+export const quorumOverlapText = (later: TrackedQuorum, shared: readonly NodeId[]): string => {
   if (later.maxFaulty !== undefined) {
     const relation = shared.length > later.maxFaulty ? 'meets' : 'needs';
     return `${shared.length} in both; ${relation} f + 1 = ${later.maxFaulty + 1}`;

@@ -5,17 +5,17 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Structure } from '../../sim/protocol/quorums.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { epochColour } from '../../ui/epoch.ts';
-import { withoutKeyIn } from '../chips/chip-text.ts';
-import type { StageView } from '../stage-view.ts';
+import { phraseWithoutSoleKey } from '../chips/chip-text.ts';
+import type { StageViewModel } from '../stage-view.ts';
 import type { ChosenQuorum } from './choose-quorums.ts';
-import { ACCENT, colourOf } from './quorum-colour.ts';
+import { ACCENT_COLOUR, quorumColourOf } from './quorum-colour.ts';
 import {
-  briefCount,
-  countLines,
-  isComplete,
-  lackText,
-  membersOf,
-  overlapText,
+  briefQuorumCountText,
+  countedServersOf,
+  isQuorumComplete,
+  missingVotersText,
+  quorumCountTextLines,
+  quorumOverlapText,
 } from './quorum-text.ts';
 
 /** The servers that a quorum shares with the earlier quorum that it should intersect. */
@@ -59,7 +59,7 @@ const lostDiskText = (
   { eventCount, interventions }: Run,
   quorum: FinishedQuorum,
 ): string | null => {
-  const wiped = membersOf(quorum).filter((id) =>
+  const wiped = countedServersOf(quorum).filter((id) =>
     interventions.some(
       ({ entry: { intervention }, index, skipped }) =>
         index > quorum.event &&
@@ -75,16 +75,16 @@ const lostDiskText = (
     : formatWithVerb(wiped, 'has lost its disk', 'have lost their disks');
 };
 
-const viewModelOf = (quorum: TrackedQuorum, view: StageView): QuorumViewModel => ({
+const viewModelOf = (quorum: TrackedQuorum, view: StageViewModel): QuorumViewModel => ({
   key: `${quorum.node} ${decisionKeyOf(quorum)}`,
   node: quorum.node,
-  members: membersOf(quorum),
-  isComplete: isComplete(quorum),
+  members: countedServersOf(quorum),
+  isComplete: isQuorumComplete(quorum),
   isEarlier: false,
   isInner: false,
-  colour: colourOf(quorum, view),
-  title: withoutKeyIn(quorum.title, view.summary),
-  lines: countLines(quorum),
+  colour: quorumColourOf(quorum, view),
+  title: phraseWithoutSoleKey(quorum.title, view.summary),
+  lines: quorumCountTextLines(quorum),
   counts: quorum.counts,
   warning: null,
   overlap: null,
@@ -96,23 +96,23 @@ const viewModelOf = (quorum: TrackedQuorum, view: StageView): QuorumViewModel =>
  */
 const majoritiesOf = (
   quorum: TrackedQuorum,
-  view: StageView,
+  view: StageViewModel,
   hidesConclusions: boolean,
 ): readonly QuorumViewModel[] =>
   quorum.counts.map((count, index) => {
     const part = { ...quorum, counts: [count] };
     const viewModel = {
       ...viewModelOf(part, view),
-      warning: hidesConclusions ? null : lackText(part, view),
+      warning: hidesConclusions ? null : missingVotersText(part, view),
     };
     if (quorum.counts.length === 1) return viewModel;
     return {
       ...viewModel,
       key: `${viewModel.key} ${index}`,
       isInner: index > 0,
-      colour: colourOf(quorum, view, index > 0 ? viewModel.colour : ''),
+      colour: quorumColourOf(quorum, view, index > 0 ? viewModel.colour : ''),
       title: capitalised(`${count.quorum} quorum`),
-      lines: [briefCount(viewModel), ...(index === 0 ? [quorum.title] : [])],
+      lines: [briefQuorumCountText(viewModel), ...(index === 0 ? [quorum.title] : [])],
     };
   });
 
@@ -122,7 +122,7 @@ const majoritiesOf = (
  */
 export const quorumViewModelsOf = (
   run: Run,
-  view: StageView,
+  view: StageViewModel,
   chosen: readonly ChosenQuorum[],
   hidesConclusions = false,
 ): readonly QuorumViewModel[] =>
@@ -133,7 +133,7 @@ export const quorumViewModelsOf = (
         ...(colour && index === 0 && { colour }),
         ...(isRival && { isRival, isInner: true }),
       }));
-    const current = { ...viewModelOf(quorum, view), warning: lackText(quorum, view) };
+    const current = { ...viewModelOf(quorum, view), warning: missingVotersText(quorum, view) };
     const other = viewModelOf(earlier, view);
     const servers = current.members.filter((id) => other.members.includes(id));
     const isPlain =
@@ -145,20 +145,20 @@ export const quorumViewModelsOf = (
     return [
       {
         ...current,
-        colour: colourOf(quorum, view, other.colour),
-        overlap: { servers, isPlain, text: overlapText(quorum, servers) },
+        colour: quorumColourOf(quorum, view, other.colour),
+        overlap: { servers, isPlain, text: quorumOverlapText(quorum, servers) },
       },
       {
         ...other,
         isEarlier: !isConflict,
         isInner: true,
-        lines: countLines(earlier, when),
+        lines: quorumCountTextLines(earlier, when),
         warning: lostDiskText(run, earlier),
       },
     ];
   });
 
-const GROUP_COLOURS = [ACCENT, epochColour(5), epochColour(1)];
+const GROUP_COLOURS = [ACCENT_COLOUR, epochColour(5), epochColour(1)];
 
 /**
  * Returns view models for the first three server groups of a protocol's structure, which free play shows until the user
@@ -180,7 +180,7 @@ export const quorumSystemViewModels = ({
       isComplete: true,
       isEarlier: false,
       isInner: index === 1,
-      colour: GROUP_COLOURS[index] ?? ACCENT,
+      colour: GROUP_COLOURS[index] ?? ACCENT_COLOUR,
       counts: [],
       warning: null,
       overlap:

@@ -1,17 +1,17 @@
 import { decisionKeyOf } from '../../narration/index.ts';
-import type { StageView } from '../stage-view.ts';
-import type { ElectionCandidate, Votes } from '../votes/votes.ts';
+import type { StageViewModel } from '../stage-view.ts';
+import type { ElectionCandidate, OpenElections } from '../votes/votes.ts';
 import type { ChosenQuorum, FocusedServers } from './choose-quorums.ts';
 
 /** Returns whether two servers are on the same side of any partition. */
-const areTogether = ({ sideStatuses }: StageView, one: string, other: string): boolean =>
+const areTogether = ({ sideStatuses }: StageViewModel, one: string, other: string): boolean =>
   sideStatuses.some(({ part }) => part.servers.includes(one) && part.servers.includes(other));
 
 /** Adds every candidate's quorum to the chosen ones, each in its candidate's colour. */
-export const withCandidates = (
+export const withCandidateQuorums = (
   chosen: readonly ChosenQuorum[],
-  { candidates, supports }: Votes,
-  view: StageView,
+  { candidates, supports }: OpenElections,
+  view: StageViewModel,
   { named = [], selected }: FocusedServers,
 ): readonly ChosenQuorum[] => {
   if (candidates.length === 0) return chosen;

@@ -1,9 +1,9 @@
 import { formatList } from '../../kit/presentation/words.ts';
 import { formatRegion } from '../../sim/scenario/regions.ts';
-import { COUNT_LINE } from '../layout/count-lines.ts';
+import { QUORUM_COUNT_LINE_SIZE } from '../layout/count-lines.ts';
 import { type Box, boundsOf, moveBox } from '../layout/geometry.ts';
 import type { ZoneLabel } from '../partitions/zone-labels.ts';
-import { labelHeadings, type SideHeadingBox, STATUS_HEIGHT } from '../sides/headings.ts';
+import { labelSideHeadings, type SideHeadingBox, STATUS_HEIGHT } from '../sides/headings.ts';
 import type { SideStatus } from '../stage-view.ts';
 import type { ShownRegion } from './shown-region.ts';
 
@@ -18,7 +18,7 @@ const boundsOfRegions = (regions: readonly ShownRegion[]): Box =>
  * Reserves the lines above and below the regions' boxes for each side's status and quorum count. Two regions get half
  * of each line. Otherwise each side of a partition gets a whole line.
  */
-export const reserveHeadings = (
+export const reserveRegionHeadings = (
   regions: readonly ShownRegion[],
   sideCount: number,
 ): readonly SideHeadingBox[] => {
@@ -36,7 +36,7 @@ export const reserveHeadings = (
     if (cutOff.length === 0)
       return {
         status: lineAt(false, area, STATUS_HEIGHT),
-        counts: [lineAt(true, area, COUNT_LINE.height)],
+        counts: [lineAt(true, area, QUORUM_COUNT_LINE_SIZE.height)],
       };
     const isAbove = (side === cutOff[0]?.side) === isCutOffAbove;
     // The status goes next to a box of its own side, and the count takes the rest of the line.
@@ -54,7 +54,7 @@ export const reserveHeadings = (
     ];
     return {
       status: lineAt(isAbove, isRight ? end : start, STATUS_HEIGHT),
-      counts: [lineAt(isAbove, isRight ? start : end, COUNT_LINE.height)],
+      counts: [lineAt(isAbove, isRight ? start : end, QUORUM_COUNT_LINE_SIZE.height)],
     };
   });
 };
@@ -63,7 +63,7 @@ export const reserveHeadings = (
  * Returns the label with each side's status. If the cut-off boxes touch neither the upper nor the lower line, each
  * label also names its regions. A healthy cluster gets no label.
  */
-export const labelBoxes = (
+export const labelRegionBoxes = (
   regions: readonly ShownRegion[],
   headings: readonly SideHeadingBox[],
   sideStatuses: readonly SideStatus[],
@@ -72,14 +72,14 @@ export const labelBoxes = (
   const all = boundsOfRegions(regions);
   // Centre the whole cluster's status. Below one box, it would seem to be that region's.
   if (sideStatuses.length === 1)
-    return labelHeadings(headings, sideStatuses).map(({ box, ...label }) => ({
+    return labelSideHeadings(headings, sideStatuses).map(({ box, ...label }) => ({
       ...label,
       box: moveBox(box, { x: (all.right - box.right - INSET) / 2, y: 0 }),
     }));
   const cutOff = regions.filter(({ isCutOff, side }) => isCutOff && side >= 0);
   const { bottom, top } = boundsOfRegions(cutOff);
   if (cutOff.length === 0 || top < all.top + 1 || bottom > all.bottom - 1)
-    return labelHeadings(headings, sideStatuses);
+    return labelSideHeadings(headings, sideStatuses);
   const named = sideStatuses.map((sideStatus, side) => {
     const names =
       side === cutOff[0]?.side
@@ -91,5 +91,5 @@ export const labelBoxes = (
       sentence: `${names}, ${sideStatus.sentence}`,
     };
   });
-  return labelHeadings(headings, named);
+  return labelSideHeadings(headings, named);
 };

@@ -4,22 +4,22 @@ import { cutsAfterPartition } from '../../session/network/create-partition.ts';
 import { clientHomeServers } from '../../session/network/home-servers.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { regionsFor, WORLD_REGIONS } from '../../sim/scenario/world-regions.ts';
-import { CHIP } from '../chips/chip-geometry.ts';
-import { arrangeStage, frameStage } from '../layout/arrange-stage.ts';
+import { CHIP_DIMENSIONS } from '../chips/chip-geometry.ts';
+import { chooseStageBounds, defaultNodePositions } from '../layout/arrange-stage.ts';
 import {
   boxesOverlap,
   distance,
   distanceToSegment,
   growBox,
-  insideBox,
-  insidePolygon,
+  isBoxInside,
+  isInsidePolygon,
   segmentMeetsBox,
 } from '../layout/geometry.ts';
-import { serverParts } from '../layout/row-slots.ts';
-import { outlinesOf } from '../quorums/place-quorums.ts';
-import { cutBoxes } from './cut-boxes.ts';
-import { nameBoxOf, planBoxes } from './plan-boxes.ts';
-import { nodesOf, turnWestLeft } from './region-groups.ts';
+import { serverBoxesOf } from '../layout/row-slots.ts';
+import { outlinesAroundServers } from '../quorums/place-quorums.ts';
+import { partitionRegionBoxes } from './cut-boxes.ts';
+import { planRegionBoxes, regionNameBoxOf } from './plan-boxes.ts';
+import { nodesOf, orderRingWestToEast } from './region-groups.ts';
 
 const LAPTOP = { width: 907, height: 377 };
 const PHONE = { width: 390, height: 346 };
@@ -38,7 +38,7 @@ const layOut = (sites, users, pixels = LAPTOP, { opening = users.length, ...opti
     Object.fromEntries(nodesOf(members).map((id, index) => [id, [...sites, ...users][index]])),
   );
   const planned = {
-    servers: turnWestLeft(servers, regions, false),
+    servers: orderRingWestToEast(servers, regions, false),
     clients: clients.slice(0, opening),
   };
   const homes = clientHomeServers(
@@ -46,13 +46,13 @@ const layOut = (sites, users, pixels = LAPTOP, { opening = users.length, ...opti
     servers,
   );
   const nodes = { clients, homes, planned, positions: {} };
-  const frame = frameStage(pixels, nodes, { hasOverlay: false, isPlaced: true, ...options });
-  const plan = planBoxes(members, planned.clients, regions, frame);
+  const frame = chooseStageBounds(pixels, nodes, { hasOverlay: false, isPlaced: true, ...options });
+  const plan = planRegionBoxes(members, planned.clients, regions, frame);
   const cutOff = (side) => {
     const cuts = cutsAfterPartition(members, new Set(), new Set(side));
-    return cutBoxes(plan, connectedComponents(members, cuts), cuts, CAMERA);
+    return partitionRegionBoxes(plan, connectedComponents(members, cuts), cuts, CAMERA);
   };
-  return { cutOff, members, plan, regions, ring: () => arrangeStage(nodes, frame) };
+  return { cutOff, members, plan, regions, ring: () => defaultNodePositions(nodes, frame) };
 };
 
 const drawCase = (seed: number) => {
@@ -82,7 +82,7 @@ const pairsOf = (items) =>
   items.flatMap((one, index) => items.slice(0, index).map((other) => [one, other]));
 
 const partsOf = (layout, id) =>
-  (layout.clients.has(id) ? [layout.clients.get(id).box] : serverParts(layout, id)).map((box) =>
+  (layout.clients.has(id) ? [layout.clients.get(id).box] : serverBoxesOf(layout, id)).map((box) =>
     growBox(box, -0.01),
   );
 
@@ -96,7 +96,7 @@ it('keeps every node, with its row and role, in its region’s box', () => {
   const holds = ({ members, plan: { layout, regions } }) =>
     nodesOf(members).every((id) =>
       partsOf(layout, id).every((part) =>
-        insideBox(part, regions.find((region) => nodesOf(region).includes(id)).box),
+        isBoxInside(part, regions.find((region) => nodesOf(region).includes(id)).box),
       ),
     );
   expect(failingSeeds(holds)).toEqual([]);
@@ -109,7 +109,7 @@ it('lets no box cover another, and no node or name', () => {
     );
   const holds = ({ members, plan: { frame, layout, regions } }) =>
     areApart([frame.covered, ...regions.map(({ box }) => [box])]) &&
-    areApart([regions.map(nameBoxOf), ...nodesOf(members).map((id) => partsOf(layout, id))]);
+    areApart([regions.map(regionNameBoxOf), ...nodesOf(members).map((id) => partsOf(layout, id))]);
   expect(failingSeeds(holds)).toEqual([]);
 });
 
@@ -117,7 +117,7 @@ it('lets no link meet a third server, a card or a name', () => {
   const holds = ({ members, plan: { layout, regions } }) => {
     const points = members.servers.map((id) => layout.points.get(id));
     const boxes = [
-      ...regions.map(nameBoxOf),
+      ...regions.map(regionNameBoxOf),
       ...members.clients.flatMap((id) => partsOf(layout, id)),
     ];
     return pairsOf(points).every(
@@ -132,12 +132,14 @@ it('lets no link meet a third server, a card or a name', () => {
 
 it('keeps a quorum’s outline off the chips', () => {
   const holds = ({ members: { servers }, plan: { layout } }) => {
-    const [outline] = outlinesOf(layout, servers, false);
+    const [outline] = outlinesAroundServers(layout, servers, false);
     return servers.every((id) => {
       const { y } = layout.points.get(id);
-      const { left, right } = growBox(serverParts(layout, id)[1], -CHIP.gap);
+      const { left, right } = growBox(serverBoxesOf(layout, id)[1], -CHIP_DIMENSIONS.gap);
       return [left, right].every((x) =>
-        [-1, 1].every((sign) => !insidePolygon({ x, y: y + (sign * CHIP.height) / 2 }, outline)),
+        [-1, 1].every(
+          (sign) => !isInsidePolygon({ x, y: y + (sign * CHIP_DIMENSIONS.height) / 2 }, outline),
+        ),
       );
     });
   };
@@ -151,7 +153,7 @@ it('moves nothing when any region is cut off, and keeps its nodes within its bor
       return (
         shown?.layout === plan.layout &&
         nodesOf(region).every((id) =>
-          insidePolygon(plan.layout.points.get(id), shown.regions[index].outline),
+          isInsidePolygon(plan.layout.points.get(id), shown.regions[index].outline),
         )
       );
     });
@@ -164,14 +166,14 @@ it('never lets the quorums of two sides overlap', () => {
       const side = cut.flatMap(nodesOf);
       if (!cutOff(side)?.zones) return true;
       const [one, other] = [true, false].map((isIn) =>
-        outlinesOf(
+        outlinesAroundServers(
           layout,
           servers.filter((id) => side.includes(id) === isIn),
           false,
         ),
       );
       const enters = (a, b) =>
-        a.flat().some((point) => b.some((outline) => insidePolygon(point, outline)));
+        a.flat().some((point) => b.some((outline) => isInsidePolygon(point, outline)));
       return !enters(one, other) && !enters(other, one);
     });
   expect(failingSeeds(holds)).toEqual([]);
@@ -220,7 +222,7 @@ it.each(['dublin', 'tokyo'])(
       opening: 2,
     }).plan;
     expect(
-      insideBox(layout.clients.get('c3').box, regions.find(({ name }) => name === region).box),
+      isBoxInside(layout.clients.get('c3').box, regions.find(({ name }) => name === region).box),
     ).toBe(true);
   },
 );
@@ -239,7 +241,7 @@ it.each([LAPTOP, PHONE, TALL_PHONE])(
 it('only turns a hash ring', () => {
   const { members, regions } = layOut([...USERS, 'california', ...USERS], []);
   expect('n1 n2 n3 n4 n5 n1 n2 n3 n4').toContain(
-    turnWestLeft(members.servers, regions, true).join(' '),
+    orderRingWestToEast(members.servers, regions, true).join(' '),
   );
 });
 
@@ -247,7 +249,7 @@ it('gives the opposite servers of a pair the same seats', () => {
   const first = layOut(['virginia', 'virginia', 'dublin'], []);
   const second = layOut(['dublin', 'virginia', 'virginia'], []);
   const opposite = { n1: 'n3', n2: 'n2', n3: 'n1' };
-  expect(turnWestLeft(Object.values(opposite), second.regions, false)).toEqual(
-    turnWestLeft(first.members.servers, first.regions, false).map((id) => opposite[id]),
+  expect(orderRingWestToEast(Object.values(opposite), second.regions, false)).toEqual(
+    orderRingWestToEast(first.members.servers, first.regions, false).map((id) => opposite[id]),
   );
 });

@@ -10,28 +10,28 @@ import {
   growBox,
   interpolate,
   intersection,
-  isClearOf,
+  isBoxClearOfPolygon,
   type Point,
   type Segment,
 } from '../layout/geometry.ts';
 import { pointOnScreen, type StageLayout } from '../layout/layout.ts';
-import { serverParts } from '../layout/row-slots.ts';
-import type { ZoneOutline, Zones } from '../partitions/boundaries.ts';
+import { serverBoxesOf } from '../layout/row-slots.ts';
+import type { PartitionZones, ZoneOutline } from '../partitions/boundaries.ts';
 import { roundedCorners } from '../partitions/region-outline.ts';
-import { edgesOf } from '../quorums/outline.ts';
-import { cutBetween, zoomBox } from '../sides/areas.ts';
+import { polygonEdgesOf } from '../quorums/outline.ts';
+import { dividingLineBetween, zoomBox } from '../sides/areas.ts';
 import type { SideHeadingBox } from '../sides/headings.ts';
-import { outlineReach } from '../sides/slots.ts';
-import { reserveHeadings } from './box-headings.ts';
-import { type BoxPlan, hullOf, nameBoxOf, type RegionBox } from './plan-boxes.ts';
+import { quorumOutlineReach } from '../sides/slots.ts';
+import { reserveRegionHeadings } from './box-headings.ts';
+import { hullOf, type RegionBox, type RegionBoxPlan, regionNameBoxOf } from './plan-boxes.ts';
 import { nodesOf } from './region-groups.ts';
 import type { ShownRegion } from './shown-region.ts';
 
 /** The regions' boxes with the current partition and camera applied. */
-export interface ShownBoxes extends BoxPlan {
+export interface ShownRegionBoxes extends RegionBoxPlan {
   readonly regions: readonly ShownRegion[];
   /** The zones of the partition's sides. Null unless the servers are partitioned. */
-  readonly zones: Zones | null;
+  readonly zones: PartitionZones | null;
   /** The heading of each side, or a single one for the whole cluster. */
   readonly headings: readonly SideHeadingBox[];
 }
@@ -39,8 +39,8 @@ export interface ShownBoxes extends BoxPlan {
 /** Returns the distance between two convex hulls, neither of which contains the other. */
 const gapBetweenHulls = (one: readonly Point[], other: readonly Point[]): number =>
   Math.min(
-    ...edgesOf(one).flatMap((a) =>
-      edgesOf(other).map((b) =>
+    ...polygonEdgesOf(one).flatMap((a) =>
+      polygonEdgesOf(other).map((b) =>
         intersection(...a, ...b)
           ? 0
           : Math.min(distanceToSegment(a[0], ...b), distanceToSegment(b[0], ...a)),
@@ -62,19 +62,19 @@ const outlineOf = (
   passing: readonly Point[],
 ): ZoneOutline => {
   const rounded = convexHull(roundedCorners(region.box));
-  const reach = outlineReach(layout.metrics) + 2;
-  if (isClearOf(region.box, passing, reach)) return rounded;
+  const reach = quorumOutlineReach(layout.metrics) + 2;
+  if (isBoxClearOfPolygon(region.box, passing, reach)) return rounded;
   const contents = [
-    nameBoxOf(region),
+    regionNameBoxOf(region),
     ...region.clients.flatMap((id) => layout.clients.get(id)?.box ?? []),
     ...region.servers.flatMap((id) =>
-      serverParts(layout, id)
+      serverBoxesOf(layout, id)
         .slice(1, 2)
         .map((row) => growBox(row, -3)),
     ),
   ].flatMap(cornersOf);
   const discs = hullOf(layout, region.servers);
-  const [best] = edgesOf(passing)
+  const [best] = polygonEdgesOf(passing)
     .map((edge) => ({
       edge,
       room: Math.min(
@@ -86,7 +86,7 @@ const outlineOf = (
   if (!best || !(best.room > 0)) return rounded;
   const depthOf = (point: Point): number =>
     distanceOutside(point, best.edge) - Math.min(reach, best.room);
-  return edgesOf(rounded).flatMap(([a, b]) => {
+  return polygonEdgesOf(rounded).flatMap(([a, b]) => {
     const [from, to] = [depthOf(a), depthOf(b)];
     return [
       ...(from >= 0 ? [a] : []),
@@ -96,12 +96,12 @@ const outlineOf = (
 };
 
 /** Returns a region's border as a boundary between two sides. */
-export const borderOf = ({ outline }: ShownRegion): Zones['boundaries'][number] => ({
+export const regionBorderOf = ({ outline }: ShownRegion): PartitionZones['boundaries'][number] => ({
   groups: [0, 1],
   line: [...outline, ...outline.slice(0, 1)],
 });
 
-const zonesOf = (regions: readonly ShownRegion[]): Zones => {
+const zonesOf = (regions: readonly ShownRegion[]): PartitionZones => {
   const sides = [0, 1].map((side) => regions.filter((region) => region.side === side));
   const [west, east, third] = regions;
   return {
@@ -109,8 +109,8 @@ const zonesOf = (regions: readonly ShownRegion[]): Zones => {
     outlines: new Map(sides.map((own, side) => [side, own.map(({ outline }) => outline)])),
     boundaries:
       west && east && !third
-        ? [{ groups: [0, 1], line: cutBetween([west.box, east.box]) }]
-        : regions.filter(({ isCutOff, side }) => isCutOff && side >= 0).map(borderOf),
+        ? [{ groups: [0, 1], line: dividingLineBetween([west.box, east.box]) }]
+        : regions.filter(({ isCutOff, side }) => isCutOff && side >= 0).map(regionBorderOf),
   };
 };
 
@@ -119,12 +119,12 @@ const zonesOf = (regions: readonly ShownRegion[]): Zones => {
  * unless there are only two regions. Returns null if the partition has more than two sides or splits a region, if a
  * client reaches both sides, or if the sides' quorum shapes could overlap.
  */
-export const cutBoxes = (
-  plan: BoxPlan,
+export const partitionRegionBoxes = (
+  plan: RegionBoxPlan,
   parts: readonly ClusterMembers[],
   cuts: CutLinks,
   camera: Camera,
-): ShownBoxes | null => {
+): ShownRegionBoxes | null => {
   const { layout } = plan;
   const servers = parts.flatMap((part) => part.servers);
   const bridging = clientsReachingAllSides(
@@ -142,7 +142,8 @@ export const cutBoxes = (
   const [one = [], other] = hulls;
   if (
     other &&
-    (bridging.length > 0 || gapBetweenHulls(one, other) < 2 * outlineReach(layout.metrics) - 1)
+    (bridging.length > 0 ||
+      gapBetweenHulls(one, other) < 2 * quorumOutlineReach(layout.metrics) - 1)
   )
     return null;
   const count = (side: number): number => sides.filter((own) => own.includes(side)).length;
@@ -163,6 +164,6 @@ export const cutBoxes = (
     ...plan,
     regions,
     zones: other ? zonesOf(regions) : null,
-    headings: reserveHeadings(regions, parts.length),
+    headings: reserveRegionHeadings(regions, parts.length),
   };
 };

@@ -3,16 +3,16 @@ import type { Session } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { trackPending } from '../../ui/pending.ts';
 import { distanceToBox, type Point } from '../layout/geometry.ts';
-import type { ShownBoxes } from './cut-boxes.ts';
+import type { ShownRegionBoxes } from './cut-boxes.ts';
 import { nodesOf } from './region-groups.ts';
 
 /**
  * Handles a node that the user has dragged into another region's box. During a partition the node changes sides, and
  * otherwise it moves to that region.
  */
-export const dropNode = (
+export const handleNodeDropInRegion = (
   session: Session,
-  { regions, zones }: ShownBoxes,
+  { regions, zones }: ShownRegionBoxes,
   id: NodeId,
   point: Point,
 ): void => {

@@ -1,15 +1,15 @@
 import { clamp } from '../../sim/data/arithmetic.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import { CHIP, MAX_ROW_WIDTH } from '../chips/chip-geometry.ts';
+import { CHIP_DIMENSIONS, MAX_ROW_WIDTH } from '../chips/chip-geometry.ts';
 import { type Box, boundsOf, boxesOverlap, ORIGIN, type Point } from '../layout/geometry.ts';
-import { type NodeMetrics, SPACE_BETWEEN } from '../layout/node-metrics.ts';
-import { partsAt, ROW_SLOT_GAP, type RowSlot } from '../layout/row-slots.ts';
+import { MIN_NODE_GAP, type NodeMetrics } from '../layout/node-metrics.ts';
+import { ROW_SLOT_GAP, type RowSlot, serverBoxesAt } from '../layout/row-slots.ts';
 import { heightOf, widthOf } from '../sides/areas.ts';
-import { outlineReach, PADDING, type ServerSlot } from '../sides/slots.ts';
-import { BOX_GAP, type Tier } from './tiers.ts';
+import { quorumOutlineReach, type ServerSlot, SIDE_PADDING } from '../sides/slots.ts';
+import { BOX_GAP, type RegionHeightBand } from './tiers.ts';
 
 /** Servers on an ellipse, with their rows of chips outside it. */
-export interface Ellipse {
+export interface EllipseLayout {
   readonly slots: ReadonlyMap<NodeId, Required<ServerSlot>>;
   readonly centreX: number;
   readonly rowWidth: number;
@@ -18,7 +18,7 @@ export interface Ellipse {
 /** A server on an ellipse whose half width is 1. */
 interface UnitSlot extends Point {
   readonly id: NodeId;
-  readonly tier: Tier;
+  readonly tier: RegionHeightBand;
 }
 
 /**
@@ -42,7 +42,7 @@ const MAX_SETBACK = 88;
  * Returns the servers' positions on an ellipse whose half width is 1. The highest and lowest servers are where they
  * would be on a regular polygon.
  */
-const unitSlotsOf = (tiers: readonly Tier[]): readonly UnitSlot[] => {
+const unitSlotsOf = (tiers: readonly RegionHeightBand[]): readonly UnitSlot[] => {
   const levels = tiers.flatMap((tier) => tier.levels.map((level) => ({ ...level, tier })));
   const ys = levels.map(({ y }) => y);
   const [top, bottom] = [Math.min(...ys), Math.max(...ys)];
@@ -72,7 +72,7 @@ const stretchOffLine = (point: Point, a: Point, b: Point, gap: number): number =
  * other link comes nearer.
  */
 const leastHalfWidth = (slots: readonly UnitSlot[], metrics: NodeMetrics): number => {
-  const reach = outlineReach(metrics);
+  const reach = quorumOutlineReach(metrics);
   const needs = slots.flatMap((slot, index) => {
     const others = [...slots.slice(index + 1), ...slots.slice(0, index)];
     const remote = others.filter(({ tier }) => tier !== slot.tier);
@@ -100,7 +100,8 @@ const setbackFor = (point: Point, other: Point, metrics: NodeMetrics): number =>
   const outwards = (other.x - point.x) * (point.x < 0 ? -1 : 1);
   if (outwards <= 0) return 0;
   const slope = outwards / Math.abs(other.y - point.y);
-  const reach = outlineReach(metrics) * Math.hypot(1, slope) + (slope * CHIP.height) / 2;
+  const reach =
+    quorumOutlineReach(metrics) * Math.hypot(1, slope) + (slope * CHIP_DIMENSIONS.height) / 2;
   return clamp(reach - metrics.radius - ROW_SLOT_GAP, 0, outwards);
 };
 
@@ -113,7 +114,7 @@ const stretchTo = (
   units: readonly UnitSlot[],
   area: Box,
   metrics: NodeMetrics,
-): Ellipse => {
+): EllipseLayout => {
   const middle = (area.left + area.right) / 2;
   const points = units.map(({ x, y }) => ({ x: x * halfWidth, y }));
   const rooms = { left: widthOf(area), right: widthOf(area) };
@@ -122,12 +123,12 @@ const stretchTo = (
     const side = point.x < 0 ? 'left' : 'right';
     const setback = Math.max(...points.map((other) => setbackFor(point, other, metrics)));
     const rowSlot: RowSlot = { side, setback, width: 0 };
-    const row = boundsOf(partsAt(metrics, point, rowSlot).slice(1));
+    const row = boundsOf(serverBoxesAt(metrics, point, rowSlot).slice(1));
     const beside = tier.cards.find(
       ([, { box }]) =>
         box.left < middle === (side === 'left') && box.top < row.bottom && row.top < box.bottom,
     );
-    const taken = PADDING + (beside ? beside[1].width + SPACE_BETWEEN : 0);
+    const taken = SIDE_PADDING + (beside ? beside[1].width + MIN_NODE_GAP : 0);
     rooms[side] = Math.min(rooms[side], widthOf(area) / 2 - taken - Math.abs(row.left));
     return { id, point, rowSlot };
   });
@@ -152,9 +153,9 @@ const stretchTo = (
   };
 };
 
-const hasClearRows = ({ rowWidth, slots }: Ellipse, metrics: NodeMetrics): boolean => {
+const hasClearRows = ({ rowWidth, slots }: EllipseLayout, metrics: NodeMetrics): boolean => {
   const all = [...slots.values()];
-  const parts = all.map(({ rowSlot, point }) => partsAt(metrics, point, rowSlot));
+  const parts = all.map(({ rowSlot, point }) => serverBoxesAt(metrics, point, rowSlot));
   return (
     rowWidth >= ROW_WIDTH.least &&
     all.every(({ rowSlot: { setback = 0 } }) => setback <= MAX_SETBACK) &&
@@ -169,10 +170,10 @@ const hasClearRows = ({ rowWidth, slots }: Ellipse, metrics: NodeMetrics): boole
  * rows.
  */
 export const fitEllipse = (
-  tiers: readonly Tier[],
+  tiers: readonly RegionHeightBand[],
   area: Box,
   metrics: NodeMetrics,
-): Ellipse | null => {
+): EllipseLayout | null => {
   const units = unitSlotsOf(tiers);
   const least = leastHalfWidth(units, metrics);
   if (2 * least > widthOf(area)) return null;

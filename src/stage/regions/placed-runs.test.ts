@@ -7,11 +7,11 @@ import {
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { Run } from '../../sim/run/run.ts';
 import { regionsFor } from '../../sim/scenario/world-regions.ts';
-import { frameStage } from '../layout/arrange-stage.ts';
-import { StageViewBuilder } from '../stage-view.ts';
-import { planBoxes } from './plan-boxes.ts';
+import { chooseStageBounds } from '../layout/arrange-stage.ts';
+import { StageViewModelBuilder } from '../stage-view.ts';
+import { planRegionBoxes } from './plan-boxes.ts';
 import { listRoundTrips } from './round-trips.ts';
-import { lossOf } from './shown-region.ts';
+import { regionLossStatusOf } from './shown-region.ts';
 
 const DESIGN_STAGES = [
   { name: 'Watch it fail', width: 907, height: 475, isPresenting: false },
@@ -28,12 +28,12 @@ const STAGES = [
 const planOn = ({ isPresenting, ...pixels }, placement) => {
   const ids = Object.keys(placement);
   const planned = { servers: ids.filter(isServerId), clients: ids.filter((id) => !isServerId(id)) };
-  const frame = frameStage(
+  const frame = chooseStageBounds(
     pixels,
     { planned, homes: new Map(), positions: {} },
     { hasOverlay: false, isPresenting },
   );
-  return planBoxes(planned, planned.clients, regionsFor(placement), frame);
+  return planRegionBoxes(planned, planned.clients, regionsFor(placement), frame);
 };
 
 const stagesWithoutBoxes = (placement, stages = STAGES) =>
@@ -94,6 +94,6 @@ it.each([
 ])('says which regions are lost when %j crash with %j', async (nodes, options, losses) => {
   const { regions, run } = await start();
   for (const node of nodes) run.intervene({ kind: 'kill', node, ...options });
-  const view = new StageViewBuilder().build(run);
-  expect(regions.map((region) => lossOf(region, view, run.scenario))).toEqual(losses);
+  const view = new StageViewModelBuilder().build(run);
+  expect(regions.map((region) => regionLossStatusOf(region, view, run.scenario))).toEqual(losses);
 });

@@ -4,8 +4,8 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import { formatRegion, type Regions } from '../../sim/scenario/regions.ts';
 import { MAX_ROW_WIDTH } from '../chips/chip-geometry.ts';
 import { textWidth } from '../labels/text-fit.ts';
-import { frameAt, type StageFrame } from '../layout/arrange-stage.ts';
-import { CARD_SIZES, SMALLEST_CARD } from '../layout/client-placement.ts';
+import { type StageBounds, stageBoundsAtScale } from '../layout/arrange-stage.ts';
+import { CARD_SIZES, SMALLEST_CARD_SIZE } from '../layout/client-placement.ts';
 import {
   type Box,
   boundsOf,
@@ -13,32 +13,43 @@ import {
   convexHull,
   distance,
   growBox,
-  isClearOf,
+  isBoxClearOfPolygon,
   ORIGIN,
   type Point,
 } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { nodeMetrics } from '../layout/node-metrics.ts';
-import { addCards, type Cards, type CardTarget } from '../layout/place-cards.ts';
-import { partsAt, rolePoint, serverParts } from '../layout/row-slots.ts';
+import {
+  addCards,
+  type ClientCardPlacements,
+  type ClientCardTargetPosition,
+} from '../layout/place-cards.ts';
+import { roleLabelPoint, serverBoxesAt, serverBoxesOf } from '../layout/row-slots.ts';
 import { STATUS_HEIGHT } from '../sides/headings.ts';
-import { outlineReach, PADDING } from '../sides/slots.ts';
-import { type Ellipse, fitEllipse, ROW_WIDTH } from './ellipse.ts';
+import { quorumOutlineReach, SIDE_PADDING } from '../sides/slots.ts';
+import { type EllipseLayout, fitEllipse, ROW_WIDTH } from './ellipse.ts';
 import { groupByRegion, type RegionGroup } from './region-groups.ts';
-import { BOX_GAP, type Contents, type Flank, NAME_HEIGHT, stackTiers, type Tier } from './tiers.ts';
+import {
+  BOX_GAP,
+  type LeftOrRight,
+  REGION_NAME_HEIGHT,
+  type RegionContentSizes,
+  type RegionHeightBand,
+  stackRegionBands,
+} from './tiers.ts';
 
 /** A region with its box. */
 export interface RegionBox extends RegionGroup {
   readonly box: Box;
-  readonly flank: Flank;
+  readonly flank: LeftOrRight;
 }
 
 /**
  * The layout of a cluster with one box for each region, clockwise from west to east. It does not depend on time or on
  * cut links.
  */
-export interface BoxPlan {
-  readonly frame: StageFrame;
+export interface RegionBoxPlan {
+  readonly frame: StageBounds;
   readonly layout: StageLayout;
   readonly regions: readonly RegionBox[];
 }
@@ -76,7 +87,7 @@ const SHRINKING = { shares: [1, 0.9, 0.8], cost: 700 };
  * The combinations of disc and card sizes to try, cheapest first. The smallest card is left out, since it cannot show
  * both a reply and its time.
  */
-const CONTENTS: readonly (Contents & { readonly cost: number })[] = DISCS.flatMap(
+const CONTENTS: readonly (RegionContentSizes & { readonly cost: number })[] = DISCS.flatMap(
   ({ cost, metrics }) =>
     CARD_SIZES.slice(0, -1).flatMap((card) =>
       [false, true].map((isStacked) => ({
@@ -92,10 +103,15 @@ const CONTENTS: readonly (Contents & { readonly cost: number })[] = DISCS.flatMa
  * Returns the box for a region's name and a word such as “destroyed”. It is in the outer corner of the region's box,
  * which no link between servers crosses.
  */
-export const nameBoxOf = ({ box, flank, name }: RegionBox): Box => {
+export const regionNameBoxOf = ({ box, flank, name }: RegionBox): Box => {
   const width = textWidth(`${formatRegion(name)} destroyed`, NAME.type);
   const left = flank > 0 ? box.right - NAME.inset - width : box.left + NAME.inset;
-  return { left, right: left + width, top: box.top + PADDING, bottom: box.top + NAME_HEIGHT - 1 };
+  return {
+    left,
+    right: left + width,
+    top: box.top + SIDE_PADDING,
+    bottom: box.top + REGION_NAME_HEIGHT - 1,
+  };
 };
 
 /** Returns the convex hull of some nodes' centres. */
@@ -103,14 +119,17 @@ export const hullOf = ({ points }: StageLayout, ids: readonly NodeId[]): readonl
   convexHull(ids.flatMap((id) => points.get(id) ?? []));
 
 /** Returns the area for the regions' boxes, which leaves a line above and below them for counts and headings. */
-const areaOf = ({ overlays, size }: StageFrame): Box => ({
+const areaOf = ({ overlays, size }: StageBounds): Box => ({
   left: MARGIN.x,
   right: size.width - MARGIN.x,
   top: (overlays[0]?.bottom ?? 0) + STATUS_HEIGHT + MARGIN.y,
   bottom: size.height - STATUS_HEIGHT - MARGIN.y,
 });
 
-const withCards = (layout: Omit<StageLayout, 'clients'>, clients: Cards): StageLayout => ({
+const withCards = (
+  layout: Omit<StageLayout, 'clients'>,
+  clients: ClientCardPlacements,
+): StageLayout => ({
   ...layout,
   clients,
   points: new Map([
@@ -120,30 +139,32 @@ const withCards = (layout: Omit<StageLayout, 'clients'>, clients: Cards): StageL
 });
 
 const assemble = (
-  frame: StageFrame,
-  tiers: readonly Tier[],
-  { centreX, slots }: Ellipse,
-  { metrics }: Contents,
-): BoxPlan => {
+  frame: StageBounds,
+  tiers: readonly RegionHeightBand[],
+  { centreX, slots }: EllipseLayout,
+  { metrics }: RegionContentSizes,
+): RegionBoxPlan => {
   const area = areaOf(frame);
   const points = new Map([...slots].map(([id, { point }]) => [id, point]));
   const rowSlots = new Map([...slots].map(([id, { rowSlot }]) => [id, rowSlot]));
   const regions = tiers.map(({ bottom, flank, group, top }) => {
     const own = group.servers.flatMap((id) => slots.get(id) ?? []);
     const innermost = Math.min(...own.map(({ point }) => Math.abs(point.x - centreX)));
-    const room = tiers.length === 2 ? innermost - outlineReach(metrics) - PADDING : 0;
+    const room = tiers.length === 2 ? innermost - quorumOutlineReach(metrics) - SIDE_PADDING : 0;
     const halfGap = clamp(room, BOX_GAP / 2, WIDE_GAP / 2);
     // If the box at the top has no client, it shrinks, which brings its name near its servers.
-    const held = boundsOf(own.flatMap(({ rowSlot, point }) => partsAt(metrics, point, rowSlot)));
+    const held = boundsOf(
+      own.flatMap(({ rowSlot, point }) => serverBoxesAt(metrics, point, rowSlot)),
+    );
     const reach =
       flank === 0 && group.clients.length === 0
-        ? Math.max(MIN_TOP_REACH, held.right - centreX, centreX - held.left) + PADDING
+        ? Math.max(MIN_TOP_REACH, held.right - centreX, centreX - held.left) + SIDE_PADDING
         : frame.size.width;
     const left = flank > 0 ? centreX + halfGap : Math.max(area.left, centreX - reach);
     const right = flank < 0 ? centreX - halfGap : Math.min(area.right, centreX + reach);
     return { ...group, flank, box: { left, right, top, bottom } };
   });
-  const reserved = [...frame.covered, ...regions.map(nameBoxOf)];
+  const reserved = [...frame.covered, ...regions.map(regionNameBoxOf)];
   const servers = { size: frame.size, metrics, points, rowSlots, reserved, isBoxed: true };
   return {
     frame,
@@ -152,8 +173,8 @@ const assemble = (
   };
 };
 
-const isOffLinks = ({ layout, regions }: BoxPlan, box: Box): boolean =>
-  isClearOf(
+const isOffLinks = ({ layout, regions }: RegionBoxPlan, box: Box): boolean =>
+  isBoxClearOfPolygon(
     box,
     hullOf(
       layout,
@@ -163,20 +184,23 @@ const isOffLinks = ({ layout, regions }: BoxPlan, box: Box): boolean =>
   );
 
 /** Returns whether the regions' names and the clients' cards are clear of the servers and their links. */
-const hasClearWords = (plan: BoxPlan): boolean => {
+const hasClearWords = (plan: RegionBoxPlan): boolean => {
   const { layout, regions } = plan;
-  const parts = regions.flatMap(({ servers }) => servers.flatMap((id) => serverParts(layout, id)));
-  return [...regions.map(nameBoxOf), ...[...layout.clients.values()].map(({ box }) => box)].every(
-    (box) => isOffLinks(plan, box) && !parts.some((part) => boxesOverlap(part, box)),
+  const parts = regions.flatMap(({ servers }) =>
+    servers.flatMap((id) => serverBoxesOf(layout, id)),
   );
+  return [
+    ...regions.map(regionNameBoxOf),
+    ...[...layout.clients.values()].map(({ box }) => box),
+  ].every((box) => isOffLinks(plan, box) && !parts.some((part) => boxesOverlap(part, box)));
 };
 
 /** Returns by how much, at most, a role is nearer to another server of its region than to its own. */
-const strayOfRoles = ({ layout, regions }: BoxPlan): number => {
+const strayOfRoles = ({ layout, regions }: RegionBoxPlan): number => {
   const pointOf = (id: NodeId): Point => layout.points.get(id) ?? ORIGIN;
   const strays = regions.flatMap(({ servers }) =>
     servers.flatMap((id) => {
-      const { x, y } = rolePoint(layout, id, ROLE.width);
+      const { x, y } = roleLabelPoint(layout, id, ROLE.width);
       const role = { x: pointOf(id).x + x, y: pointOf(id).y + y };
       return servers.map((other) => distance(role, pointOf(id)) - distance(role, pointOf(other)));
     }),
@@ -185,18 +209,18 @@ const strayOfRoles = ({ layout, regions }: BoxPlan): number => {
 };
 
 /** Returns the plan with the largest contents that fit, or null. */
-const fitBoxes = (groups: readonly RegionGroup[], ring: StageFrame): BoxPlan | null => {
+const fitBoxes = (groups: readonly RegionGroup[], ring: StageBounds): RegionBoxPlan | null => {
   const pixels = { width: ring.size.width * ring.scale, height: ring.size.height * ring.scale };
-  let best: BoxPlan | null = null;
+  let best: RegionBoxPlan | null = null;
   let least = Number.POSITIVE_INFINITY;
   for (const scale of new Set(SHRINKING.shares.map((share) => Math.max(1, share * ring.scale)))) {
-    const frame = frameAt(pixels, MAX_SERVERS, ring.overlays.length > 0, scale);
+    const frame = stageBoundsAtScale(pixels, MAX_SERVERS, ring.overlays.length > 0, scale);
     if (frame.size.width < MIN_WIDTH) continue;
     const area = areaOf(frame);
     for (const contents of CONTENTS) {
       const base = contents.cost + SHRINKING.cost * (1 - scale / ring.scale);
       if (base >= least) break;
-      const tiers = stackTiers(groups, area, contents);
+      const tiers = stackRegionBands(groups, area, contents);
       const ellipse = tiers && fitEllipse(tiers, area, contents.metrics);
       if (!tiers || !ellipse) continue;
       const cost =
@@ -213,7 +237,7 @@ const fitBoxes = (groups: readonly RegionGroup[], ring: StageFrame): BoxPlan | n
 };
 
 /** Puts further clients in the room that is left in their boxes. Returns null if one has no box or no room. */
-const addClients = (plan: BoxPlan, groups: readonly RegionGroup[]): BoxPlan | null => {
+const addClients = (plan: RegionBoxPlan, groups: readonly RegionGroup[]): RegionBoxPlan | null => {
   if (groups.length !== plan.regions.length) return null;
   const { layout } = plan;
   const regions = plan.regions.map((region, index) => ({ ...region, ...groups[index] }));
@@ -221,17 +245,17 @@ const addClients = (plan: BoxPlan, groups: readonly RegionGroup[]): BoxPlan | nu
     clients
       .filter((id) => !layout.clients.has(id))
       .map(
-        (id): CardTarget => ({
+        (id): ClientCardTargetPosition => ({
           id,
           point: { x: flank < 0 ? box.left : box.right, y: box.bottom },
-          areaFor: () => growBox(box, -PADDING),
-          accepts: (card) => card.width > SMALLEST_CARD.width && isOffLinks(plan, card.box),
+          areaFor: () => growBox(box, -SIDE_PADDING),
+          accepts: (card) => card.width > SMALLEST_CARD_SIZE.width && isOffLinks(plan, card.box),
         }),
       ),
   );
   const taken = regions.flatMap((region) => [
-    nameBoxOf(region),
-    ...region.servers.flatMap((id) => serverParts(layout, id)),
+    regionNameBoxOf(region),
+    ...region.servers.flatMap((id) => serverBoxesOf(layout, id)),
   ]);
   const cards = addCards(layout.clients, targets, taken);
   return targets.every(({ id }) => cards.has(id))
@@ -243,12 +267,12 @@ const addClients = (plan: BoxPlan, groups: readonly RegionGroup[]): BoxPlan | nu
  * Gives each region a box, on a stage with the size and scale of `ring`. Adding clients beyond the `planned` ones moves
  * no other node if there is room for them. Returns null for a single region, or if the boxes do not fit.
  */
-export const planBoxes = (
+export const planRegionBoxes = (
   members: ClusterMembers,
   planned: readonly NodeId[],
   regions: Regions | undefined,
-  ring: StageFrame,
-): BoxPlan | null => {
+  ring: StageBounds,
+): RegionBoxPlan | null => {
   const groups = groupByRegion(members, regions);
   const { length } = members.servers;
   if (groups.length < 2 || length === 0 || length > MAX_SERVERS) return null;

@@ -1,23 +1,23 @@
-import { labelBoxes } from './box-headings.ts';
-import { cutBoxes } from './cut-boxes.ts';
-import { dropNode } from './drop-node.ts';
-import { planBoxes } from './plan-boxes.ts';
+import { labelRegionBoxes } from './box-headings.ts';
+import { partitionRegionBoxes } from './cut-boxes.ts';
+import { handleNodeDropInRegion } from './drop-node.ts';
+import { planRegionBoxes } from './plan-boxes.ts';
 import { RegionBoxes } from './RegionBoxes.tsx';
-import { turnWestLeft } from './region-groups.ts';
-import { markRegions } from './region-marks.ts';
+import { orderRingWestToEast } from './region-groups.ts';
+import { layoutRegionLabels } from './region-marks.ts';
 
 /**
  * The code that only a cluster with geographic regions needs. The stage loads it before drawing such a cluster, and
  * passes it to the scene.
  */
-export const regionCode = {
+export const lazyRegionModule = {
   RegionBoxes,
-  cutBoxes,
-  dropNode,
-  labelBoxes,
-  markRegions,
-  planBoxes,
-  turnWestLeft,
+  partitionRegionBoxes,
+  handleNodeDropInRegion,
+  labelRegionBoxes,
+  layoutRegionLabels,
+  planRegionBoxes,
+  orderRingWestToEast,
 };
 
-export type RegionCode = typeof regionCode;
+export type LazyRegionModule = typeof lazyRegionModule;

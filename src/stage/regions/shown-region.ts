@@ -1,7 +1,7 @@
 import { findDestroyedRegion } from '../../narration/text.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { ZoneOutline } from '../partitions/boundaries.ts';
-import type { StageView } from '../stage-view.ts';
+import type { StageViewModel } from '../stage-view.ts';
 import type { RegionBox } from './plan-boxes.ts';
 
 /** A region's box as it is drawn now. */
@@ -19,9 +19,9 @@ export type RegionLossStatus = 'destroyed' | 'down';
  * Returns how a region was lost, or null if it was not. The crash of a region's only server does not count as losing
  * the region.
  */
-export const lossOf = (
+export const regionLossStatusOf = (
   { servers }: RegionBox,
-  { nodes }: StageView,
+  { nodes }: StageViewModel,
   scenario: Scenario,
 ): RegionLossStatus | null => {
   const own = servers.map((id) => nodes.get(id));

@@ -1,21 +1,21 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import { NOTE_HEIGHT, TRAY_HEIGHT } from '../chips/chip-geometry.ts';
+import { CHIP_TRAY_HEIGHT, ROW_NOTE_HEIGHT } from '../chips/chip-geometry.ts';
 import {
   type CardSize,
   type ClientPlacement,
-  cardOf,
+  cardHeightWithTag,
+  cardSizeOf,
   clientPlacement,
-  reservedHeight,
 } from '../layout/client-placement.ts';
 import type { Box } from '../layout/geometry.ts';
-import { type NodeMetrics, SPACE_BETWEEN } from '../layout/node-metrics.ts';
-import { ROLE_LINE } from '../layout/row-slots.ts';
+import { MIN_NODE_GAP, type NodeMetrics } from '../layout/node-metrics.ts';
+import { ROLE_LINE_METRICS } from '../layout/row-slots.ts';
 import { heightOf } from '../sides/areas.ts';
-import { outlineReach, PADDING } from '../sides/slots.ts';
+import { quorumOutlineReach, SIDE_PADDING } from '../sides/slots.ts';
 import type { RegionGroup } from './region-groups.ts';
 
 /** The sizes of the servers and clients' cards inside the regions' boxes. */
-export interface Contents {
+export interface RegionContentSizes {
   readonly metrics: NodeMetrics;
   readonly card: CardSize;
   /**
@@ -26,19 +26,19 @@ export interface Contents {
 }
 
 /** The left (-1) or right (1) half of the stage. It is 0 for a box across the top, and for a server at the very top. */
-export type Flank = -1 | 0 | 1;
+export type LeftOrRight = -1 | 0 | 1;
 
 /** A server's height and its half of the stage. Its distance from the middle is chosen later. */
 interface Level {
   readonly id: NodeId;
-  readonly flank: Flank;
+  readonly flank: LeftOrRight;
   readonly y: number;
 }
 
 /** The vertical extent of one region's box, with the heights of its servers and the positions of its clients' cards. */
-export interface Tier {
+export interface RegionHeightBand {
   readonly group: RegionGroup;
-  readonly flank: Flank;
+  readonly flank: LeftOrRight;
   readonly top: number;
   readonly bottom: number;
   /** The region's servers, in clockwise order. */
@@ -49,10 +49,10 @@ export interface Tier {
 /** The least gap between two boxes. */
 export const BOX_GAP = 12;
 /** The height of the line for a region's name. */
-export const NAME_HEIGHT = 27;
+export const REGION_NAME_HEIGHT = 27;
 
 /** How far a row and its role reach below the centre of their disc. */
-const ROW_DEPTH = TRAY_HEIGHT / 2 + ROLE_LINE.height;
+const ROW_DEPTH = CHIP_TRAY_HEIGHT / 2 + ROLE_LINE_METRICS.height;
 const MAX_PITCH = 136;
 /**
  * The fraction of a box's spare height that goes above its servers, by the box's position. These values keep the ring
@@ -61,20 +61,27 @@ const MAX_PITCH = 136;
 const SPARE_ABOVE = { top: 0.4, middle: 0.5, bottom: 0.7 };
 
 /** Measures the heights of a box's contents. The box across the top has two servers or cards at each level. */
-const measure = (group: RegionGroup, flank: Flank, { card, isStacked, metrics }: Contents) => {
+const measure = (
+  group: RegionGroup,
+  flank: LeftOrRight,
+  { card, isStacked, metrics }: RegionContentSizes,
+) => {
   const perLevel = flank === 0 ? 2 : 1;
   const levels = Math.ceil(group.servers.length / perLevel);
-  const cardPitch = reservedHeight(card.form) + (card.form === 'strip' ? SPACE_BETWEEN : 1);
+  const cardPitch = cardHeightWithTag(card.form) + (card.form === 'strip' ? MIN_NODE_GAP : 1);
   const cards = Math.ceil(group.clients.length / perLevel) * cardPitch;
-  const rowHeight = TRAY_HEIGHT / 2 + (metrics.detail === 'full' ? NOTE_HEIGHT : 0);
+  const rowHeight = CHIP_TRAY_HEIGHT / 2 + (metrics.detail === 'full' ? ROW_NOTE_HEIGHT : 0);
   // A lone server at the top has its row on the right, which leaves the left to the name and a card.
   const sharesFlank = group.servers.length >= perLevel;
-  const above = Math.max(outlineReach(metrics), rowHeight + (sharesFlank ? NAME_HEIGHT : 0));
-  const below = Math.max(outlineReach(metrics), ROW_DEPTH + PADDING / 2);
+  const above = Math.max(
+    quorumOutlineReach(metrics),
+    rowHeight + (sharesFlank ? REGION_NAME_HEIGHT : 0),
+  );
+  const below = Math.max(quorumOutlineReach(metrics), ROW_DEPTH + SIDE_PADDING / 2);
   const stacked = isStacked && sharesFlank ? cards : 0;
-  const pitch = rowHeight + below + PADDING / 2;
+  const pitch = rowHeight + below + SIDE_PADDING / 2;
   const servers = levels === 0 ? 0 : above + (levels - 1) * pitch + below + stacked;
-  const height = Math.max(servers, NAME_HEIGHT + cards);
+  const height = Math.max(servers, REGION_NAME_HEIGHT + cards);
   // A box with more levels gets more of the spare height (`growth`), since the links within a region gain most from it.
   return {
     above,
@@ -90,11 +97,11 @@ const measure = (group: RegionGroup, flank: Flank, { card, isStacked, metrics }:
 
 const fillTier = (
   group: RegionGroup,
-  flank: Flank,
+  flank: LeftOrRight,
   { top, bottom }: Pick<Box, 'top' | 'bottom'>,
   area: Box,
-  contents: Contents,
-): Tier => {
+  contents: RegionContentSizes,
+): RegionHeightBand => {
   const { above, below, cardPitch, cards, levels, stacked } = measure(group, flank, contents);
   const [isTop, isBottom] = [top < area.top + 1, bottom > area.bottom - 1];
   const position = isTop === isBottom ? 'middle' : isTop ? 'top' : 'bottom';
@@ -110,11 +117,11 @@ const fillTier = (
     contents.card.form === 'full'
       ? 0
       : Math.min(
-          PADDING,
-          stacked > 0 ? SPARE_ABOVE[position] * spare : bottom - top - NAME_HEIGHT - cards,
+          SIDE_PADDING,
+          stacked > 0 ? SPARE_ABOVE[position] * spare : bottom - top - REGION_NAME_HEIGHT - cards,
         );
-  const cardsTop = hasCardsAtFoot ? bottom - cards : top + NAME_HEIGHT + drop;
-  const { width, height } = cardOf(contents.card);
+  const cardsTop = hasCardsAtFoot ? bottom - cards : top + REGION_NAME_HEIGHT + drop;
+  const { width, height } = cardSizeOf(contents.card);
   return {
     group,
     flank,
@@ -130,7 +137,9 @@ const fillTier = (
     cards: group.clients.map((id, index) => {
       const [isLeft, level] =
         flank === 0 ? [index % 2 === 0, Math.floor(index / 2)] : [flank < 0, index];
-      const x = isLeft ? area.left + PADDING + width / 2 : area.right - PADDING - width / 2;
+      const x = isLeft
+        ? area.left + SIDE_PADDING + width / 2
+        : area.right - SIDE_PADDING - width / 2;
       return [
         id,
         clientPlacement({ x, y: cardsTop + level * cardPitch + height / 2 }, contents.card),
@@ -153,11 +162,11 @@ const spareOf = (needs: readonly Need[], height: number): number =>
  * Divides the stage's height among the regions' boxes, which run up the left, across the top if their number is odd,
  * and down the right. Returns null if the contents are too tall.
  */
-export const stackTiers = (
+export const stackRegionBands = (
   groups: readonly RegionGroup[],
   area: Box,
-  contents: Contents,
-): readonly Tier[] | null => {
+  contents: RegionContentSizes,
+): readonly RegionHeightBand[] | null => {
   const count = Math.floor(groups.length / 2);
   const [west, east] = [groups.slice(0, count).reverse(), groups.slice(-count)];
   const middle = groups.slice(count, -count);
@@ -176,11 +185,11 @@ export const stackTiers = (
   if (spare < 0) return null;
   const stack = (
     own: readonly RegionGroup[],
-    flank: Flank,
+    flank: LeftOrRight,
     needs: readonly Need[],
     start: number,
     extra = spareOf(needs, area.bottom - start),
-  ): Tier[] => {
+  ): RegionHeightBand[] => {
     const heights = needs.map(({ growth, height }) => height + growth * extra);
     return own.map((group, index) => {
       const top = heights.slice(0, index).reduce((y, height) => y + height + BOX_GAP, start);

@@ -2,22 +2,27 @@ import { useMemo } from 'react';
 import { usePageLayout } from '../../session/page/layout.ts';
 import { useContextSession, useSession } from '../../session/store.ts';
 import { useIsQuestionOpen } from '../../session/story/use-is-question-open.ts';
-import { frameStage, type StageFrame } from '../layout/arrange-stage.ts';
+import { chooseStageBounds, type StageBounds } from '../layout/arrange-stage.ts';
 import type { Size } from '../layout/geometry.ts';
 import { withGridPositions } from '../layout/grid-positions.ts';
-import type { RegionCode } from '../regions/region-code.ts';
-import type { RegionMarks } from '../regions/region-marks.ts';
-import { type Cast, isInCompare, NO_POSITIONS, useGridColumns } from './use-cast.ts';
+import type { LazyRegionModule } from '../regions/region-code.ts';
+import type { RegionLabels } from '../regions/region-marks.ts';
+import {
+  isOnComparePage,
+  NO_POSITIONS,
+  type StageNodesAndSides,
+  useGridColumns,
+} from './use-stage-nodes.ts';
 
 /** Returns the stage's scale and size. Neither dragging a node nor adding a client changes them. */
-export const useStageFrame = (
+export const useStageBounds = (
   pixels: Size,
   hasOverlay: boolean,
-  { homes, planned }: Pick<Cast, 'homes' | 'planned'>,
+  { homes, planned }: Pick<StageNodesAndSides, 'homes' | 'planned'>,
   isPlaced: boolean,
-): StageFrame => {
+): StageBounds => {
   const isPresenting = usePageLayout((state) => state.isPresenting);
-  const isCompared = isInCompare();
+  const isCompared = isOnComparePage();
   const session = useContextSession();
   const loadCount = useSession((state) => state.loadCount);
   const columns = useGridColumns();
@@ -25,7 +30,7 @@ export const useStageFrame = (
     void loadCount;
     const given = session.store.getState().run?.scenario.positions ?? NO_POSITIONS;
     const positions = withGridPositions(given, planned.servers, columns);
-    return frameStage(
+    return chooseStageBounds(
       pixels,
       { planned, homes, positions },
       { hasOverlay, isPresenting, isCompared, isPlaced },
@@ -46,9 +51,12 @@ export const useStageFrame = (
 
 /** Returns the regions' boxes and their text, if the cluster has geographic regions and is not drawn as a ring. */
 export const useRegionBoxes = (
-  cast: Pick<Cast, 'clients' | 'cuts' | 'parts' | 'planned' | 'positions' | 'regions' | 'seated'>,
-  ringFrame: StageFrame,
-  regionCode?: RegionCode,
+  cast: Pick<
+    StageNodesAndSides,
+    'clients' | 'cuts' | 'parts' | 'planned' | 'positions' | 'regions' | 'seated'
+  >,
+  ringFrame: StageBounds,
+  regionCode?: LazyRegionModule,
 ) => {
   const { clients, cuts, parts, planned, positions, regions, seated } = cast;
   const camera = useSession((state) => state.camera);
@@ -57,20 +65,27 @@ export const useRegionBoxes = (
     () =>
       hasPositions
         ? null
-        : regionCode?.planBoxes({ servers: seated, clients }, planned.clients, regions, ringFrame),
+        : regionCode?.planRegionBoxes(
+            { servers: seated, clients },
+            planned.clients,
+            regions,
+            ringFrame,
+          ),
     [hasPositions, regionCode, seated, clients, planned, regions, ringFrame],
   );
   const boxes = useMemo(
-    () => boxPlan && regionCode?.cutBoxes(boxPlan, parts, cuts, camera),
+    () => boxPlan && regionCode?.partitionRegionBoxes(boxPlan, parts, cuts, camera),
     [regionCode, boxPlan, parts, cuts, camera],
   );
   const isAsking = useIsQuestionOpen();
   const marksJson = useSession((state) =>
-    JSON.stringify((boxes && regionCode?.markRegions(state, boxes.regions, isAsking)) ?? null),
+    JSON.stringify(
+      (boxes && regionCode?.layoutRegionLabels(state, boxes.regions, isAsking)) ?? null,
+    ),
   );
-  const regionMarks = useMemo(() => JSON.parse(marksJson) as RegionMarks | null, [marksJson]);
+  const regionMarks = useMemo(() => JSON.parse(marksJson) as RegionLabels | null, [marksJson]);
   return { boxes, regionMarks };
 };
 
 /** The regions' boxes, if the cluster has any. */
-export type Boxes = ReturnType<typeof useRegionBoxes>['boxes'];
+export type RegionBoxesOnStage = ReturnType<typeof useRegionBoxes>['boxes'];

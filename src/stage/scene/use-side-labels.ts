@@ -2,12 +2,12 @@ import { useMemo } from 'react';
 import { useSession } from '../../session/store.ts';
 import { type Box, boxesAlong } from '../layout/geometry.ts';
 import { obstaclesOf, type StageLayout } from '../layout/layout.ts';
-import { linksWithin } from '../links/link-lines.ts';
-import type { Boundary, Zones } from '../partitions/boundaries.ts';
-import type { RegionCode } from '../regions/region-code.ts';
-import type { Places } from './use-places.ts';
-import type { Preview } from './use-preview.ts';
-import { useZoneFunctions } from './use-zone-functions.ts';
+import { linksWithinPartitionSides } from '../links/link-lines.ts';
+import type { PartitionZones, ZoneBoundary } from '../partitions/boundaries.ts';
+import type { LazyRegionModule } from '../regions/region-code.ts';
+import type { StageNodePositions } from './use-node-positions.ts';
+import type { PreviewedPartitionSides } from './use-previewed-partition-sides.ts';
+import { useZoneModule } from './use-zone-module.ts';
 
 /** A card's clearance from a boundary, in stage units. */
 const BOUNDARY_CLEARANCE = 7;
@@ -18,31 +18,35 @@ const BOUNDARY_CLEARANCE = 7;
  */
 export const useSideLabels = (
   layout: StageLayout,
-  { boxes, frame, split }: Pick<Places, 'boxes' | 'frame' | 'split'>,
-  { isPreview, sideStatuses: shown, parts }: Pick<Preview, 'isPreview' | 'sideStatuses' | 'parts'>,
-  grounds: Zones | null,
+  { boxes, frame, split }: Pick<StageNodePositions, 'boxes' | 'frame' | 'split'>,
+  {
+    isPreview,
+    sideStatuses: shown,
+    parts,
+  }: Pick<PreviewedPartitionSides, 'isPreview' | 'sideStatuses' | 'parts'>,
+  grounds: PartitionZones | null,
   drawn: readonly Box[],
-  regionCode?: RegionCode,
+  regionCode?: LazyRegionModule,
 ) => {
-  const zoneFunctions = useZoneFunctions();
+  const zoneFunctions = useZoneModule();
   const isZoomed = useSession(({ camera }) => camera.scale > 1);
   const { overlays, size } = frame;
   const headings = isPreview || isZoomed ? undefined : (boxes ?? split)?.headings;
   const countLines = useMemo(() => {
     if (headings) return headings.map(({ counts }) => counts);
     if (grounds === null || frame.countLines.length === 0) return [frame.countLines];
-    return zoneFunctions?.zoneCountLines(layout, grounds, overlays) ?? [];
+    return zoneFunctions?.zoneQuorumCountLines(layout, grounds, overlays) ?? [];
   }, [zoneFunctions, headings, grounds, frame, layout, overlays]);
   const labels = useMemo(() => {
     if (boxes && regionCode && headings)
-      return regionCode.labelBoxes(boxes.regions, headings, shown);
+      return regionCode.labelRegionBoxes(boxes.regions, headings, shown);
     if (zoneFunctions === null) return [];
-    if (headings) return zoneFunctions.labelHeadings(headings, shown);
+    if (headings) return zoneFunctions.labelSideHeadings(headings, shown);
     const lines = countLines.flat();
     const inTheWay = {
       boxes: [...obstaclesOf(layout), ...drawn, ...lines],
       tightBoxes: [...drawn, ...lines],
-      links: linksWithin(parts, layout),
+      links: linksWithinPartitionSides(parts, layout),
     };
     return zoneFunctions.placeZoneLabels(shown, grounds, inTheWay, size);
   }, [
@@ -78,7 +82,7 @@ export const useObstacles = (
   layout: StageLayout,
   drawn: readonly Box[],
   labels: ReturnType<typeof useSideLabels>['labels'],
-  boundaries: readonly Boundary[],
+  boundaries: readonly ZoneBoundary[],
 ) => {
   const { labelObstacles, texts } = useMemo(() => {
     const written = labels.flatMap((label) => label?.box ?? []);

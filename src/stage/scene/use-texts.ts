@@ -5,13 +5,13 @@ import { OVERLAY_MARGIN } from '../layout/arrange-stage.ts';
 import type { Box, Size } from '../layout/geometry.ts';
 import { obstaclesOf, type StageLayout } from '../layout/layout.ts';
 import { type TextWidths, textBoxesOf, textWidthsOf } from '../layout/text-boxes.ts';
-import { awaitedRoleOf } from '../links/next-request.ts';
-import { cornerBox, emptiestCorner } from '../pointer/zoom-corner.ts';
-import type { RegionMarks } from '../regions/region-marks.ts';
-import { stageViewOf, useStageView } from '../use-stage.ts';
-import type { Cast } from './use-cast.ts';
-import type { Places } from './use-places.ts';
-import { useZoneFunctions } from './use-zone-functions.ts';
+import { roleInNextRequestOf } from '../links/next-request.ts';
+import { emptiestCorner, zoomButtonsBox } from '../pointer/zoom-corner.ts';
+import type { RegionLabels } from '../regions/region-marks.ts';
+import { stageViewModelOf, useStageViewModel } from '../use-stage.ts';
+import type { StageNodePositions } from './use-node-positions.ts';
+import type { StageNodesAndSides } from './use-stage-nodes.ts';
+import { useZoneModule } from './use-zone-module.ts';
 
 /** Returns the box of the overlay at the upper right, if there is one, in stage units. */
 const overBoxes = (pixels: Size, head: Size | null, scale: number): readonly Box[] => {
@@ -25,7 +25,7 @@ const overBoxes = (pixels: Size, head: Size | null, scale: number): readonly Box
 export const useOverlays = (
   pixels: Size,
   head: Size | null,
-  { frame: { scale, size }, split, whole }: Pick<Places, 'frame' | 'split' | 'whole'>,
+  { frame: { scale, size }, split, whole }: Pick<StageNodePositions, 'frame' | 'split' | 'whole'>,
 ) => {
   const isZoomed = useSession(({ camera }) => camera.scale > 1);
   const over = useMemo(() => overBoxes(pixels, head, scale), [pixels, head, scale]);
@@ -45,7 +45,7 @@ export const useOverlays = (
     // One zoom button if zooming would reveal more, and all of them once zoomed in.
     () =>
       isZoomed || hidesSomething
-        ? [cornerBox(buttonsCorner, size, isZoomed ? undefined : 1, scale)]
+        ? [zoomButtonsBox(buttonsCorner, size, isZoomed ? undefined : 1, scale)]
         : [],
     [isZoomed, hidesSomething, buttonsCorner, size, scale],
   );
@@ -53,18 +53,18 @@ export const useOverlays = (
 };
 
 /** Returns the boxes of the texts around the nodes and of the overlay. `routed` is the layout with its links' detours. */
-export const useTightBoxes = (
+export const useTextBoundingBoxes = (
   layout: StageLayout,
   routed: StageLayout,
-  regions: Cast['regions'],
+  regions: StageNodesAndSides['regions'],
   over: readonly Box[],
-  regionMarks: RegionMarks | null,
+  regionMarks: RegionLabels | null,
 ): readonly Box[] => {
   // Serialised, so that labels are placed again only when a width changes.
   const widths = useSession((state) => {
-    const view = stageViewOf(state);
+    const view = stageViewModelOf(state);
     return JSON.stringify(
-      view ? textWidthsOf(view, routed, (id) => awaitedRoleOf(state, id), regions) : {},
+      view ? textWidthsOf(view, routed, (id) => roleInNextRequestOf(state, id), regions) : {},
     );
   });
   return useMemo(
@@ -81,14 +81,14 @@ export const useTightBoxes = (
  * Returns the boxes of everything that is placed before the sides' labels: the zoom buttons, the nodes' text and a hash
  * ring's key label. If regions are drawn as boxes, the ring has no label.
  */
-export const useWritten = (
+export const useBoxesOfDrawnText = (
   layout: StageLayout,
   tightBoxes: readonly Box[],
   buttons: readonly Box[],
   isBoxed: boolean,
 ): readonly Box[] => {
-  const zoneFunctions = useZoneFunctions();
-  const ring = useStageView(({ topology }) =>
+  const zoneFunctions = useZoneModule();
+  const ring = useStageViewModel(({ topology }) =>
     topology?.kind === 'ring' && !isBoxed ? topology : null,
   );
   return useMemo(() => {

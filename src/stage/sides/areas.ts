@@ -1,37 +1,37 @@
 import type { Camera } from '../../session/view/camera.ts';
 import { type Box, cornersOf, growBox, type Segment, type Size } from '../layout/geometry.ts';
 import { pointOnScreen } from '../layout/layout.ts';
-import type { Zones } from '../partitions/boundaries.ts';
+import type { PartitionZones } from '../partitions/boundaries.ts';
 
 /** A pair with one item for each side of a two-way partition. */
-export type Both<Item> = readonly [Item, Item];
+export type PerSide<Item> = readonly [Item, Item];
 
 /** Applies a function to both sides. */
-export const mapBoth = <Item, Result>(
-  [first, second]: Both<Item>,
+export const mapBothSides = <Item, Result>(
+  [first, second]: PerSide<Item>,
   convert: (item: Item, side: 0 | 1) => Result,
-): Both<Result> => [convert(first, 0), convert(second, 1)];
+): PerSide<Result> => [convert(first, 0), convert(second, 1)];
 
 /** The width of the gap between the rectangles of a partition's two sides. */
-export const GAP = 14;
+export const GAP_BETWEEN_SIDES = 14;
 
 /**
  * On a stage at least this wide, a partition's sides can be next to each other, and a heading across the stage takes
  * one line.
  */
-export const WIDE_STAGE = 760;
+export const WIDE_STAGE_MIN_WIDTH = 760;
 
 export const widthOf = ({ left, right }: Box): number => right - left;
 export const heightOf = ({ top, bottom }: Box): number => bottom - top;
 
 /** Returns the strip between the two rectangles. */
-export const gapBetween = ([one, other]: Both<Box>): Box =>
+export const gapBetween = ([one, other]: PerSide<Box>): Box =>
   one.left === other.left
     ? { ...one, top: Math.min(one.bottom, other.bottom), bottom: Math.max(one.top, other.top) }
     : { ...one, left: Math.min(one.right, other.right), right: Math.max(one.left, other.left) };
 
 /** Returns the line along the middle of the gap. */
-export const cutBetween = (areas: Both<Box>): Segment => {
+export const dividingLineBetween = (areas: PerSide<Box>): Segment => {
   const gap = gapBetween(areas);
   const { left, top, right, bottom } = growBox(gap, -Math.min(widthOf(gap), heightOf(gap)) / 2);
   return [
@@ -41,10 +41,10 @@ export const cutBetween = (areas: Both<Box>): Segment => {
 };
 
 /** Returns the zones of two rectangles. */
-export const rectangleZones = (areas: Both<Box>): Zones => ({
+export const rectangleZones = (areas: PerSide<Box>): PartitionZones => ({
   areas,
   outlines: new Map(areas.map((area, side) => [side, [cornersOf(area)]])),
-  boundaries: [{ groups: [0, 1], line: cutBetween(areas) }],
+  boundaries: [{ groups: [0, 1], line: dividingLineBetween(areas) }],
 });
 
 /** Returns a box after zooming and panning. */
@@ -55,5 +55,5 @@ export const zoomBox = (box: Box, size: Size, camera: Camera): Box => {
 };
 
 /** Returns the rectangles after zooming and panning. */
-export const zoomAreas = (areas: Both<Box>, size: Size, camera: Camera): Both<Box> =>
-  mapBoth(areas, (area) => zoomBox(area, size, camera));
+export const zoomAreas = (areas: PerSide<Box>, size: Size, camera: Camera): PerSide<Box> =>
+  mapBothSides(areas, (area) => zoomBox(area, size, camera));

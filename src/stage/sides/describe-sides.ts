@@ -8,7 +8,7 @@ const MAX_LISTED = 5;
  * Describes each node's side of a partition in a sentence. `hidesConclusions` omits what the side can still do, which
  * could give away the answer to a question.
  */
-export const describeSides = (
+export const describePartitionSides = (
   sideStatuses: readonly SideStatus[],
   hidesConclusions: boolean,
 ): ReadonlyMap<NodeId, string> =>

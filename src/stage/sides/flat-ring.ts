@@ -1,13 +1,13 @@
 import { clamp, sum } from '../../sim/data/arithmetic.ts';
 import type { Box } from '../layout/geometry.ts';
 import { type NodeMetrics, nodeMetrics } from '../layout/node-metrics.ts';
-import { type Both, GAP, mapBoth, widthOf } from './areas.ts';
+import { GAP_BETWEEN_SIDES, mapBothSides, type PerSide, widthOf } from './areas.ts';
 import { headingHeight, reserveHeading } from './headings.ts';
 import {
-  outlineReach,
   type PartitionLayoutCandidate,
+  type PartitionSideLayout,
+  quorumOutlineReach,
   type ServerSlot,
-  type SidePlan,
 } from './slots.ts';
 
 /**
@@ -21,7 +21,7 @@ interface CardRoom {
 }
 
 /** The most servers in this flat layout. More need the rows and links of a larger stage. */
-export const MAX_ON_FLAT_RING = 7;
+export const MAX_SERVERS_ON_FLAT_RING = 7;
 
 /**
  * The disc sizes to try, with their costs. These servers have no row slots, so a disc's size also decides the width of
@@ -85,9 +85,9 @@ const planSide = (
   area: Box,
   isLeft: boolean,
   { cards, metrics, startsLow }: { cards: CardRoom; metrics: NodeMetrics; startsLow: boolean },
-): SidePlan => {
+): PartitionSideLayout => {
   const { box } = metrics;
-  const half = Math.max(box.right, outlineReach(metrics) + 2);
+  const half = Math.max(box.right, quorumOutlineReach(metrics) + 2);
   const room = {
     left: area.left + half + (isLeft ? cards.flank : cards.gap),
     right: area.right - half - (isLeft ? cards.gap : cards.flank),
@@ -99,22 +99,25 @@ const planSide = (
 };
 
 /** Lists the ways to draw the sides next to each other on a low stage, with roles above the discs and rows below them. */
-export const flatRings = (counts: Both<number>, stage: Box): readonly PartitionLayoutCandidate[] =>
+export const flatRingLayouts = (
+  counts: PerSide<number>,
+  stage: Box,
+): readonly PartitionLayoutCandidate[] =>
   DISCS.flatMap(([metrics, discCost]) =>
     WIDTHS.flatMap(({ bias, cost, least }) => {
       const share = (widthOf(stage) * (counts[0] + bias)) / (sum(counts) + 2 * bias);
       const margin = Math.min(least, widthOf(stage) / 2);
       const cut = stage.left + clamp(share, margin, widthOf(stage) - margin);
-      const areas: Both<Box> = [
-        { ...stage, right: cut - GAP / 2 },
-        { ...stage, left: cut + GAP / 2 },
+      const areas: PerSide<Box> = [
+        { ...stage, right: cut - GAP_BETWEEN_SIDES / 2 },
+        { ...stage, left: cut + GAP_BETWEEN_SIDES / 2 },
       ];
       return CARD_ROOMS.flatMap((cards) =>
         [false, true].map((startsLow) => ({
           metrics,
           cost: discCost + cost,
           build: () =>
-            mapBoth(areas, (area, side) =>
+            mapBothSides(areas, (area, side) =>
               planSide(counts[side], area, side === 0, { cards, metrics, startsLow }),
             ),
         })),

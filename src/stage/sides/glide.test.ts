@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { nodeMetrics } from '../layout/node-metrics.ts';
-import { GLIDE_MILLIS, Glide, layoutBetween } from './glide.ts';
+import { interpolateLayout, LAYOUT_TRANSITION_MILLIS, LayoutTransition } from './glide.ts';
 
 const layoutOf = (radius, x, width = 800) => ({
   size: { width, height: 600 },
@@ -25,7 +25,7 @@ const createElement = () => {
   return element;
 };
 
-const play = (glide = new Glide({ from, forms: from }, to)) => {
+const play = (glide = new LayoutTransition({ from, forms: from }, to)) => {
   const [node, onEnd] = [createElement(), vi.fn()];
   const scene = {
     ...createElement(),
@@ -45,7 +45,7 @@ it('takes a disc from its old place and size to the new ones', () => {
 });
 
 it('starts where a stage of another scale had its nodes', () => {
-  const { metrics, points } = layoutBetween(layoutOf(20, 100, 400), to, 0);
+  const { metrics, points } = interpolateLayout(layoutOf(20, 100, 400), to, 0);
   expect([points.get('n1'), metrics.radius]).toEqual([{ x: 200, y: 200 }, 40]);
 });
 
@@ -63,9 +63,9 @@ it('takes along a cross that appears on the way, in step with the nodes', () => 
 
 it('keeps its time when its goal changes, and ends once', () => {
   const { glide, node, onEnd, pacer } = play();
-  Object.assign(pacer, { startTime: 50, currentTime: GLIDE_MILLIS / 2 });
+  Object.assign(pacer, { startTime: 50, currentTime: LAYOUT_TRANSITION_MILLIS / 2 });
   glide.cancel();
-  const next = play(new Glide(glide.start, layoutOf(30, 500), glide));
+  const next = play(new LayoutTransition(glide.start, layoutOf(30, 500), glide));
   expect(node.animations[0].cancel).toHaveBeenCalled();
   expect(next.node.animations[0].startTime).toBe(50);
   expect(next.glide.layout.points.get('n1').x).toBe(300);

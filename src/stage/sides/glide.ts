@@ -1,10 +1,10 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { translate } from '../../ui/svg-translate.ts';
-import { distance, interpolate, type Lane, ORIGIN, type Point } from '../layout/geometry.ts';
+import { distance, interpolate, type MessageLane, ORIGIN, type Point } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 
 /** The real time that a glide (the animation of the nodes from one layout to another) takes. */
-export const GLIDE_MILLIS = 450;
+export const LAYOUT_TRANSITION_MILLIS = 450;
 
 /** The keyframes of a glide, as fractions of its duration. */
 const SHARES = Array.from({ length: 11 }, (_, step) => step / 10);
@@ -12,11 +12,15 @@ const SHARES = Array.from({ length: 11 }, (_, step) => step / 10);
 const ease = (share: number): number => share * share * (3 - 2 * share);
 
 /** Returns whether any node has a different position in the second layout. */
-export const movesNodes = (from: StageLayout, { points }: StageLayout): boolean =>
+export const doNodesMoveBetween = (from: StageLayout, { points }: StageLayout): boolean =>
   [...points].some(([id, to]) => distance(from.points.get(id) ?? to, to) > 1);
 
 /** Returns the layout at a fraction of the way from one layout to another, in the units of the second. */
-export const layoutBetween = (from: StageLayout, to: StageLayout, share: number): StageLayout => {
+export const interpolateLayout = (
+  from: StageLayout,
+  to: StageLayout,
+  share: number,
+): StageLayout => {
   if (share >= 1) return to;
   const { clients, rowSlots, isBoxed, metrics, size } = to;
   // The two layouts can have different scales, as when one has region boxes and the other a ring.
@@ -35,10 +39,11 @@ export const layoutBetween = (from: StageLayout, to: StageLayout, share: number)
   return { clients, rowSlots, isBoxed, metrics: { ...metrics, radius }, size, points };
 };
 
-const angleOf = ({ start, end }: Lane): number => Math.atan2(end.y - start.y, end.x - start.x);
+const angleOf = ({ start, end }: MessageLane): number =>
+  Math.atan2(end.y - start.y, end.x - start.x);
 
 /** Where a glide begins. */
-export interface GlideStart {
+export interface LayoutTransitionStart {
   readonly from: StageLayout;
   /**
    * The layout that gives the nodes their sizes and level of detail during the glide. Laying those out anew would delay
@@ -51,8 +56,8 @@ export interface GlideStart {
  * One animation of a scene to a new layout. The scene is already rendered in that layout, and the compositor moves each
  * registered element there from its old position. All elements stay in step, however late they are registered.
  */
-export class Glide {
-  readonly start: GlideStart;
+export class LayoutTransition {
+  readonly start: LayoutTransitionStart;
   readonly to: StageLayout;
   readonly #layouts: readonly StageLayout[];
   readonly #animations = new Map<Element, Animation>();
@@ -62,28 +67,28 @@ export class Glide {
   /**
    * If the target layout changes during a glide, pass that glide as `earlier`, so that the new one continues its clock.
    */
-  constructor(start: GlideStart, to: StageLayout, earlier?: Glide | null) {
+  constructor(start: LayoutTransitionStart, to: StageLayout, earlier?: LayoutTransition | null) {
     this.start = start;
     this.to = to;
-    this.#layouts = SHARES.map((share) => layoutBetween(start.from, to, share));
+    this.#layouts = SHARES.map((share) => interpolateLayout(start.from, to, share));
     this.#pacer = earlier ? earlier.#pacer : null;
   }
 
   /** The fraction of the glide's duration that has passed. */
   get share(): number {
-    return Math.min(1, Number(this.#pacer?.currentTime ?? 0) / GLIDE_MILLIS);
+    return Math.min(1, Number(this.#pacer?.currentTime ?? 0) / LAYOUT_TRANSITION_MILLIS);
   }
 
   /** The layout that the glide has reached. */
   get layout(): StageLayout {
-    return layoutBetween(this.start.from, this.to, this.share);
+    return interpolateLayout(this.start.from, this.to, this.share);
   }
 
   /** Moves the nodes of a scene, and calls back at the end. */
   play(scene: Element, onEnd: () => void): void {
     for (const id of this.to.points.keys())
       this.#moveNode(scene.querySelector(`[data-node="${id}"]`), id);
-    this.#pacer ??= scene.animate(null, GLIDE_MILLIS);
+    this.#pacer ??= scene.animate(null, LAYOUT_TRANSITION_MILLIS);
     this.#pacer.onfinish = onEnd;
     if (this.share === 1) onEnd();
   }
@@ -104,7 +109,7 @@ export class Glide {
    * Moves, rotates and stretches a drawn line to match `lineIn` for each intermediate layout. Its length changes, but
    * not its width.
    */
-  stretch(element: Element, lineIn: (layout: StageLayout) => Lane): void {
+  stretch(element: Element, lineIn: (layout: StageLayout) => MessageLane): void {
     const drawn = lineIn(this.to);
     const length = Math.max(1, distance(drawn.start, drawn.end));
     const undo = `rotate(${-angleOf(drawn)}rad) ${translate(-drawn.start.x, -drawn.start.y)}`;
@@ -137,7 +142,7 @@ export class Glide {
     this.#animations.get(element)?.cancel();
     const animation = element.animate(
       { transform: this.#layouts.map(transformIn) },
-      { duration: GLIDE_MILLIS, fill: 'both' },
+      { duration: LAYOUT_TRANSITION_MILLIS, fill: 'both' },
     );
     // Synchronise with the glide's clock. It has no start time until the first frame is on the screen, and until then
     // all animations wait for that same frame.

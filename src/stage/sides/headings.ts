@@ -1,9 +1,9 @@
 import { textWidth } from '../labels/text-fit.ts';
-import { COUNT_LINE } from '../layout/count-lines.ts';
-import { type Box, boxesOverlap, insideBox, moveBox } from '../layout/geometry.ts';
+import { QUORUM_COUNT_LINE_SIZE } from '../layout/count-lines.ts';
+import { type Box, boxesOverlap, isBoxInside, moveBox } from '../layout/geometry.ts';
 import type { ZoneLabel } from '../partitions/zone-labels.ts';
 import type { SideStatus } from '../stage-view.ts';
-import { WIDE_STAGE, widthOf } from './areas.ts';
+import { WIDE_STAGE_MIN_WIDTH, widthOf } from './areas.ts';
 
 /** The room for the heading of one side of a partition: a line for its status, and lines for its quorums' counts. */
 export interface SideHeadingBox {
@@ -24,7 +24,7 @@ const STATUS_TYPES = [18, 15] as const;
 
 /** Returns the height that a heading takes from a side. */
 export const headingHeight = (isOneLine: boolean): number =>
-  INSET.y + STATUS_HEIGHT + (isOneLine ? 0 : COUNT_LINE.height);
+  INSET.y + STATUS_HEIGHT + (isOneLine ? 0 : QUORUM_COUNT_LINE_SIZE.height);
 
 /** Reserves a heading at the top or the foot of a side. */
 export const reserveHeading = (
@@ -35,11 +35,11 @@ export const reserveHeading = (
   const top = isAtFoot ? area.bottom - headingHeight(isOneLine) : area.top + INSET.y;
   const bottom = top + STATUS_HEIGHT;
   const [left, end] = [area.left + INSET.x, area.right - INSET.x];
-  const corner = widthOf(area) >= WIDE_STAGE ? CORNER_WIDTH : 0;
+  const corner = widthOf(area) >= WIDE_STAGE_MIN_WIDTH ? CORNER_WIDTH : 0;
   const right = isOneLine ? left + STATUS_SHARE * (end - left) : Math.min(end, left + MAX_WIDTH);
   const count = isOneLine
-    ? { left: right, right: end - corner, top: bottom - COUNT_LINE.height, bottom }
-    : { left, right, top: bottom, bottom: bottom + COUNT_LINE.height };
+    ? { left: right, right: end - corner, top: bottom - QUORUM_COUNT_LINE_SIZE.height, bottom }
+    : { left, right, top: bottom, bottom: bottom + QUORUM_COUNT_LINE_SIZE.height };
   return { status: { left, right, top, bottom }, counts: [count] };
 };
 
@@ -59,19 +59,19 @@ export const extendHeading = (
   const count = widen(heading.counts[0], taken);
   const status = widen(heading.status, [...taken, count]);
   const isAtFoot = status.top > area.top + INSET.y;
-  const top = isAtFoot ? status.top - COUNT_LINE.height : count.bottom;
+  const top = isAtFoot ? status.top - QUORUM_COUNT_LINE_SIZE.height : count.bottom;
   const line = moveBox(count, { x: 0, y: top - count.top });
   const blocking = taken.filter((box) => boxesOverlap(box, line));
   const spare =
     count.left > status.left
       ? { ...line, left: Math.max(line.left, ...blocking.map(({ right }) => right)) }
       : { ...line, right: Math.min(line.right, ...blocking.map(({ left }) => left)) };
-  const fits = widthOf(spare) >= MIN_SPARE_WIDTH && insideBox(spare, area);
+  const fits = widthOf(spare) >= MIN_SPARE_WIDTH && isBoxInside(spare, area);
   return { status, counts: fits ? [count, spare] : [count] };
 };
 
 /** Writes each side's status in its heading, in the largest type that suits both. */
-export const labelHeadings = (
+export const labelSideHeadings = (
   headings: readonly SideHeadingBox[],
   sideStatuses: readonly SideStatus[],
 ): readonly ZoneLabel[] => {

@@ -9,14 +9,17 @@ import { indistinguishableRunBranchOf } from '../../session/branches/indistingui
 import type { SessionState } from '../../session/state.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { StageLayout } from '../layout/layout.ts';
-import type { Splitter } from './splitter.ts';
+import type { PartitionLayoutFunction } from './splitter.ts';
 
 /**
  * In an indistinguishable run (“For all n3 knows…”), returns the links that were cut in the original run. The servers
  * keep their positions from that run, which shows how little has changed. Returns undefined once the user partitions or
  * heals the network.
  */
-export const firstRunCutsOf = ({ run, tree }: SessionState): IndistinguishableRunOrigin['cuts'] => {
+export const cutLinksOfOriginalRun = ({
+  run,
+  tree,
+}: SessionState): IndistinguishableRunOrigin['cuts'] => {
   const indistinguishableRun = run && indistinguishableRunBranchOf(tree)?.twin;
   if (!indistinguishableRun) return undefined;
   const isRewired = run.scenario.script.some(
@@ -31,8 +34,8 @@ export const firstRunCutsOf = ({ run, tree }: SessionState): IndistinguishableRu
  * Returns the layout that the nodes would have with these links cut, without the reserved gap and headings. Returns
  * null if those cuts move no server.
  */
-export const placesWithCuts = (
-  split: Splitter,
+export const nodePositionsForCutLinks = (
+  split: PartitionLayoutFunction,
   run: Run,
   members: ClusterMembers,
   links: readonly string[],

@@ -4,13 +4,13 @@ import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { isInZone } from '../layout/free-space.ts';
 import { type Box, boxesOverlap, growBox, segmentMeetsBox } from '../layout/geometry.ts';
 import { textBoxesOf } from '../layout/text-boxes.ts';
-import { neighbour } from '../nodes/neighbour.ts';
-import { edgesOf } from '../quorums/outline.ts';
+import { nodeInArrowKeyDirection } from '../nodes/neighbour.ts';
+import { polygonEdgesOf } from '../quorums/outline.ts';
 import { centreOf } from '../quorums/place-label.ts';
-import { compose } from '../testing/compose.ts';
-import { playMessily } from '../testing/messy-run.ts';
-import { LOW_STAGES, WINDOWS } from '../testing/screens.ts';
-import { stageViewOf } from '../use-stage.ts';
+import { composeStage } from '../testing/compose.ts';
+import { playWriteCrashAndPartition } from '../testing/messy-run.ts';
+import { FREE_PLAY_STAGE_SIZES, SHORT_STAGE_SIZES } from '../testing/screens.ts';
+import { stageViewModelOf } from '../use-stage.ts';
 
 /** A text's box has this much empty margin. */
 const MARGIN = 4;
@@ -23,8 +23,8 @@ const faultsOf = ({
   texts,
   widths,
   words,
-}: ReturnType<typeof compose>): readonly string[] => {
-  const borders = boundaries.flatMap(({ line }) => edgesOf(line).slice(0, -1));
+}: ReturnType<typeof composeStage>): readonly string[] => {
+  const borders = boundaries.flatMap(({ line }) => polygonEdgesOf(line).slice(0, -1));
   const check = (name: string, box: Box, owners: readonly string[]) => [
     borders.some((border) => segmentMeetsBox(...border, growBox(box, -MARGIN))) &&
       `the boundary crosses ${name}`,
@@ -65,7 +65,7 @@ const faultsOf = ({
   const reached = new Set(['n1']);
   for (const id of reached)
     for (const key of ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown'])
-      reached.add(neighbour(layout.points, id, key) ?? id);
+      reached.add(nodeInArrowKeyDirection(layout.points, id, key) ?? id);
   const ofKeys = [...layout.points.keys()].map(
     (id) => !reached.has(id) && `no arrow key reaches ${id}`,
   );
@@ -91,12 +91,17 @@ it.each([
   '%s with %i servers keeps every count, and every mark on its own side (seed %i)',
   async (id, nodes, seed) => {
     const faults = new Set<string>();
-    const { session } = await playMessily(await loadProtocol(id), seed, { nodes }, (play) => {
-      for (const screen of WINDOWS)
-        for (const fault of faultsOf(compose(play.session.store.getState(), screen)))
-          faults.add(`${screen.name}: ${fault}`);
-    });
-    expect(stageViewOf(session.store.getState()).sideStatuses).toHaveLength(2);
+    const { session } = await playWriteCrashAndPartition(
+      await loadProtocol(id),
+      seed,
+      { nodes },
+      (play) => {
+        for (const screen of FREE_PLAY_STAGE_SIZES)
+          for (const fault of faultsOf(composeStage(play.session.store.getState(), screen)))
+            faults.add(`${screen.name}: ${fault}`);
+      },
+    );
+    expect(stageViewModelOf(session.store.getState()).sideStatuses).toHaveLength(2);
     expect([...faults]).toEqual([]);
   },
   120_000,
@@ -113,9 +118,9 @@ it.each([
   '%s with %i servers has a straight gap and every mark uncovered on a low stage (seed %i)',
   async (id, nodes, seed) => {
     const faults = new Set<string>();
-    await playMessily(await loadProtocol(id), seed, { nodes }, (play) => {
-      for (const screen of LOW_STAGES) {
-        const whole = compose(play.session.store.getState(), screen);
+    await playWriteCrashAndPartition(await loadProtocol(id), seed, { nodes }, (play) => {
+      for (const screen of SHORT_STAGE_SIZES) {
+        const whole = composeStage(play.session.store.getState(), screen);
         // A narrow side has one line for counts, which goes to its latest quorum.
         const isLabelled = (each) => whole.words.some(({ viewModel }) => viewModel === each);
         const viewModels = whole.viewModels.filter((each) => !each.isEarlier || isLabelled(each));
@@ -133,18 +138,18 @@ it.each([
 
 it('keeps a side’s count in its heading when the other side writes', async () => {
   const choices = { crashes: false, partition: 1 };
-  const { session } = await playMessily(await loadProtocol('raft'), 1, choices);
-  const { words } = compose(session.store.getState(), WINDOWS[1]);
+  const { session } = await playWriteCrashAndPartition(await loadProtocol('raft'), 1, choices);
+  const { words } = composeStage(session.store.getState(), FREE_PLAY_STAGE_SIZES[1]);
   expect(words.map(({ pips }) => pips).sort()).toEqual([
     [true, true, false],
     [true, true, true],
   ]);
 });
 
-it.each(WINDOWS.slice(0, 4))(
+it.each(FREE_PLAY_STAGE_SIZES.slice(0, 4))(
   'has five servers’ rows outside their circle at $name',
   async (screen) => {
     const { session } = await openFreePlay(await loadProtocol('raft'));
-    expect(compose(session.store.getState(), screen).layout.rowSlots.size).toBe(5);
+    expect(composeStage(session.store.getState(), screen).layout.rowSlots.size).toBe(5);
   },
 );

@@ -1,7 +1,7 @@
-import { type Box, convexHull, isClearOf, type Point } from '../layout/geometry.ts';
+import { type Box, convexHull, isBoxClearOfPolygon, type Point } from '../layout/geometry.ts';
 import { type NodeMetrics, nodeMetrics } from '../layout/node-metrics.ts';
-import { partsAt, type RowSlot, rowSlotBox } from '../layout/row-slots.ts';
-import type { Both } from './areas.ts';
+import { type RowSlot, rowSlotBox, serverBoxesAt } from '../layout/row-slots.ts';
+import type { PerSide } from './areas.ts';
 import type { SideHeadingBox } from './headings.ts';
 
 /** A slot for a server: the centre of its disc, and the room for its row of chips. */
@@ -12,7 +12,7 @@ export interface ServerSlot {
 }
 
 /** The layout of one side of a partition: its rectangle, its heading and its servers' slots in clockwise order. */
-export interface SidePlan {
+export interface PartitionSideLayout {
   readonly area: Box;
   readonly heading: SideHeadingBox;
   readonly slots: readonly ServerSlot[];
@@ -25,11 +25,11 @@ export interface SidePlan {
 export interface PartitionLayoutCandidate {
   readonly metrics: NodeMetrics;
   readonly cost: number;
-  readonly build: () => Both<SidePlan>;
+  readonly build: () => PerSide<PartitionSideLayout>;
 }
 
 /** The margin inside a side's rectangle. */
-export const PADDING = 6;
+export const SIDE_PADDING = 6;
 
 /** The disc sizes to try, each with the cost that it adds to a layout. */
 export const DISC_SIZES: readonly (readonly [NodeMetrics, cost: number])[] = [
@@ -51,7 +51,7 @@ export const ROW_WIDTHS: readonly (readonly [width: number, cost: number])[] = [
 ];
 
 /** Returns how far a quorum's outline reaches from the centre of a disc. */
-export const outlineReach = ({ radius }: NodeMetrics): number => Math.ceil(1.36 * radius) + 1;
+export const quorumOutlineReach = ({ radius }: NodeMetrics): number => Math.ceil(1.36 * radius) + 1;
 
 /**
  * The step by which a row is moved away from its disc, and the limit. Any further, it would seem to be a neighbour's
@@ -62,13 +62,13 @@ const SETBACK = { step: 8, most: 40 };
 const CORNER_ALLOWANCE = 5;
 
 /** Moves each row that lies beside its disc outwards, until a quorum's slanting outline misses it. */
-export const clearOutlines = (
+export const moveRowsClearOfQuorumOutlines = (
   slots: readonly ServerSlot[],
   metrics: NodeMetrics,
   area: Box,
 ): readonly ServerSlot[] => {
   const hull = convexHull(slots.map(({ point }) => point));
-  const reach = outlineReach(metrics) - CORNER_ALLOWANCE;
+  const reach = quorumOutlineReach(metrics) - CORNER_ALLOWANCE;
   const withoutNote = nodeMetrics('compact', metrics.radius);
   return slots.map((slot) => {
     const { point, rowSlot } = slot;
@@ -77,9 +77,9 @@ export const clearOutlines = (
     const room =
       rowSlot.side === 'left' ? point.x + left - area.left : area.right - point.x - right;
     const isClear = (setback: number): boolean =>
-      partsAt(withoutNote, point, { ...rowSlot, setback })
+      serverBoxesAt(withoutNote, point, { ...rowSlot, setback })
         .slice(1)
-        .every((box) => isClearOf(box, hull, reach));
+        .every((box) => isBoxClearOfPolygon(box, hull, reach));
     let { setback = 0 } = rowSlot;
     while (setback + SETBACK.step <= Math.min(SETBACK.most, room) && !isClear(setback))
       setback += SETBACK.step;

@@ -1,12 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { arrangeStage } from '../layout/arrange-stage.ts';
-import { boxesOverlap, distanceToBox, growBox, insideBox, type Size } from '../layout/geometry.ts';
-import { layoutStage, MAX_PHONE_PIXELS } from '../layout/layout.ts';
-import { serverParts } from '../layout/row-slots.ts';
-import { MIN_FOR_TWO_LINES } from '../nodes/glyph-geometry.ts';
+import { defaultNodePositions } from '../layout/arrange-stage.ts';
+import {
+  boxesOverlap,
+  distanceToBox,
+  growBox,
+  isBoxInside,
+  type Size,
+} from '../layout/geometry.ts';
+import { layoutStage, MAX_PHONE_WIDTH_PIXELS } from '../layout/layout.ts';
+import { serverBoxesOf } from '../layout/row-slots.ts';
+import { MIN_RADIUS_FOR_TWO_LINES } from '../nodes/glyph-geometry.ts';
 import { gapBetween } from './areas.ts';
-import { destinationAt } from './drop.ts';
-import { type SplitRequest, splitStage } from './split-stage.ts';
+import { partitionSideAtPoint } from './drop.ts';
+import { layoutTwoSides, type TwoSidedLayoutRequest } from './split-stage.ts';
 
 const LOW = { width: 907, height: 377 };
 const PHONE = { width: 390, height: 346 };
@@ -17,17 +23,23 @@ const split = (
   size: Size,
   count: number,
   minority: readonly string[],
-  { clients = ['c1', 'c2'], ...changes }: Partial<SplitRequest> & { clients?: string[] } = {},
+  {
+    clients = ['c1', 'c2'],
+    ...changes
+  }: Partial<TwoSidedLayoutRequest> & { clients?: string[] } = {},
 ) => {
   const servers = Array.from({ length: count }, (_, index) => `n${index + 1}`);
   const rest = servers.filter((id) => !minority.includes(id));
   const homes = new Map(Object.entries({ c1: rest[0], c2: minority[0] }));
   const planned = { servers, clients: changes.planned ?? clients };
-  const plan = arrangeStage({ planned, clients, homes, positions: {} }, { size, covered: [] });
-  return splitStage({
+  const plan = defaultNodePositions(
+    { planned, clients, homes, positions: {} },
+    { size, covered: [] },
+  );
+  return layoutTwoSides({
     whole: {
       ...layoutStage(plan, {}),
-      isOnPhone: size.width <= MAX_PHONE_PIXELS,
+      isOnPhone: size.width <= MAX_PHONE_WIDTH_PIXELS,
     },
     parts: [
       { servers: rest, clients: ['c1'] },
@@ -62,11 +74,11 @@ describe.each([
           expect(new Set(flanks).size, `flanks, ${few} of ${count}`).toBe(2);
         const taken = headings.flatMap(({ status, counts }) => [status, ...counts]);
         for (const id of layout.points.keys()) {
-          const boxes = [layout.clients.get(id)?.box ?? serverParts(layout, id)].flat();
+          const boxes = [layout.clients.get(id)?.box ?? serverBoxesOf(layout, id)].flat();
           const area = areas[Number(id === 'c2' || minority.includes(id))];
           const misplaced = boxes
             .map((box) => growBox(box, -1))
-            .filter((box) => !insideBox(box, area) || taken.some((it) => boxesOverlap(box, it)));
+            .filter((box) => !isBoxInside(box, area) || taken.some((it) => boxesOverlap(box, it)));
           expect(misplaced, `${id}, ${few} of ${count}`).toEqual([]);
           taken.push(...boxes);
         }
@@ -82,7 +94,7 @@ it.each([
   [5, 2],
 ])('leaves room for terms in the discs of %i servers on a phone, with %i cut off', (count, few) => {
   const { metrics } = split(PHONE, count, ['n2', 'n3'].slice(0, few)).layout;
-  expect(metrics.radius).toBeGreaterThanOrEqual(MIN_FOR_TWO_LINES);
+  expect(metrics.radius).toBeGreaterThanOrEqual(MIN_RADIUS_FOR_TWO_LINES);
 });
 
 it.each([
@@ -111,10 +123,10 @@ it.each([
         const { areas, headings, layout } = result;
         const taken = headings.flatMap(({ status, counts }) => [status, ...counts]);
         for (const id of layout.points.keys()) {
-          const boxes = [layout.clients.get(id)?.box ?? serverParts(layout, id)].flat();
+          const boxes = [layout.clients.get(id)?.box ?? serverBoxesOf(layout, id)].flat();
           const area = areas[Number(id === 'c2' || minority.includes(id))];
           for (const box of boxes.map((each) => growBox(each, -1))) {
-            expect(bridging.includes(id) || insideBox(box, area), id).toBe(true);
+            expect(bridging.includes(id) || isBoxInside(box, area), id).toBe(true);
             expect(taken.filter((other) => boxesOverlap(box, other))).toEqual([]);
           }
           taken.push(...boxes);
@@ -153,8 +165,8 @@ it.each([LOW, PHONE, TALL_PHONE])(
     const { areas, layout } = split(size, 5, ['n2', 'n3'], { bridging: ['c2'] });
     const point = layout.points.get('c2');
     expect(distanceToBox(point, gapBetween(areas))).toBe(0);
-    expect(destinationAt(areas, point, true)).toBe('both');
-    expect(destinationAt(areas, layout.points.get('n2'), true)).toBe(1);
+    expect(partitionSideAtPoint(areas, point, true)).toBe('both');
+    expect(partitionSideAtPoint(areas, layout.points.get('n2'), true)).toBe(1);
   },
 );
 
@@ -179,6 +191,6 @@ it.each([
     const { metrics } = split(size, 8, ['n5', 'n6', 'n7', 'n8'].slice(-few), {
       freedom: 'open',
     }).layout;
-    expect(metrics.radius).toBeGreaterThanOrEqual(MIN_FOR_TWO_LINES);
+    expect(metrics.radius).toBeGreaterThanOrEqual(MIN_RADIUS_FOR_TWO_LINES);
   },
 );

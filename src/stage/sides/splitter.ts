@@ -14,25 +14,27 @@ import {
 } from '../../session/network/create-partition.ts';
 import type { Session } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import { type Split, type SplitRequest, splitStage } from './split-stage.ts';
+import { layoutTwoSides, type TwoSidedLayout, type TwoSidedLayoutRequest } from './split-stage.ts';
 
 /** The wait before each layout is computed. It lets the menu paint first, and keeps the page responsive in between. */
 const PAUSE_MILLIS = 50;
 
 /** Lays out a partition as two rectangles, or returns null if the servers keep their usual positions. */
-export type Splitter = (
+export type PartitionLayoutFunction = (
   members: ClusterMembers,
   cuts: CutLinks,
   parts: readonly NetworkComponent[],
-) => Split | null;
+) => TwoSidedLayout | null;
 
-/** Returns a memoized `splitStage` for the partitions of one layout. */
-export const createSplitter = (request: Omit<SplitRequest, 'parts' | 'bridging'>): Splitter => {
-  const cache = new Map<string, Split | null>();
+/** Returns a memoized `layoutTwoSides` for the partitions of one layout. */
+export const memoizePartitionLayout = (
+  request: Omit<TwoSidedLayoutRequest, 'parts' | 'bridging'>,
+): PartitionLayoutFunction => {
+  const cache = new Map<string, TwoSidedLayout | null>();
   return (members, cuts, parts) => {
     const bridging = clientsReachingAllSides(members, cuts, parts);
     const key = JSON.stringify([parts, bridging]);
-    if (!cache.has(key)) cache.set(key, splitStage({ ...request, parts, bridging }));
+    if (!cache.has(key)) cache.set(key, layoutTwoSides({ ...request, parts, bridging }));
     return cache.get(key) ?? null;
   };
 };
@@ -41,7 +43,10 @@ export const createSplitter = (request: Omit<SplitRequest, 'parts' | 'bridging'>
  * Precomputes the layouts of the partitions that a menu offers while the user reads it, so that a click is fast.
  * Returns a function that cancels this.
  */
-export const prepareSplits = (session: Session, split: Splitter): (() => void) => {
+export const precomputePartitionLayouts = (
+  session: Session,
+  split: PartitionLayoutFunction,
+): (() => void) => {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const prepare = ([servers, ...rest]: readonly (readonly NodeId[])[]): void => {
     const { run } = session.store.getState();

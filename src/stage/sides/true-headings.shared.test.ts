@@ -3,7 +3,7 @@ import { setupVariantsOf, validClusterSizesOf } from '../../narration/setup/mode
 import { freePlayOf } from '../../protocols/free-play.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import { refuteHeadings } from '../testing/probe-sides.ts';
+import { findFalseSideStatuses } from '../testing/probe-sides.ts';
 
 export const appliesTo = (protocol: Protocol): boolean =>
   protocol.operations.length > 0 && !protocol.describePart(1, 2).isUnknown;
@@ -20,7 +20,7 @@ export const tests: SharedTests = (protocol) => {
   it.each(setups.map((setup, seed) => ({ ...setup, seed })))(
     'heads each side with what a request there finds, with $phrase',
     ({ changes, seed }) => {
-      expect(refuteHeadings(protocol, { ...scenario, ...changes }, seed)).toEqual([]);
+      expect(findFalseSideStatuses(protocol, { ...scenario, ...changes }, seed)).toEqual([]);
     },
   );
 };

@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { scenarioOf, storyRun } from '../../protocols/testing/scenario-runs.ts';
 import { Run } from '../../sim/run/run.ts';
-import { type StageView, StageViewBuilder } from '../stage-view.ts';
+import { type StageViewModel, StageViewModelBuilder } from '../stage-view.ts';
 
 const viewAfter = async (id: string, millis: number, ...lines: readonly string[]) =>
-  new StageViewBuilder().build(
+  new StageViewModelBuilder().build(
     storyRun(await loadProtocol(id), [`# (ends ${millis} ms)`, ...lines].join('\n')),
   );
 
-const headingsOf = ({ sideStatuses }: StageView) =>
+const headingsOf = ({ sideStatuses }: StageViewModel) =>
   sideStatuses.map(({ sentence }) => sentence).sort();
 
 it('does not call a leader stale while it has a small phase 2 quorum', async () => {
@@ -45,7 +45,7 @@ it('frees the keys of a majority of a transaction’s sites, although it is half
   const protocol = await loadProtocol('three-phase-commit');
   const run = Run.start(protocol, scenarioOf(protocol, 'prefers-abort'));
   run.advanceTo(530_000);
-  expect(headingsOf(new StageViewBuilder().build(run))).toContain(
+  expect(headingsOf(new StageViewModelBuilder().build(run))).toContain(
     '2 of 4: can commit only keys b, c',
   );
 });

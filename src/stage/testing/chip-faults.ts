@@ -6,12 +6,17 @@ import {
   storageLocationName,
 } from '../../session/view/columns.ts';
 import type { Copy, Holdings } from '../../sim/protocol/copies.ts';
-import { CHIP, MAX_ROW_WIDTH, MORE_WIDTH, TRAY_HEIGHT } from '../chips/chip-geometry.ts';
-import { type ChipRowLayout, rowsOf } from '../chips/rows.ts';
-import { boxAround, boxesOverlap, distanceToBox, insideBox } from '../layout/geometry.ts';
+import {
+  CHIP_DIMENSIONS,
+  CHIP_TRAY_HEIGHT,
+  HIDDEN_SLOTS_MARK_WIDTH,
+  MAX_ROW_WIDTH,
+} from '../chips/chip-geometry.ts';
+import { type ChipRowLayout, chipRowsOf } from '../chips/rows.ts';
+import { boxAround, boxesOverlap, distanceToBox, isBoxInside } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { rowTopOf } from '../layout/row-slots.ts';
-import type { StageView } from '../stage-view.ts';
+import type { StageViewModel } from '../stage-view.ts';
 
 const idsOf = (copies: readonly Copy[]): string =>
   copies
@@ -20,7 +25,10 @@ const idsOf = (copies: readonly Copy[]): string =>
     .join();
 
 /** In a large cluster, lists the servers that share a tint although they differ in the value shown, and a difference that no tint shows. */
-const tintFaults = ({ labels, summary: { columns, servers } }: StageView): readonly string[] => {
+const tintFaults = ({
+  labels,
+  summary: { columns, servers },
+}: StageViewModel): readonly string[] => {
   const tintOf = (id: string): string => `${labels.get(id)?.tint}`;
   const shown = columns.find(({ cells }) => [...cells.values()].some(({ content }) => content));
   const isUniform = new Set(servers.map(({ id }) => tintOf(id))).size === 1;
@@ -55,17 +63,22 @@ const isBroken = ({ chips, gapXs, stub }: ChipRowLayout): boolean =>
   [
     ...chips.filter(({ isDisplaced }) => !isDisplaced),
     ...(stub ? [stub] : []),
-    ...gapXs.map((x) => ({ x, width: MORE_WIDTH })),
+    ...gapXs.map((x) => ({ x, width: HIDDEN_SLOTS_MARK_WIDTH })),
   ]
     .sort((a, b) => a.x - b.x)
     .some(({ x, width }, index, all) => {
       const next = all[index + 1];
-      return next !== undefined && next.x - x - (next.width + width) / 2 > CHIP.gap + 0.5;
+      return (
+        next !== undefined && next.x - x - (next.width + width) / 2 > CHIP_DIMENSIONS.gap + 0.5
+      );
     });
 
 /** Lists the chips that a server does not hold, the servers whose data is not drawn, and the differences that do not show. */
-export const dataFaults = (view: StageView, layout: StageLayout): readonly string[] => {
-  const rows = rowsOf(view, layout);
+export const listChipDataErrors = (
+  view: StageViewModel,
+  layout: StageLayout,
+): readonly string[] => {
+  const rows = chipRowsOf(view, layout);
   const { servers } = view.summary;
   const lookOf = (id: string): string => {
     const { chips = [], stub } = rows.get(id) ?? {};
@@ -115,22 +128,22 @@ export const dataFaults = (view: StageView, layout: StageLayout): readonly strin
 };
 
 /** Lists the chips that leave the stage, or cover a node or another chip. */
-export const overlapFaults = (view: StageView, layout: StageLayout): readonly string[] => {
+export const listChipOverlaps = (view: StageViewModel, layout: StageLayout): readonly string[] => {
   const { clients, metrics, points, size } = layout;
   const stage = { left: 0, top: 0, right: size.width, bottom: size.height };
-  const boxes = [...rowsOf(view, layout)].flatMap(([id, row]) => {
+  const boxes = [...chipRowsOf(view, layout)].flatMap(([id, row]) => {
     const { x = 0, y = 0 } = points.get(id) ?? {};
     return [...row.chips, ...(row.stub ? [row.stub] : [])].map((chip) => {
-      const centre = { x: x + row.x + chip.x, y: y + rowTopOf(layout, id) + TRAY_HEIGHT / 2 };
+      const centre = { x: x + row.x + chip.x, y: y + rowTopOf(layout, id) + CHIP_TRAY_HEIGHT / 2 };
       return {
         name: `“${chip.text}” at ${id}`,
-        box: boxAround(centre, chip.width / 2, CHIP.height / 2),
+        box: boxAround(centre, chip.width / 2, CHIP_DIMENSIONS.height / 2),
       };
     });
   });
   return boxes.flatMap(({ name, box }, index) =>
     [
-      ...(insideBox(box, stage) ? [] : ['the edge']),
+      ...(isBoxInside(box, stage) ? [] : ['the edge']),
       ...boxes.slice(0, index).flatMap((other) => (boxesOverlap(box, other.box) ? other.name : [])),
       ...[...points].flatMap(([id, point]) => {
         const client = clients.get(id);

@@ -4,52 +4,54 @@ import type { SessionState } from '../../session/state.ts';
 import { obstaclesOf } from '../layout/layout.ts';
 import { textBoxesOf, textWidthsOf } from '../layout/text-boxes.ts';
 import {
-  gatherClients,
-  labelHeadings,
-  partitionZones,
+  computePartitionZones,
+  labelSideHeadings,
+  moveClientsToTheirSide,
   placeZoneLabels,
   rectangleZones,
-  withLinksInZones,
-  zoneCountLines,
+  withLinksRoutedInsideZones,
+  zoneQuorumCountLines,
 } from '../partition-extras.ts';
-import { outlinesOf } from '../partitions/boundaries.ts';
-import { shownChecklists } from '../quorums/meters.ts';
-import { markQuorums, shapeQuorums } from '../quorums/place-quorums.ts';
+import { zoneOutlinesOf } from '../partitions/boundaries.ts';
+import { awaitedChecklists } from '../quorums/meters.ts';
+import { computeQuorumShapes, layoutQuorumLabels } from '../quorums/place-quorums.ts';
 import { shownQuorums } from '../quorums/shown-quorums.ts';
-import { freedomOf } from '../sides/freedom.ts';
-import { splitStage } from '../sides/split-stage.ts';
-import { stageViewOf } from '../use-stage.ts';
-import { layOut, type Screen } from './screens.ts';
+import { rearrangementFreedomOf } from '../sides/freedom.ts';
+import { layoutTwoSides } from '../sides/split-stage.ts';
+import { stageViewModelOf } from '../use-stage.ts';
+import { layOutRunAsPage, type StageSizeInWindow } from './screens.ts';
 
 /** Composes the stage as the page does. */
-export const compose = (state: SessionState, screen: Screen) => {
-  const view = stageViewOf(state);
+export const composeStage = (state: SessionState, screen: StageSizeInWindow) => {
+  const view = stageViewModelOf(state);
   if (view === null || state.run === null) throw new Error('The session has no run.');
   const { cuts, members, sideStatuses } = view;
   // The user's partition does not change the clients' home servers.
   const scenario = { ...state.run.scenario, script: originalScenarioScript(state) };
-  const { frame, homes, layout: whole, planned } = layOut({ scenario }, view, screen);
+  const { frame, homes, layout: whole, planned } = layOutRunAsPage({ scenario }, view, screen);
   const parts = sideStatuses.map(({ part }) => part);
-  const freedom = freedomOf(view, scenario);
+  const freedom = rearrangementFreedomOf(view, scenario);
   const bridging = clientsReachingAllSides(members, cuts, parts);
   const request = { whole, parts, homes, bridging, planned: planned.clients, covered: [] };
-  const split = freedom === 'none' ? null : splitStage({ ...request, freedom });
+  const split = freedom === 'none' ? null : layoutTwoSides({ ...request, freedom });
   const layout =
     split?.layout ??
-    gatherClients(whole, parts, Object.keys(scenario.positions ?? {}), frame.covered);
-  const zones = split ? rectangleZones(split.areas) : partitionZones(layout, parts, [], homes);
+    moveClientsToTheirSide(whole, parts, Object.keys(scenario.positions ?? {}), frame.covered);
+  const zones = split
+    ? rectangleZones(split.areas)
+    : computePartitionZones(layout, parts, [], homes);
   const widths = textWidthsOf(
     view,
-    split || !zones ? layout : withLinksInZones(layout, parts, zones),
+    split || !zones ? layout : withLinksRoutedInsideZones(layout, parts, zones),
   );
   const tightBoxes = textBoxesOf(layout, widths);
   const countLines =
     split?.headings.map(({ counts }) => counts) ??
-    (zones ? zoneCountLines(layout, zones, []) : [frame.countLines]);
+    (zones ? zoneQuorumCountLines(layout, zones, []) : [frame.countLines]);
   const lines = countLines.flat();
   const boxes = [...obstaclesOf(layout), ...tightBoxes, ...lines];
   const headings = split
-    ? labelHeadings(split.headings, sideStatuses)
+    ? labelSideHeadings(split.headings, sideStatuses)
     : placeZoneLabels(
         sideStatuses,
         zones,
@@ -61,12 +63,16 @@ export const compose = (state: SessionState, screen: Screen) => {
     ...part,
     countLines: countLines[index] ?? [],
     heading: headings[index],
-    zone: outlinesOf(zones, index, layout.size),
+    zone: zoneOutlinesOf(zones, index, layout.size),
   }));
   const boundaries = zones?.boundaries ?? [];
-  const viewModels = [...shownQuorums(state, false), ...shownChecklists(state)];
+  const viewModels = [...shownQuorums(state, false), ...awaitedChecklists(state)];
   const surroundings = { layout, sides, boundaries, texts, obstacles: boxes, links: [] };
-  const { counts, labels } = markQuorums(shapeQuorums(viewModels, layout), surroundings, []);
+  const { counts, labels } = layoutQuorumLabels(
+    computeQuorumShapes(viewModels, layout),
+    surroundings,
+    [],
+  );
   const words = [
     ...counts,
     ...labels.map((label) => ({ ...label, text: label.lines.map(({ text }) => text).join(' ') })),

@@ -25,7 +25,7 @@ const valueAt = ({ duration, keyframes, startTime }: Played, millis: number): nu
 };
 
 /** An element that a mover can move. */
-export class FakeMark {
+export class FakeAnimatedElement {
   readonly style = { transform: '' };
   /** The number of animations that it has been given. */
   animationCount = 0;

@@ -16,7 +16,7 @@ interface Choices {
 }
 
 /** Writes a word, crashes a server, partitions the cluster and writes on each side. It calls `appearance` after each step. */
-export const playMessily = async (
+export const playWriteCrashAndPartition = async (
   protocol: Protocol,
   seed: number,
   { nodes, crashes = true, partition }: Choices = {},

@@ -137,7 +137,7 @@ const refuteSide = (
 };
 
 /** Tries a request on each side of the toolbar's partitions and of a random one. Returns the headings that this refutes. */
-export const refuteHeadings = (
+export const findFalseSideStatuses = (
   protocol: Protocol,
   scenario: Scenario,
   seed: number,

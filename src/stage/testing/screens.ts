@@ -1,23 +1,27 @@
 import { clientHomeServers } from '../../session/network/home-servers.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { actingClients } from '../clients/acting-clients.ts';
-import { arrangeStage, frameStage, plannedMembers } from '../layout/arrange-stage.ts';
+import { clientsWithCards } from '../clients/acting-clients.ts';
+import {
+  chooseStageBounds,
+  defaultNodePositions,
+  nodesToReserveRoomFor,
+} from '../layout/arrange-stage.ts';
 import type { Size } from '../layout/geometry.ts';
 import { withGridPositions } from '../layout/grid-positions.ts';
-import { layoutStage, MAX_PHONE_PIXELS, type StageLayout } from '../layout/layout.ts';
+import { layoutStage, MAX_PHONE_WIDTH_PIXELS, type StageLayout } from '../layout/layout.ts';
 import { textWidthsOf } from '../layout/text-boxes.ts';
-import type { StageView } from '../stage-view.ts';
+import type { StageViewModel } from '../stage-view.ts';
 
 /** The stage's size in a window. */
-export interface Screen {
+export interface StageSizeInWindow {
   readonly name: string;
   readonly pixels: Size;
   readonly isPresenting: boolean;
 }
 
 /** A story's stage in CSS pixels, in windows of 1440x900, 1024x768 (presenting), 390x844, 714x666 and 390x664. */
-export const SCREENS = [
+export const STORY_STAGE_SIZES = [
   { name: 'a laptop', pixels: { width: 925, height: 652 }, isPresenting: false },
   { name: 'a projector', pixels: { width: 614, height: 566 }, isPresenting: true },
   { name: 'a tall phone', pixels: { width: 390, height: 551 }, isPresenting: false },
@@ -26,7 +30,7 @@ export const SCREENS = [
 ] as const;
 
 /** Free play's stage in CSS pixels in six common windows. */
-export const WINDOWS = [
+export const FREE_PLAY_STAGE_SIZES = [
   { name: '1440x900', pixels: { width: 956, height: 614 }, isPresenting: false },
   { name: '1366x657', pixels: { width: 907, height: 377 }, isPresenting: false },
   { name: '1280x720 Present', pixels: { width: 844, height: 490 }, isPresenting: true },
@@ -36,7 +40,7 @@ export const WINDOWS = [
 ] as const;
 
 /** Low stages: a story, a question and a lab at 1024x600, a lab at 1366x657, and a phone on its side. */
-export const LOW_STAGES = [
+export const SHORT_STAGE_SIZES = [
   { name: '614x280', pixels: { width: 614, height: 280 }, isPresenting: false },
   { name: '614x210', pixels: { width: 614, height: 210 }, isPresenting: false },
   { name: '512x260', pixels: { width: 512, height: 260 }, isPresenting: false },
@@ -45,14 +49,14 @@ export const LOW_STAGES = [
 ] as const;
 
 /** Lays out a run as the page does, perhaps with a client that the user added at a server. */
-export const layOut = (
+export const layOutRunAsPage = (
   { scenario: opened }: Pick<Run, 'scenario'>,
-  view: StageView,
-  { pixels, isPresenting }: Screen,
+  view: StageViewModel,
+  { pixels, isPresenting }: StageSizeInWindow,
   addedAt?: NodeId,
 ) => {
   const { servers } = view.members;
-  const given = actingClients(view.members.clients, opened);
+  const given = clientsWithCards(view.members.clients, opened);
   const { topology } = view;
   const added = addedAt === undefined ? [] : [{ prefers: addedAt, byHand: true as const }];
   const scenario = { ...opened, clients: [...opened.clients, ...added] };
@@ -60,14 +64,14 @@ export const layOut = (
   const columns = (topology?.kind === 'graph' && topology.columns) || null;
   const nodes = {
     clients,
-    planned: plannedMembers({ servers, clients }, scenario),
+    planned: nodesToReserveRoomFor({ servers, clients }, scenario),
     homes: clientHomeServers(scenario, servers),
     positions: withGridPositions(scenario.positions ?? {}, servers, columns),
   };
-  const frame = frameStage(pixels, nodes, { hasOverlay: false, isPresenting });
+  const frame = chooseStageBounds(pixels, nodes, { hasOverlay: false, isPresenting });
   const layout: StageLayout = {
-    ...layoutStage(arrangeStage(nodes, frame), nodes.positions, frame.covered),
-    isOnPhone: pixels.width <= MAX_PHONE_PIXELS,
+    ...layoutStage(defaultNodePositions(nodes, frame), nodes.positions, frame.covered),
+    isOnPhone: pixels.width <= MAX_PHONE_WIDTH_PIXELS,
   };
   return {
     frame,

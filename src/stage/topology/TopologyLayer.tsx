@@ -1,12 +1,12 @@
 import { memo } from 'react';
 import { linkKey } from '../../narration/cluster.ts';
 import type { GraphTopology, RingTopology } from '../../sim/protocol/topology.ts';
-import { Arrow, Pill } from '../labels/Marks.tsx';
+import { Arrow, LabelPill } from '../labels/Marks.tsx';
 import type { Box } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { lanePath, lineAroundServers, lineBetween } from '../links/lanes.ts';
 import { laneShortOf } from '../links/partial-lanes.ts';
-import { useStageView } from '../use-stage.ts';
+import { useStageViewModel } from '../use-stage.ts';
 import { ringGeometry } from './ring-geometry.ts';
 import styles from './TopologyLayer.module.css';
 
@@ -44,7 +44,7 @@ const Ring = ({ layout, ring, texts }: LayerProps & { readonly ring: RingTopolog
       )}
       {virtualNodes.map(({ owner, point }) => (
         <g key={`${point.x} ${point.y}`} className={styles['token']}>
-          <Pill centre={point} text={owner} />
+          <LabelPill centre={point} text={owner} />
         </g>
       ))}
     </g>
@@ -56,7 +56,7 @@ const Ring = ({ layout, ring, texts }: LayerProps & { readonly ring: RingTopolog
  * broken.
  */
 const Graph = ({ layout, graph, texts }: LayerProps & { readonly graph: GraphTopology }) => {
-  const cuts = useStageView((view) => view.cuts);
+  const cuts = useStageViewModel((view) => view.cuts);
   return (
     <g className={styles['graph']} data-topology="graph" data-directed={graph.isDirected}>
       {graph.edges.map(([from, to]) => {
@@ -79,7 +79,7 @@ const Graph = ({ layout, graph, texts }: LayerProps & { readonly graph: GraphTop
  * and so are the backup edges. Cut links are left out.
  */
 const Overlay = ({ layout, graph }: Props & { readonly graph: GraphTopology }) => {
-  const cuts = useStageView((view) => view.cuts);
+  const cuts = useStageViewModel((view) => view.cuts);
   // Edges run between centres, because in a dense grid the gaps alone are too short to read as lines.
   const centreOf = (id: string): string => {
     const { x = 0, y = 0 } = layout.points.get(id) ?? {};
@@ -103,7 +103,7 @@ const Overlay = ({ layout, graph }: Props & { readonly graph: GraphTopology }) =
 
 /** Draws the protocol's ring, chain, star or overlay under the nodes. */
 export const TopologyLayer = memo(({ layout, texts }: LayerProps) => {
-  const topology = useStageView((view) => view.topology);
+  const topology = useStageViewModel((view) => view.topology);
   if (topology === null) return null;
   if (topology.kind === 'ring') return <Ring layout={layout} ring={topology} texts={texts} />;
   return topology.backupEdges ? (

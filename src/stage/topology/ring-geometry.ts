@@ -5,8 +5,8 @@ import {
   type Box,
   boxesOverlap,
   distance,
-  insideBox,
   interpolate,
+  isBoxInside,
   type Point,
   pathThrough,
 } from '../layout/geometry.ts';
@@ -111,7 +111,7 @@ export const ringGeometry = (
     };
   };
   const isClear = (box: Box): boolean =>
-    insideBox(box, stage) &&
+    isBoxInside(box, stage) &&
     ![...texts, ...(layout.reserved ?? [])].some((text) => boxesOverlap(text, box));
   const labelPoint = (position: number, label: string): Point | undefined =>
     LABEL_INSETS.flatMap((inset) =>

@@ -3,8 +3,8 @@ import { summariseCluster } from '../../session/view/cluster-summary.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { type NodeAppearance, nodeAppearance } from '../appearance.ts';
-import { type ChipRowLayout, layoutRows } from '../chips/rows.ts';
-import { labelSpans } from '../layout/label-spans.ts';
+import { type ChipRowLayout, layoutChipRows } from '../chips/rows.ts';
+import { nodeLabelSpans } from '../layout/label-spans.ts';
 import type { StageLayout } from '../layout/layout.ts';
 
 /**
@@ -30,5 +30,8 @@ export const singleServerViewOf = (
     labels: new Map(),
     nodes: new Map([[server, appearance]]),
   };
-  return { appearance, row: new Map(layoutRows(view, layout, labelSpans(layout))).get(server) };
+  return {
+    appearance,
+    row: new Map(layoutChipRows(view, layout, nodeLabelSpans(layout))).get(server),
+  };
 };

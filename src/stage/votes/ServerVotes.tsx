@@ -1,7 +1,7 @@
 import { memo } from 'react';
 import { useSession } from '../../session/store.ts';
 import type { VoteMarksProps } from './VoteMarks.tsx';
-import { voteCodeOf } from './vote-code.ts';
+import { voteDrawingModuleOf } from './vote-code.ts';
 
 /**
  * Draws a server's vote or count while an election is open. At other times it renders nothing, and costs only one
@@ -9,7 +9,7 @@ import { voteCodeOf } from './vote-code.ts';
  */
 export const ServerVotes = memo((props: VoteMarksProps) => {
   const Marks = useSession((state) => {
-    const code = voteCodeOf(state);
+    const code = voteDrawingModuleOf(state);
     return code?.hasOpenElection(state) ? code.VoteMarks : null;
   });
   return Marks && <Marks {...props} />;

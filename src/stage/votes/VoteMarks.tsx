@@ -1,11 +1,11 @@
 import { useSession } from '../../session/store.ts';
 import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import { chipOutline } from '../chips/Chip.tsx';
-import { TRAY_HEIGHT } from '../chips/chip-geometry.ts';
+import { CHIP_TRAY_HEIGHT } from '../chips/chip-geometry.ts';
+import { chipOutline } from '../chips/ValueChip.tsx';
 import type { StageLayout } from '../layout/layout.ts';
 import { rowTopOf } from '../layout/row-slots.ts';
-import { placedVotesOf, type TextLine } from './place-votes.ts';
+import { placedVotesOf, type VoteTextLine } from './place-votes.ts';
 import styles from './VoteMarks.module.css';
 
 export interface VoteMarksProps {
@@ -13,7 +13,7 @@ export interface VoteMarksProps {
   readonly layout: StageLayout;
 }
 
-const Line = ({ isCondensed, text, width, x, y }: TextLine) => (
+const Line = ({ isCondensed, text, width, x, y }: VoteTextLine) => (
   <text x={x} y={y} textLength={isCondensed ? width : undefined} lengthAdjust="spacingAndGlyphs">
     {text}
   </text>
@@ -54,7 +54,7 @@ export const VoteMarks = ({ id, layout }: VoteMarksProps) => {
         >
           {entry.chip && (
             <rect
-              transform={`translate(${entry.chip.x} ${rowTopOf(layout, id) + TRAY_HEIGHT / 2})`}
+              transform={`translate(${entry.chip.x} ${rowTopOf(layout, id) + CHIP_TRAY_HEIGHT / 2})`}
               {...chipOutline(entry.chip.width, 2.5)}
             />
           )}

@@ -12,8 +12,8 @@ interface LoadedVotes {
 }
 
 /** The elections that have loaded. */
-export const loadedVotes = new LoadCache<Protocol, LoadedVotes>();
+export const loadedElectionCache = new LoadCache<Protocol, LoadedVotes>();
 
 /** Returns a protocol's election, if it has one and that has loaded. */
 export const loadedElection = (protocol: Protocol): Election | undefined =>
-  loadedVotes.entries.get(protocol)?.election;
+  loadedElectionCache.entries.get(protocol)?.election;

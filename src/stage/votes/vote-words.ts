@@ -3,11 +3,11 @@ import { formatNames } from '../../session/text/replica-summary.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { LogEnd } from '../../sim/protocol/election.ts';
 import { cssColour } from '../../ui/epoch.ts';
-import { briefCount, membersOf } from '../quorums/quorum-text.ts';
-import type { LogRefusal, Votes } from './votes.ts';
+import { briefQuorumCountText, countedServersOf } from '../quorums/quorum-text.ts';
+import type { OpenElections, OutdatedLogRefusal } from './votes.ts';
 
 /** A server's part in an election, which the stage writes in place of its role. */
-export interface VoteWords {
+export interface VoteLabel {
   readonly kind: 'count' | 'support' | 'refusal';
   /** The alternative texts, best first. Each has one or two lines. */
   readonly wordings: readonly (readonly string[])[];
@@ -16,7 +16,7 @@ export interface VoteWords {
 }
 
 /** A server's last log entry, which a voter compared before refusing a candidate. */
-export interface ComparedEntry {
+export interface ComparedLogEntry {
   readonly index: number;
   /** The part of the entry that decided the comparison: `last: term 2`. */
   readonly text: string;
@@ -24,28 +24,28 @@ export interface ComparedEntry {
   readonly tip: string;
 }
 
-const explainLogRefusal = ({ because, candidate, voter }: LogRefusal): string =>
+const explainLogRefusal = ({ because, candidate, voter }: OutdatedLogRefusal): string =>
   `${voter} refused ${candidate} because ${because}.`;
 
 /**
  * Returns a server's label in an election: its count of votes if it is a candidate, or else whom it supports, or else
  * whom it has refused for an older log.
  */
-export const voteWordsOf = (
-  { candidates, refusals, supports }: Votes,
+export const voteLabelOf = (
+  { candidates, refusals, supports }: OpenElections,
   id: NodeId,
-): VoteWords | null => {
+): VoteLabel | null => {
   const own = candidates.find(({ quorum }) => quorum.node === id);
   if (own) {
     const { colour, noun, quorum, role } = own;
-    const members = membersOf(quorum);
+    const members = countedServersOf(quorum);
     const count = formatCount(members.length, noun);
     const from = members.length > 0 ? `, from ${formatNames(members)}` : '';
     return {
       kind: 'count',
       wordings: [[`${role}: ${count}`], [role, count], [count]],
       colour,
-      tip: `${id} has counted ${count}${from}: ${briefCount({ ...quorum, lines: [] })}.`,
+      tip: `${id} has counted ${count}${from}: ${briefQuorumCountText({ ...quorum, lines: [] })}.`,
     };
   }
   const support = supports.find(({ voter }) => voter === id);
@@ -69,10 +69,10 @@ export const voteWordsOf = (
  * the two epochs are equal.
  */
 export const comparedEntryOf = (
-  { refusals }: Votes,
+  { refusals }: OpenElections,
   id: NodeId,
   epochWord: string,
-): ComparedEntry | null => {
+): ComparedLogEntry | null => {
   const refusal =
     refusals.findLast(({ candidate }) => candidate === id) ??
     refusals.findLast(({ voter }) => voter === id);
@@ -88,7 +88,7 @@ export const comparedEntryOf = (
 };
 
 /** Describes the voters for screen readers. The candidates' counts are described with their quorums. */
-export const describeVotes = ({ refusals, supports }: Votes): readonly string[] => {
+export const describeVotes = ({ refusals, supports }: OpenElections): readonly string[] => {
   const list = <Item>(
     items: readonly (Item & { readonly voter: NodeId })[],
     wordsOf: (item: Item) => string,

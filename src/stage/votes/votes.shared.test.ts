@@ -7,10 +7,10 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { StageViewBuilder } from '../stage-view.ts';
-import { refusalOf } from './refusals.ts';
-import { loadVoteCode } from './vote-code.ts';
-import { type Votes, votesOf } from './votes.ts';
+import { StageViewModelBuilder } from '../stage-view.ts';
+import { voteRefusalOf } from './refusals.ts';
+import { loadVoteDrawingModule } from './vote-code.ts';
+import { type OpenElections, openElectionsOf } from './votes.ts';
 
 export const appliesTo = (protocol: Protocol): boolean => protocol.loadElection !== undefined;
 
@@ -141,7 +141,13 @@ interface Seen {
   reasons: Set<string | undefined>;
 }
 
-const checkCounts = (run: Run, records, { candidates }: Votes, isHonest, seen: Seen): void => {
+const checkCounts = (
+  run: Run,
+  records,
+  { candidates }: OpenElections,
+  isHonest,
+  seen: Seen,
+): void => {
   const { counts, restartsCount, withdraws } = WIRE[run.protocol.id];
   for (const { quorum } of candidates) {
     const own = run.world.node(quorum.node).state.context;
@@ -166,7 +172,13 @@ const checkCounts = (run: Run, records, { candidates }: Votes, isHonest, seen: S
   }
 };
 
-const checkVotes = (run: Run, records, { candidates, supports }: Votes, isHonest, seen): void => {
+const checkVotes = (
+  run: Run,
+  records,
+  { candidates, supports }: OpenElections,
+  isHonest,
+  seen,
+): void => {
   const { announces, grants } = WIRE[run.protocol.id];
   const record = records.at(-1);
   const about = `after event ${record.index}`;
@@ -206,7 +218,7 @@ const checkRefusals = (run: Run, records, seen: Seen): void => {
   const { endsOf, isTrue, refuses } = WIRE[run.protocol.id];
   const record = records.at(-1);
   for (const sent of record.sent.filter(({ copy }) => copy === 0)) {
-    const refusal = refusalOf(run, sent);
+    const refusal = voteRefusalOf(run, sent);
     const about = `the reason of ${sent.from} in event ${record.index}`;
     if (!refuses?.(sent.message)) {
       expect(refusal, about).toBeNull();
@@ -230,7 +242,7 @@ const checkRefusals = (run: Run, records, seen: Seen): void => {
 };
 
 /** The entries that are emphasised are still the last of their logs. */
-const checkCompared = ({ world }: Run, { refusals }: Votes): void => {
+const checkCompared = ({ world }: Run, { refusals }: OpenElections): void => {
   for (const { candidateEnd, voter, voterEnd } of refusals) {
     expect(world.node(voter).state.context.log.length).toBe(voterEnd.index);
     expect(isOlder(candidateEnd, voterEnd)).toBe(true);
@@ -240,8 +252,8 @@ const checkCompared = ({ world }: Run, { refusals }: Votes): void => {
 /** Checks the marks after every event, and returns them by the number of events. */
 const checkEveryEvent = (protocol: Protocol, scenario: Scenario, untilMicros: number, seen) => {
   const run = Run.start(protocol, scenario, { monitors: false });
-  const builder = new StageViewBuilder();
-  const marks = new Map<number, Votes>();
+  const builder = new StageViewModelBuilder();
+  const marks = new Map<number, OpenElections>();
   const records = [...run.records.between(0, run.eventCount)];
   const traitors = new Set<string>();
   while (records.length < MAX_EVENTS && !run.advanceSome(untilMicros, 1)) {
@@ -252,7 +264,7 @@ const checkEveryEvent = (protocol: Protocol, scenario: Scenario, untilMicros: nu
     const isHonest = (id: string): boolean => id.startsWith('n') && !traitors.has(id);
     checkRefusals(run, records, seen);
     if (after === before && kind !== 'intervention') continue;
-    const votes = votesOf(run, builder.build(run));
+    const votes = openElectionsOf(run, builder.build(run));
     checkCounts(run, records, votes, isHonest, seen);
     checkVotes(run, records, votes, isHonest, seen);
     checkCompared(run, votes);
@@ -261,14 +273,14 @@ const checkEveryEvent = (protocol: Protocol, scenario: Scenario, untilMicros: nu
   return { run, marks };
 };
 
-const withoutColours = (votes: Votes): string =>
+const withoutColours = (votes: OpenElections): string =>
   JSON.stringify(votes, (key, value) => (key === 'colour' ? undefined : value));
 
 export const tests: SharedTests = (protocol) => {
   const createSeen = (): Seen => ({ counts: 0, votes: 0, reasons: new Set() });
 
   it('shows the counts, votes and reasons of its stories and of a crash as the messages have them', async () => {
-    await loadVoteCode(protocol);
+    await loadVoteDrawingModule(protocol);
     const seen = createSeen();
     for (const { scenario } of protocol.scenarios)
       if (scenario.clients.every(({ workload }) => !workload))
@@ -285,7 +297,7 @@ export const tests: SharedTests = (protocol) => {
     'counts, votes and reasons agree with the messages, on a walk',
     { count: 2 },
     async (seeds) => {
-      await loadVoteCode(protocol);
+      await loadVoteDrawingModule(protocol);
       for (const seed of seeds) {
         const { nowMicros, scenario } = (await walkAtRandom(protocol, seed, () => {})).run();
         const { marks, run } = checkEveryEvent(protocol, scenario, nowMicros, createSeen());
@@ -294,7 +306,7 @@ export const tests: SharedTests = (protocol) => {
           .reverse()
           .filter((_, index) => index % 25 === 0)) {
           run.seekToEvent(eventCount);
-          const again = votesOf(run, new StageViewBuilder().build(run));
+          const again = openElectionsOf(run, new StageViewModelBuilder().build(run));
           expect(withoutColours(again)).toBe(withoutColours(votes));
         }
       }
@@ -305,7 +317,7 @@ export const tests: SharedTests = (protocol) => {
     'counts, votes and reasons agree with the messages, under any fault',
     { count: 2 },
     async (seeds) => {
-      await loadVoteCode(protocol);
+      await loadVoteDrawingModule(protocol);
       for (const seed of seeds) {
         const scenario = randomRun(protocol, seed);
         checkEveryEvent(protocol, scenario, scenario.untilMicros, createSeen());

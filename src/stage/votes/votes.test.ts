@@ -8,30 +8,31 @@ import { loadPresetLink } from '../../session/free-play/preset.ts';
 import { openFreePlay, type TestFreePlaySession } from '../../session/testing/open-free-play.ts';
 import { describeStage } from '../description/describe-stage.ts';
 import { pillBox } from '../labels/pill-box.ts';
-import { fitLabels } from '../labels/place-labels.ts';
-import { boxesOverlap, growBox, insideBox } from '../layout/geometry.ts';
+import { placeLabelsWithRetry } from '../labels/place-labels.ts';
+import { boxesOverlap, growBox, isBoxInside } from '../layout/geometry.ts';
 import { textBoxesOf } from '../layout/text-boxes.ts';
 import { laneBetween } from '../links/lanes.ts';
 import { shownQuorums } from '../quorums/shown-quorums.ts';
-import { compose } from '../testing/compose.ts';
-import { WINDOWS } from '../testing/screens.ts';
-import { stageViewOf } from '../use-stage.ts';
+import { composeStage } from '../testing/compose.ts';
+import { FREE_PLAY_STAGE_SIZES } from '../testing/screens.ts';
+import { stageViewModelOf } from '../use-stage.ts';
 import { placedVotesOf } from './place-votes.ts';
-import { explainRefusal } from './refusals.ts';
-import { loadVoteCode } from './vote-code.ts';
-import { votesOf } from './votes.ts';
+import { explainVoteRefusal } from './refusals.ts';
+import { loadVoteDrawingModule } from './vote-code.ts';
+import { openElectionsOf } from './votes.ts';
 
 const open = async (id: string, settings = {}, atMicros?: number): Promise<TestFreePlaySession> => {
   const protocol = await loadProtocol(id);
-  await loadVoteCode(protocol);
+  await loadVoteDrawingModule(protocol);
   return openFreePlay(protocol, undefined, settings, atMicros);
 };
 
 const stateOf = ({ session }: TestFreePlaySession) => session.store.getState();
-const votesIn = (play: TestFreePlaySession) => votesOf(play.run(), stageViewOf(stateOf(play)));
+const votesIn = (play: TestFreePlaySession) =>
+  openElectionsOf(play.run(), stageViewModelOf(stateOf(play)));
 
 const marksOf = (play: TestFreePlaySession, hidesReasons = false) => {
-  const { layout } = compose(stateOf(play), WINDOWS[0]);
+  const { layout } = composeStage(stateOf(play), FREE_PLAY_STAGE_SIZES[0]);
   return placedVotesOf(stateOf(play), layout, hidesReasons).marks;
 };
 
@@ -55,7 +56,7 @@ const playUntil = (play: TestFreePlaySession, isReached: () => boolean): void =>
 };
 
 const crashLeader = (play: TestFreePlaySession): void => {
-  const leader = [...stageViewOf(stateOf(play)).nodes.values()].find(({ leads }) => leads);
+  const leader = [...stageViewModelOf(stateOf(play)).nodes.values()].find(({ leads }) => leads);
   play.session.intervene({ kind: 'kill', node: leader.id });
 };
 
@@ -85,9 +86,9 @@ it('shows both counts and both votes at the stop of Raft’s split vote', async 
     shapes.map(({ colour }) => colour),
   );
   expect(shapes[0].colour).not.toBe(shapes[1].colour);
-  expect(describeStage(play.run(), stageViewOf(stateOf(play)), false, shapes).join(' ')).toMatch(
-    /Votes for n1.*Votes for n2.*Voted for n1: n3\. Voted for n2: n4\./,
-  );
+  expect(
+    describeStage(play.run(), stageViewModelOf(stateOf(play)), false, shapes).join(' '),
+  ).toMatch(/Votes for n1.*Votes for n2.*Voted for n1: n3\. Voted for n2: n4\./);
 });
 
 it('gives the reason for a refusal and marks the two last entries, except near a question', async () => {
@@ -96,10 +97,10 @@ it('gives the reason for a refusal and marks the two last entries, except near a
     play
       .run()
       .world.messages()
-      .find((sent) => explainRefusal(play.run(), sent)?.includes('log'));
+      .find((sent) => explainVoteRefusal(play.run(), sent)?.includes('log'));
   playUntil(play, () => refusing() !== undefined);
   const { from } = refusing();
-  expect(explainRefusal(play.run(), refusing())).toBe(
+  expect(explainVoteRefusal(play.run(), refusing())).toBe(
     `${from} refuses n4 because the candidate’s log (last term 1, index 1) is behind its own (last term 1, index 2).`,
   );
   expect(wordsOf(play)[from]).toBe('Refused n4');
@@ -111,7 +112,7 @@ it('gives the reason for a refusal and marks the two last entries, except near a
 });
 
 it('shortens a refusal’s label to its reason rather than leave it out', async () => {
-  const { layout } = compose(stateOf(await open('raft')), WINDOWS[0]);
+  const { layout } = composeStage(stateOf(await open('raft')), FREE_PLAY_STAGE_SIZES[0]);
   const request = {
     text: 'vote denied: older log',
     reason: 'older log',
@@ -122,7 +123,7 @@ it('shortens a refusal’s label to its reason rather than leave it out', async 
     { left: 0, right: x - 30, top: 0, bottom: 1_000 },
     { left: x + 100, right: 2_000, top: 0, bottom: 1_000 },
   ];
-  const [[{ text }, centre]] = fitLabels([request], walls, walls, layout.size).centres;
+  const [[{ text }, centre]] = placeLabelsWithRetry([request], walls, walls, layout.size).centres;
   expect(text).toBe('older log');
   expect(walls.some((wall) => boxesOverlap(wall, pillBox(centre, text)))).toBe(false);
 });
@@ -144,8 +145,8 @@ it.each([
     crashLeader(play);
     if (id === 'pbft') sendDefaultWrite(undefined, play.session);
     playUntil(play, () => votesIn(play).candidates.length > 0 && votesIn(play).supports.length > 1);
-    for (const screen of WINDOWS) {
-      const { layout, widths } = compose(stateOf(play), screen);
+    for (const screen of FREE_PLAY_STAGE_SIZES) {
+      const { layout, widths } = composeStage(stateOf(play), screen);
       const { boxes, marks } = placedVotesOf(stateOf(play), layout, false);
       expect(marks.size, screen.name).toBeGreaterThan(2);
       const withoutRoles = Object.fromEntries(
@@ -162,7 +163,7 @@ it.each([
     }
     playUntil(play, () => marksOf(play).size === 0);
     expect(
-      [...stageViewOf(stateOf(play)).nodes.values()].some(({ role }) =>
+      [...stageViewModelOf(stateOf(play)).nodes.values()].some(({ role }) =>
         /^(Leader|Primary|Prospective)$/.test(role),
       ),
     ).toBe(true);
@@ -197,7 +198,10 @@ it('keeps the note of a compared entry inside a phone’s stage, also in late te
     play.session.seekTo(atMicros);
     play.settle();
     for (const height of [270, 346]) {
-      const { layout } = compose(stateOf(play), { ...WINDOWS[5], pixels: { width: 390, height } });
+      const { layout } = composeStage(stateOf(play), {
+        ...FREE_PLAY_STAGE_SIZES[5],
+        pixels: { width: 390, height },
+      });
       for (const [id, { entry }] of placedVotesOf(stateOf(play), layout, false).marks) {
         if (!entry?.note) continue;
         const middle = layout.points.get(id).x + entry.note.x;
@@ -217,15 +221,15 @@ it('keeps the region of a candidate or voter inside the stage, at every height',
   const play = await open('raft', scenario, 4_000_000);
   for (const node of ['n1', 'n2', 'n3']) play.session.intervene({ kind: 'kill', node });
   playUntil(play, () => votesIn(play).supports.length > 0);
-  for (const screen of WINDOWS)
+  for (const screen of FREE_PLAY_STAGE_SIZES)
     for (let height = 300; height <= 500; height += 50) {
-      const { layout } = compose(stateOf(play), {
+      const { layout } = composeStage(stateOf(play), {
         ...screen,
         pixels: { ...screen.pixels, height },
       });
       const { boxes } = placedVotesOf(stateOf(play), layout, false);
       const stage = { left: 0, top: 0, right: layout.size.width, bottom: layout.size.height };
-      const outside = boxes.filter((box) => !insideBox(growBox(box, -3), stage));
+      const outside = boxes.filter((box) => !isBoxInside(growBox(box, -3), stage));
       expect(outside, `${screen.name} at ${height}`).toEqual([]);
     }
 });

@@ -6,8 +6,8 @@ import { milliseconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
 import { chooseQuorums } from '../../stage/quorums/choose-quorums.ts';
-import { isComplete, membersOf } from '../../stage/quorums/quorum-text.ts';
-import { StageViewBuilder } from '../../stage/stage-view.ts';
+import { countedServersOf, isQuorumComplete } from '../../stage/quorums/quorum-text.ts';
+import { StageViewModelBuilder } from '../../stage/stage-view.ts';
 import { loadSource } from './machines.testing.ts';
 
 /** A lock whose quorum has neither a term nor a request. A server lends its vote until it is released. */
@@ -68,10 +68,10 @@ it.each([1, 2, 3])('draws the quorum of a lock’s holder only, with seed %i', a
   for (let millis = 0; millis < 2000; millis += 25) {
     run.advanceTo(milliseconds(millis));
     const holders = holdersOf(run);
-    for (const { quorum } of chooseQuorums(run, new StageViewBuilder().build(run))) {
-      if (isComplete(quorum)) expect(holders, `at ${millis} ms`).toContain(quorum.node);
-      if (holders.length > 0) expect(membersOf(quorum), `at ${millis} ms`).not.toEqual([]);
-      drawnCount += Number(isComplete(quorum));
+    for (const { quorum } of chooseQuorums(run, new StageViewModelBuilder().build(run))) {
+      if (isQuorumComplete(quorum)) expect(holders, `at ${millis} ms`).toContain(quorum.node);
+      if (holders.length > 0) expect(countedServersOf(quorum), `at ${millis} ms`).not.toEqual([]);
+      drawnCount += Number(isQuorumComplete(quorum));
     }
   }
   expect(drawnCount).toBeGreaterThan(0);

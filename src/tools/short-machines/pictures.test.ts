@@ -3,7 +3,7 @@ import { listRunStops, loadNarrator, outcomeLogOf } from '../../narration/index.
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
-import { earlierQuorum } from '../../stage/quorums/earlier-quorum.ts';
+import { earlierIntersectingQuorum } from '../../stage/quorums/earlier-quorum.ts';
 import { loadMachine } from './machines.testing.ts';
 
 const request = (client: string, operation: object) => ({ kind: 'operation', client, operation });
@@ -24,7 +24,10 @@ const play = async (name: string, actions: readonly object[]) => {
     captions: listRunStops(run)
       .map(({ text }) => text)
       .join('\n'),
-    pairs: past.map((quorum) => [quorum.title, earlierQuorum(run, past, quorum)?.title]),
+    pairs: past.map((quorum) => [
+      quorum.title,
+      earlierIntersectingQuorum(run, past, quorum)?.title,
+    ]),
   };
 };
 

@@ -20,9 +20,9 @@ import {
 import { streamKey } from '../../../sim/data/random.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { messageIdOf } from '../../../sim/run/record.ts';
-import { selectMessages } from '../../../stage/labels/use-message-labels.ts';
-import { drawnProof } from '../../../stage/proof.ts';
-import { shownChecklists } from '../../../stage/quorums/meters.ts';
+import { selectMessagesWithArrows } from '../../../stage/labels/use-message-labels.ts';
+import { drawnQuorumProof } from '../../../stage/proof.ts';
+import { awaitedChecklists } from '../../../stage/quorums/meters.ts';
 import { shownQuorums } from '../../../stage/quorums/shown-quorums.ts';
 import { bandSubjectOf } from '../../run/story/band-subject.ts';
 import { loadPrintout } from '../print/load-printout.ts';
@@ -37,9 +37,9 @@ const pictureOf = ({ store }: Session) => {
   const state = store.getState();
   return {
     actionCount: state.run.interventions.filter(({ index }) => index < state.run.eventCount).length,
-    arrows: selectMessages(state).map(messageIdOf),
-    proof: drawnProof(state)?.messages.map(messageIdOf),
-    quorums: [...shownQuorums(state, false), ...shownChecklists(state)],
+    arrows: selectMessagesWithArrows(state).map(messageIdOf),
+    proof: drawnQuorumProof(state)?.messages.map(messageIdOf),
+    quorums: [...shownQuorums(state, false), ...awaitedChecklists(state)],
   };
 };
 

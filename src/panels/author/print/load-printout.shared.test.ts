@@ -8,7 +8,7 @@ import { pageSession } from '../../../session/store.ts';
 import { shuffled, streamKey } from '../../../sim/data/random.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { describeStage } from '../../../stage/description/describe-stage.ts';
-import { StageViewBuilder } from '../../../stage/stage-view.ts';
+import { StageViewModelBuilder } from '../../../stage/stage-view.ts';
 import { loadPrintout } from './load-printout.ts';
 
 export const appliesTo = isRegistered;
@@ -42,7 +42,7 @@ export const tests: SharedTests = (protocol) => {
     const { pages } = await loadPrintout(new AbortController().signal);
     const own = await protocol.loadFigure?.();
     const pictureOf = (run: Run) => ({
-      stage: describeStage(run, new StageViewBuilder().build(run), false),
+      stage: describeStage(run, new StageViewModelBuilder().build(run), false),
       harm: violationToMarkAt(run)?.label,
       figures: own?.figures(figureInput(run)).flatMap(describeFigure),
     });

@@ -9,7 +9,7 @@ import {
 import { loadProtocol } from '../../../protocols/index.ts';
 import { systemSetupOf } from '../../../scenario/real-systems.ts';
 import { Run } from '../../../sim/run/run.ts';
-import { waitLinksOf } from '../../../stage/links/wait-links.ts';
+import { criticalPathLinksOf } from '../../../stage/links/wait-links.ts';
 import { layoutWait } from './layout-wait.ts';
 import { waitAxisOf } from './wait-axis.ts';
 
@@ -115,7 +115,7 @@ it('adds nothing for a read, or a write that a second region had before the repl
 
 it('gives equal links equal times on the stage', async () => {
   const run = await start('raft', TWO);
-  const times = waitLinksOf(send(run, put)).flatMap(({ time }) => time ?? []);
+  const times = criticalPathLinksOf(send(run, put)).flatMap(({ time }) => time ?? []);
   expect(times.length).toBeGreaterThan(1);
   expect(new Set(times)).toEqual(new Set(['1 ms']));
 });
