@@ -75,13 +75,16 @@ export function insteadOfMath(member: string): string {
 }
 
 const UNOWNED =
-  'Its result could arrive after the input has changed or the component has gone: load with useAsync, or run a command with useAction.';
+  'Its result could arrive after the input has changed or the component has gone: load with useAsync, or run a command with useAsyncAction.';
 
 /** Ways to wait that a component or hook in src/panels must not use, with the alternative for each. */
 export const BANNED_IN_COMPONENTS: ReadonlyMap<string, string> = new Map([
   ['await', UNOWNED],
   ['then', UNOWNED],
-  ['AbortController', 'Take the signal that useAsync, useAction or useJob passes to its work.'],
+  [
+    'AbortController',
+    'Take the signal that useAsync, useAsyncAction or useJob passes to its work.',
+  ],
   ['startWebWorker', 'Run the work with useJob, which stops its workers and returns their errors.'],
 ]);
 

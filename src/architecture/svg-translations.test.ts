@@ -13,11 +13,11 @@ const pathsWith = (pattern: RegExp): readonly string[] =>
 
 it('lets other code write a translation in pixels only for HTML elements', () => {
   expect(pathsWith(/translate(?:[XY]|3d)?(?:\(|:| =).*(?:\}|\d)px/)).toEqual([
-    'panels/inspect/diagram/Flags.tsx',
+    'panels/inspect/diagram/EventFlags.tsx',
     'panels/inspect/diagram/diagram-view.ts',
-    'panels/run/outcomes/ActionLabel.tsx',
+    'panels/run/outcomes/MovableActionLabel.tsx',
     'panels/run/outcomes/OutcomeTimeline.tsx',
-    'panels/run/setup/use-token-drag.ts',
+    'panels/run/setup/use-map-node-drag.ts',
     'ui/place-menu.ts',
     'ui/svg-translate.ts',
   ]);

@@ -21,7 +21,7 @@ import { loadCourse } from '../course/load-course.ts';
 import { OWN_CHALLENGE, OWN_STORY, storyLink, submissionText } from '../course/testing/homework.ts';
 import { labAddress } from '../labs/link.ts';
 import { importFiles } from '../panels/author/script/import-file.ts';
-import { eventually, find, openPage } from '../panels/testing/open-page.tsx';
+import { expectEventually, findEnabledByRole, openPage } from '../panels/testing/open-page.tsx';
 import { loadProtocol } from '../protocols/index.ts';
 import { readRunnableFile } from '../scenario/files/read-file.ts';
 import { unpackText } from '../scenario/links/payload.ts';
@@ -194,18 +194,18 @@ it.each([
   saveLabDraft('unique-ids', { source: `// ${MARKERS.code}`, passedSource: null });
   const page = await openPage(address);
   await page.press('Share');
-  const shared = async () => markersIn((await find('textbox', /^Link/)).value);
+  const shared = async () => markersIn((await findEnabledByRole('textbox', /^Link/)).value);
   expect(await shared()).toEqual([]);
   await page.click('radio', choice);
-  await eventually(shared).toEqual([marker]);
+  await expectEventually(shared).toEqual([marker]);
 });
 
 it('shares an author’s challenge without its solution', async () => {
   const page = await openPage('#/abd/free-play');
   await importFiles([new File([CHALLENGE], 'a.story')], new AbortController().signal);
-  await eventually(() => pageSession.store.getState().run.scenario.challenge).toBeDefined();
+  await expectEventually(() => pageSession.store.getState().run.scenario.challenge).toBeDefined();
   await page.press('Share');
-  expect(markersIn((await find('textbox', /^Link/)).value)).toEqual([]);
+  expect(markersIn((await findEnabledByRole('textbox', /^Link/)).value)).toEqual([]);
 });
 
 it.each([
@@ -215,7 +215,7 @@ it.each([
   await openPage('#/help');
   const commented = `// ${MARKERS.comment}\n${text}\n<!-- ${MARKERS.comment}\n\nMore -->\n\nWrite \`<!-- this -->\`.\n`;
   await importFiles([new File([commented], 'a.md')], new AbortController().signal);
-  await eventually(() => location.hash).toContain(`#/${route}/`);
+  await expectEventually(() => location.hash).toContain(`#/${route}/`);
   expect(markersIn(location.hash)).toEqual([]);
   expect(decode(location.hash)).toContain('`<!-- this -->`');
 });

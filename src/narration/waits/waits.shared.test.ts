@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { layoutWait } from '../../panels/inspect/wait/layout-wait.ts';
+import { layoutWaitDiagram } from '../../panels/inspect/wait/layout-wait.ts';
 import { waitAxisOf } from '../../panels/inspect/wait/wait-axis.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
@@ -125,7 +125,7 @@ const checkLanes = (run, { elections, outages, request, spread }) => {
 };
 
 const checkDrawing = (wait) => {
-  const { height, sections, width } = layoutWait(
+  const { height, sections, width } = layoutWaitDiagram(
     wait,
     waitAxisOf([wait]),
     { width: 360, height: 200 },

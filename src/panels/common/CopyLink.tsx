@@ -3,7 +3,7 @@ import { copyText } from '../../session/page/copy-text.ts';
 import { replaceAddress } from '../../session/routing/browser-history.ts';
 import { isLocalAddress, shareUrl } from '../../session/routing/public-site.ts';
 import { Button, type ButtonProps } from '../../ui/Button.tsx';
-import { useAction } from './use-async.ts';
+import { useAsyncAction } from './use-async.ts';
 
 interface CopyLinkProps extends Pick<ButtonProps, 'variant' | 'large'> {
   /** Returns the hash to link to. */
@@ -17,7 +17,7 @@ interface CopyLinkProps extends Pick<ButtonProps, 'variant' | 'large'> {
  */
 export const CopyLink = ({ hashNow, words, ...rest }: CopyLinkProps) => {
   const [copied, setCopied] = useState<'yes' | 'refused' | null>(null);
-  const { run } = useAction();
+  const { run } = useAsyncAction();
   const copy = (): void => {
     const hash = hashNow();
     // Updating the address also lets a reload restore the page.

@@ -10,7 +10,8 @@ const each = <Item,>(items: readonly Item[], render: (item: Item) => ReactNode):
   items.map((item, index) => <Fragment key={index}>{render(item)}</Fragment>);
 
 /** Renders parsed Markdown. */
-export const renderAll = (tokens: readonly Token[]): ReactNode => each(tokens, renderToken);
+export const renderMarkdownTokens = (tokens: readonly Token[]): ReactNode =>
+  each(tokens, renderMarkdownToken);
 
 /**
  * Renders a list. Numbered items keep the numbers that were typed, which may be years. If every item has the same
@@ -20,7 +21,7 @@ const renderList = ({ items, ordered, start }: Tokens.List): ReactNode => {
   const numberOf = ({ raw }: Tokens.ListItem): number => Number.parseInt(raw, 10);
   const isNumbered = ordered && items.some((item) => numberOf(item) !== start);
   const children = each(items, (item) => (
-    <li value={isNumbered ? numberOf(item) : undefined}>{renderAll(item.tokens)}</li>
+    <li value={isNumbered ? numberOf(item) : undefined}>{renderMarkdownTokens(item.tokens)}</li>
   ));
   return ordered ? <ol start={Number(start)}>{children}</ol> : <ul>{children}</ul>;
 };
@@ -31,7 +32,7 @@ const renderTable = ({ header, rows }: Tokens.Table): ReactNode => (
     <thead>
       <tr>
         {each(header, ({ align, tokens }) => (
-          <th data-align={align}>{renderAll(tokens)}</th>
+          <th data-align={align}>{renderMarkdownTokens(tokens)}</th>
         ))}
       </tr>
     </thead>
@@ -39,7 +40,7 @@ const renderTable = ({ header, rows }: Tokens.Table): ReactNode => (
       {each(rows, (row) => (
         <tr>
           {each(row, ({ align, tokens }) => (
-            <td data-align={align}>{renderAll(tokens)}</td>
+            <td data-align={align}>{renderMarkdownTokens(tokens)}</td>
           ))}
         </tr>
       ))}
@@ -50,15 +51,15 @@ const renderTable = ({ header, rows }: Tokens.Table): ReactNode => (
 /**
  * Renders one Markdown token as React elements. Raw HTML in a lecturer's text is displayed as text, never interpreted.
  */
-export const renderToken = (given: Token): ReactNode => {
+export const renderMarkdownToken = (given: Token): ReactNode => {
   const token = given as MarkedToken; // the lexer has no extensions
   switch (token.type) {
     case 'paragraph':
-      return <p>{renderAll(token.tokens)}</p>;
+      return <p>{renderMarkdownTokens(token.tokens)}</p>;
     case 'heading':
-      return <h3>{renderAll(token.tokens)}</h3>;
+      return <h3>{renderMarkdownTokens(token.tokens)}</h3>;
     case 'blockquote':
-      return <blockquote>{renderAll(token.tokens)}</blockquote>;
+      return <blockquote>{renderMarkdownTokens(token.tokens)}</blockquote>;
     case 'list':
       return renderList(token);
     case 'table':
@@ -68,19 +69,19 @@ export const renderToken = (given: Token): ReactNode => {
     case 'codespan':
       return <code translate="no">{token.text}</code>;
     case 'strong':
-      return <strong>{renderAll(token.tokens)}</strong>;
+      return <strong>{renderMarkdownTokens(token.tokens)}</strong>;
     case 'em':
-      return <em>{renderAll(token.tokens)}</em>;
+      return <em>{renderMarkdownTokens(token.tokens)}</em>;
     case 'link':
       return isSafe(token.href) ? (
         <a href={token.href} rel="noreferrer">
-          {renderAll(token.tokens)}
+          {renderMarkdownTokens(token.tokens)}
         </a>
       ) : (
         token.raw
       );
     case 'text':
-      return token.tokens ? renderAll(token.tokens) : token.text;
+      return token.tokens ? renderMarkdownTokens(token.tokens) : token.text;
     case 'html':
       return token.block ? <p>{token.raw}</p> : token.raw;
     case 'escape':
@@ -97,7 +98,7 @@ export const renderToken = (given: Token): ReactNode => {
   }
 };
 
-interface BlocksProps {
+interface MarkdownBlocksProps {
   readonly text: string;
   readonly lex?: (text: string) => readonly Token[];
 }
@@ -106,8 +107,9 @@ interface BlocksProps {
  * Renders Markdown text with block elements such as paragraphs and lists. Text that is nested too deeply is shown as a
  * plain paragraph.
  */
-export const Blocks = ({ lex = lexer, text }: BlocksProps) =>
-  findDeepNesting(text) ? <p>{text}</p> : renderAll(lex(text));
+export const MarkdownBlocks = ({ lex = lexer, text }: MarkdownBlocksProps) =>
+  findDeepNesting(text) ? <p>{text}</p> : renderMarkdownTokens(lex(text));
 
 /** One line of Markdown. */
-export const Inline = ({ text }: { readonly text: string }) => renderAll(Lexer.lexInline(text));
+export const InlineMarkdown = ({ text }: { readonly text: string }) =>
+  renderMarkdownTokens(Lexer.lexInline(text));

@@ -3,7 +3,7 @@ import type { CatalogueProtocol } from '../../protocols/catalogue-entry.ts';
 import { readCustomSite } from '../../sandbox/native/site.ts';
 
 /** The library's entries: this site's custom protocols, then the built-in ones. */
-export const catalogue = [...(readCustomSite()?.catalogue ?? []), ...builtIn];
+export const protocolCatalogue = [...(readCustomSite()?.catalogue ?? []), ...builtIn];
 
 /** Whether an entry is one of Quorate's, and not the user's own. */
 export const isBuiltIn = (protocol: CatalogueProtocol): boolean => builtIn.includes(protocol);

@@ -11,7 +11,7 @@ const selectionOf = ({ message, nodes: [id] }: ShapeSubject): StageSelection | n
 };
 
 /** Returns the handlers that link a figure’s shapes to the stage. */
-export const handlersFor = (session: Session): SubjectHandlers => ({
+export const figureHandlersFor = (session: Session): SubjectHandlers => ({
   onHover: (subject) => {
     session.setHover(subject === null ? null : selectionOf(subject));
     const servers = clusterSummaryOf(session.store.getState())?.servers ?? [];

@@ -7,7 +7,7 @@ import { createJob, type SingleInputJob } from '../../workers/job.ts';
 const SUMMARY_MILLIS = 500;
 
 /** Creates the job of a comparison or sweep, whose progress is its table so far. */
-export const createMeasuringJob = <
+export const createComparisonOrSweepJob = <
   Input,
   Table extends { readonly done: number; readonly total: number },
 >(

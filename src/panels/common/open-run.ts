@@ -8,7 +8,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
  * Opens a run by navigating to its link, so that the browser's Back button returns to the current page. If no link can
  * be made, opens the run directly.
  */
-export const openRun = (protocol: Protocol, { atMicros, scenario }: RunStart): void => {
+export const navigateToRun = (protocol: Protocol, { atMicros, scenario }: RunStart): void => {
   const link = encodeLink(
     { scenario, atMicros, eventCount: null, revision: protocol.revision },
     protocol.scenarios,

@@ -3,7 +3,7 @@ import type { WorldView } from '../../sim/protocol/world-view.ts';
 import type { NodeState } from '../../sim/run/record.ts';
 
 /** Returns the states of those given servers that are running. */
-export const runningStates = (
+export const statesOfRunningServers = (
   world: Pick<WorldView, 'node'>,
   servers: readonly NodeId[],
 ): readonly NodeState[] =>

@@ -3,7 +3,7 @@ import type { DiskSettings } from '../../sim/scenario/intervention.ts';
 /* Options shared by the link and disk settings forms. */
 
 /** A link's fault probabilities. */
-export const linkFaults = [
+export const linkFaultChoices = [
   { name: 'loss', label: 'Lost' },
   { name: 'duplication', label: 'Duplicated' },
   { name: 'reordering', label: 'Reordered' },
@@ -18,12 +18,12 @@ export const latencyDistributions = [
 ] as const;
 
 /** The ways in which a disk schedules writes. */
-export const writeOrders = [
+export const diskWriteOrders = [
   { value: 'together', label: 'concurrent' },
   { value: 'queue', label: 'sequential' },
 ] as const;
 
-export const orderOf = ({ queue }: Pick<DiskSettings, 'queue'>): 'together' | 'queue' =>
+export const diskWriteOrderOf = ({ queue }: Pick<DiskSettings, 'queue'>): 'together' | 'queue' =>
   queue ? 'queue' : 'together';
 
 /** Converts a fraction to a percentage with two decimals. */

@@ -9,7 +9,7 @@ export interface SavablePicture {
 }
 
 /** The pictures of the views on screen. */
-export const shownPictures = createGlobalStore<readonly SavablePicture[]>(() => []);
+export const savablePicturesOnScreen = createGlobalStore<readonly SavablePicture[]>(() => []);
 
 /** Lists a view's picture in Share's menu, while the view is mounted and has one. */
 export const useRegisterSavablePicture = (
@@ -25,7 +25,8 @@ export const useRegisterSavablePicture = (
       name,
       save: async (...request) => latest.current?.(...request) ?? '',
     };
-    shownPictures.setState((all) => [...all, picture], true);
-    return () => shownPictures.setState((all) => all.filter((each) => each !== picture), true);
+    savablePicturesOnScreen.setState((all) => [...all, picture], true);
+    return () =>
+      savablePicturesOnScreen.setState((all) => all.filter((each) => each !== picture), true);
   }, [isShown, name]);
 };

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { beginPageNavigation } from '../../session/routing/opening.ts';
 import { InputError } from '../../text/input-error.ts';
 import { mount } from '../testing/mount.tsx';
-import { useAction, useAsync } from './use-async.ts';
+import { useAsync, useAsyncAction } from './use-async.ts';
 
 const scheduler = fc.scheduler({ act: async (release) => act(release) });
 
@@ -29,7 +29,7 @@ interface ButtonsProps {
 }
 
 const Buttons = ({ load, apply }: ButtonsProps) => {
-  const { run, open, error, status } = useAction();
+  const { run, open, error, status } = useAsyncAction();
   return (
     <>
       <button type="button" title="run" onClick={() => run(load, apply)} />

@@ -8,7 +8,7 @@ import { createOwner, loadAndApply } from '../../workers/owner.ts';
  * Returns an error's message. Unless it is an `InputError` (a mistake in the user's input), the error is also reported
  * as a bug.
  */
-export const messageOf = (error: unknown): string => {
+export const errorMessageOf = (error: unknown): string => {
   if (!(error instanceof InputError)) reportError(error);
   return error instanceof Error ? error.message : String(error);
 };
@@ -48,7 +48,7 @@ export const useAsync = <Value>(
       owner.begin(),
       load,
       (value) => setOutcome({ value, source: load }),
-      (error) => setOutcome({ error: messageOf(error), source: load }),
+      (error) => setOutcome({ error: errorMessageOf(error), source: load }),
     );
     return owner.abort;
   }, [load]);
@@ -85,7 +85,7 @@ export interface AsyncActionState {
  * Runs a component's slow or fallible commands, one at a time, and tracks the latest command's status and error. The
  * returned functions are stable across renders.
  */
-export const useAction = (): AsyncActionState => {
+export const useAsyncAction = (): AsyncActionState => {
   const [outcome, setOutcome] = useState<Outcome<string>>(NO_OUTCOME);
   const { value = '', error } = outcome;
   usePending(outcome === WORKING);
@@ -100,7 +100,7 @@ export const useAction = (): AsyncActionState => {
           const status = apply(loaded);
           setOutcome(typeof status === 'string' ? { value: status } : {});
         },
-        (failure) => setOutcome({ error: messageOf(failure) }),
+        (failure) => setOutcome({ error: errorMessageOf(failure) }),
       );
     };
     const cancel = (): void => {

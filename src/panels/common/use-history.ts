@@ -18,7 +18,7 @@ const MILLIS_BETWEEN_RENDERS = 90;
  * reads up to a given number of events; both it and this hook return whether all are read. Reading
  * during render is safe because readers only cache the run's records.
  */
-export const useIncrementalRead = (
+export const useIncrementalEventRead = (
   takeIn: (mostEvents: number) => boolean,
   budgetMillis?: number,
 ): boolean => {
@@ -47,22 +47,22 @@ export const useIncrementalRead = (
 };
 
 /** Keeps the run's indexes up to date. Returns whether they cover all known events. */
-export const useReading = (run: Run): boolean =>
-  useIncrementalRead((most) => indexVisibleEventsFirst(run, most));
+export const useRunIndexes = (run: Run): boolean =>
+  useIncrementalEventRead((most) => indexVisibleEventsFirst(run, most));
 
 /**
  * Returns the run's history from `fromMicros` on. After a long seek the history lags briefly, and the component
  * re-renders until it has caught up.
  */
 export const useVisibleHistory = (run: Run, fromMicros?: Micros): RunHistory => {
-  useReading(run);
+  useRunIndexes(run);
   return visibleHistoryOf(run, fromMicros);
 };
 
 /** Returns the run's interval summaries and keeps them up to date. */
-export const useSummaries = (run: Run): IntervalSummaries => {
+export const useIntervalSummaries = (run: Run): IntervalSummaries => {
   const summaries = intervalSummariesOf(run);
-  useIncrementalRead((maxEvents) => summaries.update(maxEvents));
+  useIncrementalEventRead((maxEvents) => summaries.update(maxEvents));
   return summaries;
 };
 
@@ -70,13 +70,13 @@ export const useSummaries = (run: Run): IntervalSummaries => {
  * Returns an observer of the events from `fromEvent` to the current one, or null while it catches up.
  * `begin` must be a stable function.
  */
-export const useObserved = <Kind extends EventObserver>(
+export const useCaughtUpObserver = <Kind extends EventObserver>(
   run: Run,
   begin: (scenario: Scenario) => Kind,
   fromEvent = 0,
 ): Kind | null => {
   let observer: Kind | null = null;
-  useIncrementalRead((most) => {
+  useIncrementalEventRead((most) => {
     observer = eventDispatcherOf(run).observe(begin, fromEvent, most);
     return observer !== null;
   });

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { createJob, type LongComputation, type SingleInputJob } from '../../workers/job.ts';
 import { mount, stubWorkers } from '../testing/mount.tsx';
-import { useJob, useKeptJob } from './use-job.ts';
+import { useJob, usePersistentJob } from './use-job.ts';
 
 const handlers = {
   fill: async (input: string, report: (cells: string) => void): Promise<string> => {
@@ -30,7 +30,7 @@ const Table = ({ input }: { readonly input: string }) => {
 type Seeded = { readonly seed: number };
 
 const Kept = ({ job, seed }: Seeded & { readonly job: SingleInputJob<Seeded, unknown, string> }) =>
-  useKeptJob(job, { seed }).result;
+  usePersistentJob(job, { seed }).result;
 
 const Echo = ({
   work,

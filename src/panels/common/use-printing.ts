@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { latinKeyOf } from '../../session/keyboard/latin-key.ts';
 
 /** Returns whether every animation in an element has ended, other than those that never do. */
-export const isAtRest = (element: Element): boolean =>
+export const haveAnimationsEnded = (element: Element): boolean =>
   element
     .getAnimations({ subtree: true })
     .every(

@@ -7,13 +7,13 @@ import { toggleCrash } from '../../session/actions/commands.ts';
 import { SessionProvider, useSession } from '../../session/store.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { mount } from '../testing/mount.tsx';
+import { selectWholeState, useLowPrioritySelector } from './use-low-priority-selector.ts';
 import { useShownRun } from './use-shown-run.ts';
-import { everything, useUnhurried } from './use-unhurried.ts';
 
 const verdicts = createStore(() => 0);
 const Caption = () => <output>{useSession(({ run }) => run.eventCount)}</output>;
 const Panel = () => <output>{useShownRun().eventCount}</output>;
-const Verdict = () => <output>{useUnhurried(verdicts, everything)}</output>;
+const Verdict = () => <output>{useLowPrioritySelector(verdicts, selectWholeState)}</output>;
 
 it.each([
   ['Next', (play) => play.next()],

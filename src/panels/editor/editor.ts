@@ -168,15 +168,18 @@ const highlight = (view: EditorView, lines: readonly number[], className: string
 };
 
 /** Highlights the lines that have a mistake. */
-export const markErrors = (view: EditorView, lines: readonly number[]): void =>
+export const highlightErrorLines = (view: EditorView, lines: readonly number[]): void =>
   highlight(view, lines, 'line-threw');
 
 /**
  * Highlights the line that threw, or else the lines that ran. `ran` must start with the handler's first line, which is
  * scrolled into view.
  */
-export const markLines = (view: EditorView, ran: readonly number[], threw: number | null): void =>
-  threw === null ? highlight(view, ran, 'line-ran') : markErrors(view, [threw]);
+export const highlightExecutedLines = (
+  view: EditorView,
+  ran: readonly number[],
+  threw: number | null,
+): void => (threw === null ? highlight(view, ran, 'line-ran') : highlightErrorLines(view, [threw]));
 
 /** Moves the cursor to a line, counted from 1. */
 export const goToLine = (view: EditorView, line: number): void => {

@@ -2,8 +2,13 @@ import { kitTypes } from 'virtual:kit-types';
 import { createSystem, createVirtualTypeScriptEnvironment } from '@typescript/vfs';
 import ts from 'typescript-5';
 import { DECLARATIONS, GLOBAL_DECLARATIONS } from '../../labs/declarations.ts';
-import { ADDED_PREFIX, type Annotated, annotate, leaveAsWritten } from './typing/annotate.ts';
-import { findErrors, type TypeProblem } from './typing/find-errors.ts';
+import {
+  ADDED_NAME_PREFIX,
+  type AnnotatedSource,
+  addTypeAnnotations,
+  unannotatedSource,
+} from './typing/annotate.ts';
+import { findTypeErrors, type TypeProblem } from './typing/find-errors.ts';
 import { PROTOCOL_GLOBALS } from './typing/protocol-globals.ts';
 
 const FILE = '/code.ts';
@@ -16,7 +21,7 @@ const libraries = import.meta.glob<string>(
 );
 
 /** The modules that code can import: a lab's small `quorate`, or the whole kit and `xstate`. */
-export type Imports = 'lab' | 'kit';
+export type ImportableModules = 'lab' | 'kit';
 
 const KIT_PATHS = { quorate: ['/quorate/kit/index.d.ts'], xstate: ['/xstate/index.d.ts'] };
 
@@ -27,24 +32,24 @@ export interface CodePosition {
 }
 
 /** A range of the code and a message about it. */
-export interface Remark {
+export interface CodeRangeMessage {
   readonly from: number;
   readonly to: number;
   readonly message: string;
 }
 
 /** The handlers of the type checker's worker. */
-export type TypeApi = {
+export type TypeCheckerWorkerApi = {
   readonly findErrors: (source: string) => Promise<readonly TypeProblem[]>;
   readonly complete: (
     cursor: CodePosition,
   ) => Promise<readonly { label: string; isLocal: boolean }[]>;
   /** Returns the type and documentation of the name at a position. */
-  readonly describe: (cursor: CodePosition) => Promise<Remark | null>;
+  readonly describe: (cursor: CodePosition) => Promise<CodeRangeMessage | null>;
 };
 
 /** Creates a TypeScript language service for one file of a user's code. */
-export const createTypeChecker = (imports: Imports): TypeApi => {
+export const createTypeChecker = (imports: ImportableModules): TypeCheckerWorkerApi => {
   const isLab = imports === 'lab';
   const files = new Map([
     ...Object.entries(libraries).map(
@@ -77,19 +82,19 @@ export const createTypeChecker = (imports: Imports): TypeApi => {
     },
   );
   const service: ts.LanguageService = environment.languageService;
-  const load = (source: string): Annotated => {
-    const annotated = isLab ? leaveAsWritten(source) : annotate(source);
+  const load = (source: string): AnnotatedSource => {
+    const annotated = isLab ? unannotatedSource(source) : addTypeAnnotations(source);
     // The added line break keeps the file from being empty, which the virtual file system treats as missing.
     const text = `${annotated.text}\n`;
     if (files.get(FILE) !== text) environment.updateFile(FILE, text);
     return annotated;
   };
   return {
-    findErrors: async (source) => findErrors(service, FILE, source, load(source)),
+    findErrors: async (source) => findTypeErrors(service, FILE, source, load(source)),
     complete: async ({ source, position }) =>
       (service.getCompletionsAtPosition(FILE, load(source).toText(position), {})?.entries ?? [])
         .filter(({ kind }) => kind !== ts.ScriptElementKind.warning)
-        .filter(({ name }) => !name.startsWith(ADDED_PREFIX))
+        .filter(({ name }) => !name.startsWith(ADDED_NAME_PREFIX))
         // TypeScript gives globals and keywords a `sortText` of '15' or more.
         .map(({ name, sortText }) => ({ label: name, isLocal: sortText < '15' })),
     describe: async ({ source, position }) => {

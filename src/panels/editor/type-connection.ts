@@ -1,17 +1,17 @@
 import { LIMITS } from '../../sandbox/limits.ts';
 import { connectWorker } from '../../workers/connection.ts';
-import type { CodePosition, Imports, TypeApi } from './type-checker.ts';
+import type { CodePosition, ImportableModules, TypeCheckerWorkerApi } from './type-checker.ts';
 
 /** The note for an editor whose type checker is unavailable. */
-export const NO_TYPES =
+export const TYPE_CHECKER_UNAVAILABLE_NOTE =
   'The type checker could not load, so there is no completion, and a misspelt name is not reported. Your code still runs.';
 
-const startWorker = (imports: Imports) => {
+const startWorker = (imports: ImportableModules) => {
   const worker = new Worker(new URL('./type-worker.ts', import.meta.url), {
     type: 'module',
     name: imports,
   });
-  const connection = connectWorker<TypeApi>(worker, () => worker.terminate());
+  const connection = connectWorker<TypeCheckerWorkerApi>(worker, () => worker.terminate());
   worker.addEventListener('error', () => connection.fail(new Error('The type checker failed.')));
   return connection;
 };
@@ -20,7 +20,7 @@ const startWorker = (imports: Imports) => {
  * Connects to the type checker, whose worker starts at the first request. If the worker fails, each request calls
  * `onUnavailable` and returns an empty result.
  */
-export const connectTypeChecker = (imports: Imports, onUnavailable: () => void) => {
+export const connectTypeChecker = (imports: ImportableModules, onUnavailable: () => void) => {
   let worker: ReturnType<typeof startWorker> | null = null;
   const started = (): ReturnType<typeof startWorker> => {
     worker ??= startWorker(imports);
@@ -44,4 +44,4 @@ export const connectTypeChecker = (imports: Imports, onUnavailable: () => void) 
 };
 
 /** The page's side of a type checker. */
-export type TypeConnection = ReturnType<typeof connectTypeChecker>;
+export type TypeCheckerConnection = ReturnType<typeof connectTypeChecker>;

@@ -3,7 +3,7 @@ import { javascript } from '@codemirror/lang-javascript';
 import { forceLinting, linter, lintKeymap } from '@codemirror/lint';
 import { type Extension, StateEffect } from '@codemirror/state';
 import { type EditorView, hoverTooltip, keymap, ViewPlugin } from '@codemirror/view';
-import type { TypeConnection } from './type-connection.ts';
+import type { TypeCheckerConnection } from './type-connection.ts';
 import type { TypeProblem } from './typing/find-errors.ts';
 
 const recheck = StateEffect.define<null>();
@@ -18,8 +18,8 @@ export const checkTypes = (view: EditorView): void => {
  * Adds TypeScript to an editor, with type errors, completion and types on hover. It starts the type checker when the
  * editor is first used, and stops it when the editor is destroyed.
  */
-export const typeSupport = (
-  checker: TypeConnection,
+export const typeScriptExtension = (
+  checker: TypeCheckerConnection,
   onErrors: (errors: readonly TypeProblem[]) => void = () => {},
 ): Extension => {
   const complete: CompletionSource = async (context) => {

@@ -17,7 +17,7 @@ import { shownQuorums } from '../../stage/quorums/shown-quorums.ts';
 import { useStageViewModel } from '../../stage/use-stage.ts';
 import { loadVoteDrawingModule, voteDrawingModuleOf } from '../../stage/votes/vote-code.ts';
 import { stubWorkers } from './mount.tsx';
-import { find, openPage } from './open-page.tsx';
+import { findEnabledByRole, openPage } from './open-page.tsx';
 
 /** Stands in for the stage, whose layout would take most of a test's time. */
 const StageText = () => {
@@ -146,13 +146,13 @@ export const presentLecture = async (address: string): Promise<void> => {
   });
   const page = await openPage(address, {}, () => <StageText />);
   await page.press('Present');
-  await find('navigation', 'Lecture');
+  await findEnabledByRole('navigation', 'Lecture');
 };
 
 type RemoteKey = 'PageDown' | 'PageUp';
 
 /** Presses a key of the remote, and returns the screen that it leads to. */
-export const press = (key: RemoteKey): Promise<string> => {
+export const pressRemoteKey = (key: RemoteKey): Promise<string> => {
   fireEvent.keyDown(document.body, { key });
   return settle();
 };
@@ -160,12 +160,12 @@ export const press = (key: RemoteKey): Promise<string> => {
 const MAX_PRESSES_PER_ITEM = 80;
 
 /** Presses a key until the lecture ends. Returns the screen at the start and after each press. */
-export const pageThrough = async (key: RemoteKey): Promise<readonly string[]> => {
+export const pressUntilLectureEnds = async (key: RemoteKey): Promise<readonly string[]> => {
   const screens = [await settle()];
   pageSession.announce('');
   for (let presses = 0; presses < MAX_PRESSES_PER_ITEM; presses++) {
     const { opened } = useCourseContext.getState();
-    const screen = await press(key);
+    const screen = await pressRemoteKey(key);
     if (pageSession.store.getState().announcement.endsWith('of the lecture.')) return screens;
     screens.push(screen);
     if (useCourseContext.getState().opened !== opened) presses = 0;

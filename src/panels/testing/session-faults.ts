@@ -184,7 +184,7 @@ const checkLastRead = ({ kind, rows }: Shown): readonly string[] => {
 };
 
 /** Plays a session. Returns every disagreement, and how many endings repeat a sentence of the one before. */
-export const examineSession = async (
+export const findSessionFaults = async (
   protocol: Protocol,
   seed: number,
   settings?: Partial<Scenario>,

@@ -3,7 +3,7 @@ import { afterEach, expect, it, onTestFinished } from 'vitest';
 import { courseAddress } from '../../course/address.ts';
 import { parseCourse } from '../../course/course-text.ts';
 import { loadCourse } from '../../course/load-course.ts';
-import { pageThrough, presentLecture } from '../../panels/testing/remote.tsx';
+import { presentLecture, pressUntilLectureEnds } from '../../panels/testing/remote.tsx';
 import { loadProtocol } from '../../protocols/index.ts';
 import { sendDefaultWrite } from '../../session/actions/instant-requests.ts';
 import { NO_COURSE, useCourseContext } from '../../session/course/context.ts';
@@ -23,7 +23,7 @@ afterEach(() => useCourseContext.setState(NO_COURSE));
 it('keeps the presses of a released lecture, and explains a phase once on each slide', async () => {
   const titles = (await loadCourse(LECTURE)).items.map(({ title }) => title);
   await presentLecture(courseAddress(LECTURE));
-  const screens = await pageThrough('PageDown');
+  const screens = await pressUntilLectureEnds('PageDown');
   const slides = titles.map((title) => screens.filter((each) => each.startsWith(`[${title}]`)));
   expect(slides.map(({ length }) => length)).toEqual([5, 9, 12, 7, 11]);
   const count = (text) => slides.map((each) => each.filter((line) => line.includes(text)).length);

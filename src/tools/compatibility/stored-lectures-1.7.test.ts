@@ -2,7 +2,7 @@
 // Release 1.7.0 (1234feef) wrote these lectures, and showed this many screens. Never regenerate them.
 import { expect, it, onTestFinished } from 'vitest';
 import { courseAddress, readCourse } from '../../course/address.ts';
-import { pageThrough, presentLecture } from '../../panels/testing/remote.tsx';
+import { presentLecture, pressUntilLectureEnds } from '../../panels/testing/remote.tsx';
 import { shownSlide } from '../../session/lecture/slides.ts';
 import files from './released/files-1234feef.json';
 
@@ -19,6 +19,6 @@ it.each([
   addEventListener('keydown', countPress, true);
   onTestFinished(() => removeEventListener('keydown', countPress, true));
   await presentLecture(courseAddress(readCourse(files[name])));
-  await pageThrough('PageDown');
+  await pressUntilLectureEnds('PageDown');
   expect([...presses.values()]).toEqual(counts);
 });

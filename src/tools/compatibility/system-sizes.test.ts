@@ -4,7 +4,7 @@ import { expandCombinations } from '../../compare/sweeps/sweep.ts';
 import { readSweepHash, sweepHash } from '../../compare/sweeps/sweep-address.ts';
 import { loadFigureRun } from '../../course/chapters/embeds.ts';
 import { ownChapterAddress, readOwnChapter } from '../../course/chapters/link.ts';
-import { readText } from '../../panels/author/authoring/story-text.ts';
+import { parseStoryText } from '../../panels/author/authoring/story-text.ts';
 import { saveUnappliedText, unappliedText } from '../../panels/author/authoring/text-draft.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { packText } from '../../scenario/links/pack-text.ts';
@@ -37,7 +37,7 @@ it('keeps five servers in a stored sweep, also when shared again, and gives a ne
 });
 
 it('keeps five servers in a stored draft, and gives a new one three', async () => {
-  const size = async () => (await readText(unappliedText('text.a'))).scenario.nodes;
+  const size = async () => (await parseStoryText(unappliedText('text.a'))).scenario.nodes;
   localStorage.setItem('quorate.draft.text.a', JSON.stringify({ text: STORY }));
   expect(await size()).toBe(5);
   saveUnappliedText('text.a', STORY);

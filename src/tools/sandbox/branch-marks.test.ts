@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { readStatementKeys } from '../../panels/editor/places/branches.ts';
-import { parse } from '../../panels/editor/places/syntax.ts';
+import { parseTypeScript } from '../../panels/editor/places/syntax.ts';
 import { parseTyped } from '../../sandbox/source/compile.ts';
 import { probeStatements } from '../../sandbox/source/statement-probes.ts';
 import { EXAMPLES } from '../slips/examples.testing.ts';
@@ -17,7 +17,7 @@ it.each([...EXAMPLES, ['odd statements', ODD]])(
   (_, source) => {
     const { script, tree } = parseTyped(source, 'code', true);
     const firstWord = (text: string) => /^(\w+|.)/.exec(text)?.[0];
-    const keys = readStatementKeys(parse(source), source);
+    const keys = readStatementKeys(parseTypeScript(source), source);
     const words = new Map([...keys].map(([{ text }, key]) => [key, firstWord(text)]));
     const probed = [...probeStatements(tree)].map(([{ start }, { before }]) => [
       before.split("'")[1],

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { compareMarks } from '../../panels/editor/places/compare-marks.testing.ts';
+import { countStepsByMarkAccuracy } from '../../panels/editor/places/compare-marks.testing.ts';
 import { EXAMPLES } from '../slips/examples.testing.ts';
 
 it.each(EXAMPLES)('marks every step of %s exactly', async (_, source) => {
-  const counts = await compareMarks(source, [1, 2]);
+  const counts = await countStepsByMarkAccuracy(source, [1, 2]);
   expect(counts).toMatchObject({ enclosing: 0, wrong: 0, untraced: 0, states: ['exact'] });
   expect(counts.exact).toBeGreaterThan(5);
 });

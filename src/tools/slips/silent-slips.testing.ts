@@ -3,7 +3,10 @@ import { join } from 'node:path';
 import { judgeRun } from '../../check/run/judge-run.ts';
 import { loadCustomProtocols } from '../../cli/custom/load.ts';
 import { temporaryFolder } from '../../cli/testing/temporary-folder.ts';
-import { makeSlips, type Slip } from '../../panels/editor/typing/make-slips.testing.ts';
+import {
+  type FileWithTypo,
+  listFilesWithTypos,
+} from '../../panels/editor/typing/make-slips.testing.ts';
 import { protocols } from '../../protocols/index.ts';
 import { randomFaultScript } from '../../scenario/random-faults.ts';
 import { seconds } from '../../sim/data/time.ts';
@@ -49,11 +52,11 @@ export const findSilentSlips = async (
   source: string,
   seed: number,
   count: number,
-): Promise<readonly Slip[]> => {
+): Promise<readonly FileWithTypo[]> => {
   const expected = await resultOf(source);
   if (expected === null) throw new Error('The file does not run without a slip.');
-  const silent: Slip[] = [];
-  for (const slip of makeSlips(source, seed).slice(0, count)) {
+  const silent: FileWithTypo[] = [];
+  for (const slip of listFilesWithTypos(source, seed).slice(0, count)) {
     const found = await resultOf(slip.source);
     if (found !== null && found !== expected) silent.push(slip);
   }

@@ -12,10 +12,16 @@ import { textbookTitleOf } from '../../../compare/table/replication.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import type { ComparisonRow } from '../../../sim/protocol/evaluation.ts';
 import { tipAttributes } from '../../../ui/Button.tsx';
-import { openRun } from '../../common/open-run.ts';
-import { useAction } from '../../common/use-async.ts';
-import { barShare, displayLines, runLinksOf, toneOf, visibleRows } from './cell-style.ts';
-import styles from './MeasuredTable.module.css';
+import { navigateToRun } from '../../common/open-run.ts';
+import { useAsyncAction } from '../../common/use-async.ts';
+import {
+  cellDisplayLines,
+  comparisonCellToneOf,
+  durationBarFraction,
+  runLinksOfCell,
+  visibleRows,
+} from './cell-style.ts';
+import styles from './MeasuredComparisonTable.module.css';
 
 interface ComparisonTableProps {
   readonly comparison: ProtocolComparison;
@@ -72,15 +78,15 @@ interface CellProps {
 
 const Cell = ({ column, comparison, row, title }: CellProps) => {
   const cell = column.cells[row];
-  const [main, worst] = runLinksOf(cell);
-  const share = barShare(row, column, comparison.columns);
-  const [text, note] = displayLines(cell);
+  const [main, worst] = runLinksOfCell(cell);
+  const share = durationBarFraction(row, column, comparison.columns);
+  const [text, note] = cellDisplayLines(cell);
   const claim = shownClaim(column, row);
-  const action = useAction();
+  const action = useAsyncAction();
   const open = (shown: RunReference): void =>
     action.open(
       () => startOf(comparison.order, column.contender, shown, loadProtocol),
-      ({ protocol, ...opening }) => openRun(protocol, opening),
+      ({ protocol, ...opening }) => navigateToRun(protocol, opening),
     );
   return (
     <td>
@@ -94,7 +100,7 @@ const Cell = ({ column, comparison, row, title }: CellProps) => {
           <button
             type="button"
             className={styles['text']}
-            data-tone={toneOf(cell)}
+            data-tone={comparisonCellToneOf(cell)}
             aria-label={`${title}, ${column.title}: ${text}. Open ${main.label}`}
             {...tipAttributes({ tip: `Open ${main.label}` })}
             onClick={() => open(main.shown)}
@@ -120,7 +126,7 @@ const Cell = ({ column, comparison, row, title }: CellProps) => {
         )}
       </div>
       {note !== undefined && (
-        <span className={styles['note']} data-evidence={toneOf(cell) === 'poor'}>
+        <span className={styles['note']} data-evidence={comparisonCellToneOf(cell) === 'poor'}>
           {note}
         </span>
       )}

@@ -12,23 +12,23 @@ import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Stale } from '../../../ui/Stale.tsx';
 import { ErrorMessage } from '../../common/ErrorMessage.tsx';
-import { useArrangement } from '../../common/use-arrangement.ts';
+import { usePageArrangement } from '../../common/use-page-arrangement.ts';
 import { useViewKeys } from '../../common/use-view-keys.ts';
 import { ActionTable } from '../../run/action-table/ActionTable.tsx';
-import { PresentButtons } from '../../run/playback/Presentation.tsx';
-import { ToolRow } from '../../run/tools/ToolRow.tsx';
+import { PresentButtons } from '../../run/playback/PresentationMode.tsx';
+import { RunToolbar } from '../../run/tools/RunToolbar.tsx';
 import { ComparisonView } from '../comparison/ComparisonView.tsx';
 import { StepButtons, StepControls } from '../comparison/StepControls.tsx';
-import { Violations } from '../comparison/Violations.tsx';
-import { Head } from './Head.tsx';
-import { MeasuredTable } from './MeasuredTable.tsx';
-import type { Clusters } from './open-clusters.ts';
+import { ViolatedPropertiesList } from '../comparison/ViolatedPropertiesList.tsx';
+import { ComparisonTakeaway } from './ComparisonTakeaway.tsx';
+import { ComparisonTopBar } from './ComparisonTopBar.tsx';
+import { MeasuredComparisonTable } from './MeasuredComparisonTable.tsx';
+import { OpenInSimulatorLink } from './OpenInSimulatorLink.tsx';
+import type { ComparedClusters } from './open-clusters.ts';
 import styles from './SideBySide.module.css';
-import { SimulatorLink } from './SimulatorLink.tsx';
-import { describeStep } from './step-heading.ts';
-import { Takeaway } from './Takeaway.tsx';
-import { useClusters } from './use-clusters.ts';
-import { useSlides } from './use-slides.ts';
+import { describeComparisonStep } from './step-heading.ts';
+import { useComparedClusters } from './use-compared-clusters.ts';
+import { useComparisonSlides } from './use-comparison-slides.ts';
 
 interface SideBySideProps {
   readonly shown: Shown;
@@ -41,14 +41,14 @@ interface SideBySideProps {
 
 /** Plays one story on several protocols step by step, and shows the results below. */
 const SideBySide = ({ shown, stage }: SideBySideProps) => {
-  const { clusters, isStale, error, undo, viewNow } = useClusters(shown);
+  const { clusters, isStale, error, undo, viewNow } = useComparedClusters(shown);
   const story = storyOf(shown.order);
   const isPresenting = usePageLayout((state) => state.isPresenting);
-  const isWide = useArrangement() === 'wide';
+  const isWide = usePageArrangement() === 'wide';
   const isInLecture = useSlideIndex() !== null;
   const scene = sceneOf(shown.order);
   const ready = isStale ? undefined : clusters;
-  const { handlers, openNextScene, showsResults, toggleResults } = useSlides(
+  const { handlers, openNextScene, showsResults, toggleResults } = useComparisonSlides(
     shown,
     ready,
     isPresenting,
@@ -102,12 +102,12 @@ const SideBySide = ({ shown, stage }: SideBySideProps) => {
           {isWide && steps}
         </header>
       ) : (
-        <Head shown={shown} shownNow={viewNow} />
+        <ComparisonTopBar shown={shown} shownNow={viewNow} />
       )}
       <main className={styles['main']} data-splits={hasPartition}>
         {!isPresenting && (
           <div className={styles['band']}>
-            <Takeaway order={shown.order} />
+            <ComparisonTakeaway order={shown.order} />
             {isWide && steps}
           </div>
         )}
@@ -123,7 +123,7 @@ const SideBySide = ({ shown, stage }: SideBySideProps) => {
                 footer={(side) => (
                   <>
                     <Footer clusters={clusters} side={side} />
-                    {!isPresenting && <SimulatorLink player={clusters.player} side={side} />}
+                    {!isPresenting && <OpenInSimulatorLink player={clusters.player} side={side} />}
                   </>
                 )}
               />
@@ -131,7 +131,7 @@ const SideBySide = ({ shown, stage }: SideBySideProps) => {
               <div className={styles['controls']}>
                 <div className={styles['tools']}>
                   <SessionProvider value={clusters.main}>
-                    <ToolRow />
+                    <RunToolbar />
                   </SessionProvider>
                 </div>
                 <StepControls player={clusters.player} isBrief={isPresenting} hasButtons={false}>
@@ -155,7 +155,7 @@ const SideBySide = ({ shown, stage }: SideBySideProps) => {
           </p>
         )}
         <div hidden={isPresenting && !showsResults}>
-          <MeasuredTable shown={shown} isBrief={isPresenting} />
+          <MeasuredComparisonTable shown={shown} isBrief={isPresenting} />
         </div>
       </main>
       {!isWide && steps}
@@ -164,14 +164,14 @@ const SideBySide = ({ shown, stage }: SideBySideProps) => {
 };
 
 interface PartProps {
-  readonly clusters: Clusters;
+  readonly clusters: ComparedClusters;
 }
 
 /**
  * Returns the index of the last step that the clusters have reached. While they are still moving to a step, this is the
  * previous one, so that a step's results do not appear early.
  */
-const useReachedIndex = ({ player }: Clusters): number =>
+const useReachedIndex = ({ player }: ComparedClusters): number =>
   useStore(player.store, ({ index, isMoving }) => index - Number(isMoving));
 
 const SeatedStage = ({
@@ -183,7 +183,7 @@ const SeatedStage = ({
 };
 
 const StepHeading = ({ clusters, fallback }: PartProps & { readonly fallback: string }) =>
-  describeStep(clusters, useReachedIndex(clusters)) ?? fallback;
+  describeComparisonStep(clusters, useReachedIndex(clusters)) ?? fallback;
 
 const StepTable = ({ clusters }: PartProps) => {
   const { rows } = clusters.results[useReachedIndex(clusters)] ?? {};
@@ -201,7 +201,7 @@ const Footer = ({ clusters, side }: PartProps & { readonly side: number }) => {
   return costs ? (
     <p className={styles['cost']}>{costs[side]}</p>
   ) : (
-    <Violations player={clusters.player} side={side} />
+    <ViolatedPropertiesList player={clusters.player} side={side} />
   );
 };
 

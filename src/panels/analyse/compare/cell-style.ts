@@ -8,7 +8,7 @@ import { type CellLines, cellLines } from '../../../compare/table/format.ts';
 import type { ComparisonRow } from '../../../sim/protocol/evaluation.ts';
 
 /** Returns a cell's colour. Green is reserved for guarantees: the absence of a violation is neutral. */
-export const toneOf = (cell: ComparisonCell): 'good' | 'fair' | 'poor' | 'plain' => {
+export const comparisonCellToneOf = (cell: ComparisonCell): 'good' | 'fair' | 'poor' | 'plain' => {
   switch (cell.kind) {
     case 'pending':
     case 'none':
@@ -27,7 +27,7 @@ export const toneOf = (cell: ComparisonCell): 'good' | 'fair' | 'poor' | 'plain'
 };
 
 /** Returns the runs that a cell opens: a representative one, then the worst if it is of interest. */
-export const runLinksOf = (
+export const runLinksOfCell = (
   cell: ComparisonCell,
 ): readonly { readonly shown: RunReference; readonly label: string }[] => {
   switch (cell.kind) {
@@ -49,7 +49,7 @@ export const runLinksOf = (
 };
 
 /** Returns a duration as a share of the longest in its row; null if the cell gets no bar. */
-export const barShare = (
+export const durationBarFraction = (
   row: ComparisonRow,
   column: ComparisonColumn,
   columns: readonly ComparisonColumn[],
@@ -61,7 +61,7 @@ export const barShare = (
 };
 
 /** Formats a cell for the page, keeping each number on one line with its unit. */
-export const displayLines = (cell: ComparisonCell): CellLines => {
+export const cellDisplayLines = (cell: ComparisonCell): CellLines => {
   if (cell.kind === 'none') return [cell.reason];
   const [value, ...note] = cellLines(cell);
   return [value.replace(/(\d) (µs|ms|s)\b/g, '$1\u00a0$2'), ...note];

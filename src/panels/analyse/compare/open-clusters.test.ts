@@ -7,10 +7,10 @@ import {
 } from '../../../compare/table/address.ts';
 import { sendDefaultRead, sendDefaultWrite } from '../../../session/actions/instant-requests.ts';
 import { comparisonLinkWithOthers } from '../../../session/routing/page-links.ts';
-import { openClusters } from './open-clusters.ts';
+import { openComparedClusters } from './open-clusters.ts';
 import releasedSteps from './released-steps.json';
 
-const open = (view) => openClusters(view, () => {});
+const open = (view) => openComparedClusters(view, () => {});
 const runsOf = ({ player }) => player.sides.map(({ session }) => session.playback.theRun());
 const downIn = (clusters) =>
   runsOf(clusters).map(({ world }) =>
@@ -80,9 +80,12 @@ describe('four ways to replicate', () => {
 
 it('repeats an action in every cluster, and keeps it and the step in the link', async () => {
   let after = null;
-  const { player } = await openClusters({ ...replicationComparison(), step: 2 }, (_, view) => {
-    after = view;
-  });
+  const { player } = await openComparedClusters(
+    { ...replicationComparison(), step: 2 },
+    (_, view) => {
+      after = view;
+    },
+  );
   player.sides[2].session.intervene({ kind: 'kill', node: 'n3' });
   const linked = await open(readComparison(comparisonHash((await open(after)).viewNow())));
   expect(downIn(linked)).toEqual([['n3'], ['n3'], ['n3'], ['n3']]);
@@ -91,7 +94,7 @@ it('repeats an action in every cluster, and keeps it and the step in the link', 
 describe('an action by hand', () => {
   const act = async (hash, action) => {
     let after = null;
-    const { player } = await openClusters(
+    const { player } = await openComparedClusters(
       { ...readComparison(hash), showsResults: true },
       (_, view) => {
         after = view;

@@ -33,12 +33,12 @@ import type { Intervention } from '../../../sim/scenario/intervention.ts';
 const AFTERMATH_MICROS = seconds(2);
 
 /** A comparison's state. After the user has acted, `actedAtMicros` has the time of that action in each cluster. */
-export interface ClustersView extends ComparisonView {
+export interface ComparedClustersState extends ComparisonView {
   readonly actedAtMicros?: readonly Micros[];
 }
 
 /** One story, ready to be played on several clusters. */
-export interface Clusters extends Pick<MultiClusterSteps, 'results'> {
+export interface ComparedClusters extends Pick<MultiClusterSteps, 'results'> {
   readonly player: ComparisonPlayer;
   /** Returns the page's state with the step shown, for a link. */
   readonly viewNow: () => ComparisonView;
@@ -53,11 +53,11 @@ export interface Clusters extends Pick<MultiClusterSteps, 'results'> {
  * runs that the results table measured under a busy workload. Otherwise they show quiet runs.
  * @param onAction receives the views before and after an action of the user, which is repeated in every cluster
  */
-export const openClusters = async (
-  view: ClustersView,
-  onAction: (before: ComparisonView, after: ClustersView) => void,
+export const openComparedClusters = async (
+  view: ComparedClustersState,
+  onAction: (before: ComparisonView, after: ComparedClustersState) => void,
   signal?: AbortSignal,
-): Promise<Clusters> => {
+): Promise<ComparedClusters> => {
   const { actedAtMicros, shownMicros, showsResults, step, ...shown } = view;
   const { atMicros, byHand, order, seed } = shown;
   const columns = await Promise.all(

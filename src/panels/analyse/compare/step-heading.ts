@@ -1,12 +1,12 @@
 import { captionForPairRows } from '../../../narration/pairs.ts';
-import type { Clusters } from './open-clusters.ts';
+import type { ComparedClusters } from './open-clusters.ts';
 
 /**
  * Returns the heading of a presented comparison at a step. If the results table has changed, the heading describes it.
  * Otherwise it is the caption of the first cluster that has moved on. Returns null at the first step.
  */
-export const describeStep = (
-  { player: { sides, steps }, results }: Clusters,
+export const describeComparisonStep = (
+  { player: { sides, steps }, results }: ComparedClusters,
   index: number,
 ): string | null => {
   if (index <= 0 || results.length === 0) return null;

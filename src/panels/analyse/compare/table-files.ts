@@ -2,7 +2,7 @@ import type { ProtocolComparison } from '../../../compare/table/comparison.ts';
 import { tableOf } from '../../../compare/table/format.ts';
 import { csvFile, csvTable } from '../../../scenario/csv.ts';
 import { escapeMarkdown, markdownTable } from '../../../scenario/table.ts';
-import { element, textElement, translateGroup } from '../../inspect/diagram/export/svg.ts';
+import { svgElement, textElement, translateGroup } from '../../inspect/diagram/export/svg.ts';
 
 /** The table's export formats, by file extension. */
 export type TableExportFormat = 'csv' | 'md' | 'svg';
@@ -49,10 +49,10 @@ const tableSvg = (comparison: ProtocolComparison): string => {
         'font-weight': place === 0 ? 700 : 400,
       }),
     );
-    const rule = element('path', { d: `M0 9H${width - 2 * MARGIN}`, stroke: line });
+    const rule = svgElement('path', { d: `M0 9H${width - 2 * MARGIN}`, stroke: line });
     return translateGroup(MARGIN, MARGIN + (place + 2) * ROW_HEIGHT, cells.join('') + rule);
   });
-  return element(
+  return svgElement(
     'svg',
     {
       xmlns: 'http://www.w3.org/2000/svg',
@@ -62,7 +62,7 @@ const tableSvg = (comparison: ProtocolComparison): string => {
       'font-family': 'Atkinson Hyperlegible Next, system-ui, sans-serif',
       'font-size': 13,
     },
-    element('rect', { width: '100%', height: '100%', fill: '#ffffff' }) +
+    svgElement('rect', { width: '100%', height: '100%', fill: '#ffffff' }) +
       textElement(title, {
         x: MARGIN,
         y: MARGIN + 12,

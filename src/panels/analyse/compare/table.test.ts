@@ -4,7 +4,12 @@ import { defaultComparison } from '../../../compare/table/address.ts';
 import type { ProtocolComparison } from '../../../compare/table/comparison.ts';
 import { localWorker } from '../../../compare/testing/local-worker.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
-import { barShare, displayLines, runLinksOf, toneOf } from './cell-style.ts';
+import {
+  cellDisplayLines,
+  comparisonCellToneOf,
+  durationBarFraction,
+  runLinksOfCell,
+} from './cell-style.ts';
 import { tableText } from './table-files.ts';
 
 const { order } = defaultComparison('leader-dies', [{ protocol: 'raft' }, { protocol: 'gossip' }]);
@@ -25,8 +30,8 @@ if (raft === undefined || gossip === undefined) throw new Error('Columns are mis
 describe('the table on the page', () => {
   it('colours a cell by its result', () => {
     const tones = (id: keyof typeof raft.cells) => [
-      toneOf(raft.cells[id]),
-      toneOf(gossip.cells[id]),
+      comparisonCellToneOf(raft.cells[id]),
+      comparisonCellToneOf(gossip.cells[id]),
     ];
     expect(tones('consistency')).toEqual(['good', 'fair']);
     expect(tones('writeMessages')).toEqual(['plain', 'plain']);
@@ -35,29 +40,29 @@ describe('the table on the page', () => {
 
   it('opens the median run and, if it differs, the worst', () => {
     const { withoutWrites, writeMessages } = raft.cells;
-    expect(runLinksOf(withoutWrites).map(({ label }) => label)).toEqual([
+    expect(runLinksOfCell(withoutWrites).map(({ label }) => label)).toEqual([
       'the median run',
       'the worst run',
     ]);
-    expect(runLinksOf(writeMessages)).toHaveLength(1);
-    expect(runLinksOf(gossip.cells.consistency)[0]?.label).toBe('an example run');
-    expect(runLinksOf({ kind: 'none', reason: 'no reads' })).toEqual([]);
+    expect(runLinksOfCell(writeMessages)).toHaveLength(1);
+    expect(runLinksOfCell(gossip.cells.consistency)[0]?.label).toBe('an example run');
+    expect(runLinksOfCell({ kind: 'none', reason: 'no reads' })).toEqual([]);
   });
 
   it('gives a row’s longest duration the longest bar, and other values none', () => {
     const shares = comparison.columns.map((column) =>
-      barShare('writeLatency', column, comparison.columns),
+      durationBarFraction('writeLatency', column, comparison.columns),
     );
     expect(Math.max(...shares.map(Number))).toBe(1);
     expect(shares[1]).toBeLessThan(1);
-    expect(barShare('writeMessages', raft, comparison.columns)).toBeNull();
+    expect(durationBarFraction('writeMessages', raft, comparison.columns)).toBeNull();
   });
 
   it('keeps a number and its unit on one line', () => {
-    expect(displayLines(raft.cells.withoutWrites)[0]).toMatch(
+    expect(cellDisplayLines(raft.cells.withoutWrites)[0]).toMatch(
       /^\d+\u00a0ms \(\d+ to \d+\u00a0ms\)$/,
     );
-    expect(displayLines(raft.cells.writeLatency)[0]).toMatch(/^\d+ · \d+ · \d+\u00a0ms$/);
+    expect(cellDisplayLines(raft.cells.writeLatency)[0]).toMatch(/^\d+ · \d+ · \d+\u00a0ms$/);
   });
 });
 

@@ -3,7 +3,7 @@ import type { RunComparison } from '../../../session/state.ts';
 import { withoutChanges } from '../../../sim/changes/changes.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { omitFields } from '../../../sim/scenario/fields.ts';
-import { comparedUntil } from './compare-rule.ts';
+import { comparisonEndMicros } from './compare-rule.ts';
 
 /**
  * Returns the comparison of a run under the user's changed algorithm with the same actions under the original
@@ -26,6 +26,6 @@ export const comparisonWithOriginal = ({
       { label: 'With your change', scenario },
       { label: 'The original', scenario: { ...original, script } },
     ],
-    untilMicros: comparedUntil(scenario, nowMicros),
+    untilMicros: comparisonEndMicros(scenario, nowMicros),
   };
 };

@@ -14,7 +14,7 @@ const LONGEST_MICROS: Micros = 20_000_000;
 const WHILE_MICROS: Micros = 3_000_000;
 
 /** Returns the end time of a comparison, given how far the scenario has been played. */
-export const comparedUntil = (scenario: Scenario, playedMicros: Micros): Micros => {
+export const comparisonEndMicros = (scenario: Scenario, playedMicros: Micros): Micros => {
   const { untilMicros, script } = scenario;
   if (untilMicros <= LONGEST_MICROS) return untilMicros;
   const last = script.reduce((latest, { atMicros }) => Math.max(latest, atMicros), playedMicros);
@@ -22,7 +22,7 @@ export const comparedUntil = (scenario: Scenario, playedMicros: Micros): Micros 
 };
 
 /** Returns the scenario with a rule enabled or disabled from the start, and without its expectations. */
-export const withRule = (scenario: Scenario, rule: RuleId, on: boolean): Scenario => {
+export const withRuleSwitched = (scenario: Scenario, rule: RuleId, on: boolean): Scenario => {
   const { rulesOff: before = [], ...rest } = {
     ...omitFields(scenario, 'actions', 'expectations'),
     script: scenario.script,
@@ -46,24 +46,24 @@ export const ruleComparisonOf = (
   const found = protocol.rules.find(({ id }) => id === rule);
   const side = (label: string, on: boolean) => ({
     label,
-    scenario: withRule(scenario, rule, on),
+    scenario: withRuleSwitched(scenario, rule, on),
   });
   return {
     title: found?.title ?? rule,
     about: found?.claim ?? '',
     protocol,
     sides: [side('With the rule', true), side('Without it', false)],
-    untilMicros: comparedUntil(scenario, playedMicros),
+    untilMicros: comparisonEndMicros(scenario, playedMicros),
   };
 };
 
 /** Opens a scenario with and without a rule, side by side. */
-export const compareRule = (...setup: Parameters<typeof ruleComparisonOf>): void =>
+export const openRuleComparison = (...setup: Parameters<typeof ruleComparisonOf>): void =>
   pageSession.compare(ruleComparisonOf(...setup));
 
 /** Opens the current run beside a run with the same actions, in which its first switched-off rule is on. */
 export const compareWithRuleOn = (): void => {
   const { nowMicros, protocol, scenario } = pageSession.playback.theRun();
   const [rule] = scenario.rulesOff ?? [];
-  if (rule !== undefined) compareRule(protocol, scenario, rule, nowMicros);
+  if (rule !== undefined) openRuleComparison(protocol, scenario, rule, nowMicros);
 };

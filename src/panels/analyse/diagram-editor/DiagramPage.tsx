@@ -7,19 +7,23 @@ import { describeFigure } from '../../../figures/describe.ts';
 import { layoutFigure } from '../../../figures/layout.ts';
 import { judgeCut } from '../../../protocols/messages/properties/events.ts';
 import { Status } from '../../../ui/Status.tsx';
+import { CoursePageFrame, ProblemMessage } from '../../learn/course/CoursePageFrame.tsx';
 import frame from '../../learn/course/Frame.module.css';
-import { Frame, Problem } from '../../learn/course/Frame.tsx';
 import { LibraryNavigation } from '../../shell/top-bar/LibraryNavigation.tsx';
-import { Downloads } from '../typed-problem/PictureView.tsx';
-import { ProblemFrame } from '../typed-problem/ProblemFrame.tsx';
+import { PictureDownloadButtons } from '../typed-problem/PictureView.tsx';
+import { ProblemPageFrame } from '../typed-problem/ProblemPageFrame.tsx';
 import { useLinksToCurrentPage } from '../typed-problem/use-problem.ts';
-import { Answers } from './Answers.tsx';
-import { Canvas } from './Canvas.tsx';
+import { DiagramActionsCard } from './DiagramActionsCard.tsx';
+import { DiagramAnswers } from './DiagramAnswers.tsx';
 import styles from './DiagramEditor.module.css';
-import { openAddress, problemOf, storeChange } from './diagram-link.ts';
+import { DiagramEditorCanvas } from './DiagramEditorCanvas.tsx';
+import { DiagramEditTools } from './DiagramEditTools.tsx';
+import {
+  openDiagramFromAddress,
+  storeDiagramChange,
+  typedProblemOfDiagram,
+} from './diagram-link.ts';
 import { useDroppedDiagram } from './dropped-diagram.ts';
-import { EditTools } from './EditTools.tsx';
-import { UseCard } from './UseCard.tsx';
 
 const TITLE = 'Message diagram';
 const NO_CLOCKS = { hasLamport: false, hasVectors: false };
@@ -27,8 +31,8 @@ const CLOCKS = { hasLamport: 'Lamport timestamps', hasVectors: 'Vector timestamp
 
 /** The editor of message diagrams. The address always holds the text and the last valid diagram. */
 export const DiagramPage = ({ hash }: { readonly hash: string }) => {
-  const [view, setView] = useState(() => openAddress(hash));
-  useLinksToCurrentPage('diagram', (address) => setView(openAddress(address)));
+  const [view, setView] = useState(() => openDiagramFromAddress(hash));
+  useLinksToCurrentPage('diagram', (address) => setView(openDiagramFromAddress(address)));
   const { hidesAnswer, state } = view;
   const [clocks, setShown] = useState({ hasLamport: true, hasVectors: true });
   const shown = hidesAnswer ? NO_CLOCKS : clocks;
@@ -36,7 +40,7 @@ export const DiagramPage = ({ hash }: { readonly hash: string }) => {
   const change = (next: DiagramEditorState, hides = hidesAnswer): void => {
     const changed = { state: next, hidesAnswer: hides };
     setView(changed);
-    storeChange(state, changed);
+    storeDiagramChange(state, changed);
   };
   const dropped = useDroppedDiagram(({ text }) => text);
   useEffect(() => {
@@ -56,7 +60,7 @@ export const DiagramPage = ({ hash }: { readonly hash: string }) => {
   const notes = cut === null || !isSolved ? [] : [judgeCut(events, cut).sentence];
   const figure = { title: TITLE, diagrams: [drawing], notes };
   return (
-    <Frame
+    <CoursePageFrame
       title={TITLE}
       help="formats/typed-diagrams"
       navigation={<LibraryNavigation current="diagram" />}
@@ -67,10 +71,10 @@ export const DiagramPage = ({ hash }: { readonly hash: string }) => {
           List each process’s events in order, then the messages. A cut names the last event inside
           it at each process. Clocks start at zero, unless you add a line such as “start: P1 = 7”.
         </p>
-        <ProblemFrame
+        <ProblemPageFrame
           page="diagram"
           label="Diagram as text"
-          problem={problemOf(view)}
+          problem={typedProblemOfDiagram(view)}
           onChange={({ hidesAnswer: hides = false, text }) =>
             change(text === state.text ? state : typeText(state, text), hides)
           }
@@ -84,10 +88,10 @@ export const DiagramPage = ({ hash }: { readonly hash: string }) => {
             Click a line to add an event. To add a message, drag from one line to another, or choose
             its send and then its receipt. With the keyboard, use the arrow keys and Enter.
           </p>
-          <Canvas drawing={drawing} state={state} onChange={change} />
+          <DiagramEditorCanvas drawing={drawing} state={state} onChange={change} />
           <Status className={styles['status']}>{[state.status, ...notes].join(' ')}</Status>
-          <Problem text={state.editProblem} />
-          <EditTools state={state} onChange={change} />
+          <ProblemMessage text={state.editProblem} />
+          <DiagramEditTools state={state} onChange={change} />
           <div className={frame['row']}>
             {(['hasLamport', 'hasVectors'] as const).map((clock) => (
               <label key={clock} className={frame['row']}>
@@ -101,19 +105,19 @@ export const DiagramPage = ({ hash }: { readonly hash: string }) => {
               </label>
             ))}
           </div>
-          <Downloads
+          <PictureDownloadButtons
             picture={{
               title: TITLE,
               description: describeFigure(figure),
               layOut: (space) => layoutFigure(figure, space),
             }}
           />
-        </ProblemFrame>
+        </ProblemPageFrame>
       </div>
       <div className={styles['halves']}>
-        {!hidesAnswer && <Answers diagram={diagram} events={events} />}
-        <UseCard diagram={diagram} title={TITLE} />
+        {!hidesAnswer && <DiagramAnswers diagram={diagram} events={events} />}
+        <DiagramActionsCard diagram={diagram} title={TITLE} />
       </div>
-    </Frame>
+    </CoursePageFrame>
   );
 };

@@ -14,12 +14,12 @@ import {
 } from '../../../course/diagrams/notation.ts';
 import { loadDraft, saveDraft } from '../../../session/storage/drafts.ts';
 import { hashOf } from '../../../sim/run/fingerprint.ts';
-import { messageOf } from '../../common/use-async.ts';
-import { readProblemAddress, type TypedProblem } from '../typed-problem/problem-link.ts';
-import { showInAddress } from '../typed-problem/use-problem.ts';
+import { errorMessageOf } from '../../common/use-async.ts';
+import { readProblemAddress, type UserEnteredProblem } from '../typed-problem/problem-link.ts';
+import { putProblemInAddressBar } from '../typed-problem/use-problem.ts';
 
 /** The state of the diagram page. */
-export interface DiagramView {
+export interface DiagramPageState {
   readonly state: DiagramEditorState;
   readonly hidesAnswer: boolean;
 }
@@ -34,13 +34,13 @@ const draftNameOf = ({ diagram }: DiagramEditorState): string =>
  * Restores the stored draft of this diagram's text, if any. A draft exists only for text that had an error. It is used
  * when the address itself contains no text.
  */
-const withDraft = (state: DiagramEditorState): DiagramView => {
+const withDraft = (state: DiagramEditorState): DiagramPageState => {
   const text = loadDraft(draftNameOf(state))?.['text'];
   return { state: text === undefined ? state : typeText(state, text), hidesAnswer: false };
 };
 
 /** Opens the diagram in an address, or the example if it has none or a damaged one. */
-export const openAddress = (hash: string): DiagramView => {
+export const openDiagramFromAddress = (hash: string): DiagramPageState => {
   const example = openDiagram(parseDiagram(EXAMPLE));
   try {
     const released = RELEASED_ADDRESS.exec(hash)?.[1];
@@ -54,21 +54,24 @@ export const openAddress = (hash: string): DiagramView => {
       hidesAnswer,
     };
   } catch (error) {
-    return withDraft({ ...example, editProblem: messageOf(error) });
+    return withDraft({ ...example, editProblem: errorMessageOf(error) });
   }
 };
 
 /** Returns the content of the page's link. */
-export const problemOf = ({ hidesAnswer, state }: DiagramView): TypedProblem => ({
+export const typedProblemOfDiagram = ({
+  hidesAnswer,
+  state,
+}: DiagramPageState): UserEnteredProblem => ({
   text: state.text,
   diagram: formatDiagram(state.diagram),
   ...(hidesAnswer && { hidesAnswer }),
 });
 
 /** Stores the new state in the address. If its text has an error, that text is also stored as a draft. */
-export const storeChange = (before: DiagramEditorState, view: DiagramView): void => {
+export const storeDiagramChange = (before: DiagramEditorState, view: DiagramPageState): void => {
   const { state } = view;
   if (before.textProblem !== null) saveDraft(draftNameOf(before), null);
   if (state.textProblem !== null) saveDraft(draftNameOf(state), { text: state.text });
-  showInAddress('diagram', problemOf(view));
+  putProblemInAddressBar('diagram', typedProblemOfDiagram(view));
 };

@@ -8,7 +8,7 @@ import type { EventDiagram } from '../../../sim/protocol/figure.ts';
 const REACH = 15;
 
 /** The button of an event or of a gap between events. */
-export interface SpotButton extends Spot {
+export interface EventOrGapButton extends Spot {
   readonly event: string | null;
   readonly label: string;
   readonly left: number;
@@ -17,10 +17,10 @@ export interface SpotButton extends Spot {
 }
 
 /** Lists the buttons that cover each process's line, from left to right. */
-export const spotButtons = (
+export const eventAndGapButtons = (
   { lifelines, events }: EventDiagram,
   { centres, left, width, yOf }: EventGeometry,
-): readonly SpotButton[] =>
+): readonly EventOrGapButton[] =>
   lifelines.flatMap(({ label }, processIndex) => {
     const own = events.flatMap(({ lifeline, name }, index) =>
       lifeline === processIndex ? { name, x: centres[index]?.x ?? 0 } : [],
@@ -49,7 +49,7 @@ export const spotButtons = (
  * Returns the nearest spot that exists in the diagram. A spot is an event, or a gap between events, on a process's
  * line.
  */
-export const clampSpot = ({ processes }: MessageDiagram, spot: Spot): Spot => {
+export const clampDiagramCursor = ({ processes }: MessageDiagram, spot: Spot): Spot => {
   const processIndex = clamp(spot.processIndex, 0, processes.length - 1);
   return {
     processIndex,
@@ -58,7 +58,10 @@ export const clampSpot = ({ processes }: MessageDiagram, spot: Spot): Spot => {
 };
 
 /** Returns where a navigation key leads, before clamping, or undefined for any other key. */
-export const spotAfterKey = ({ processIndex, slot }: Spot, key: string): Spot | undefined =>
+export const diagramCursorAfterKey = (
+  { processIndex, slot }: Spot,
+  key: string,
+): Spot | undefined =>
   ({
     ArrowLeft: { processIndex, slot: slot - 1 },
     ArrowRight: { processIndex, slot: slot + 1 },

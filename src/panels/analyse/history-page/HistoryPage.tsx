@@ -1,5 +1,5 @@
+import { CoursePageFrame, ProblemMessage } from '../../learn/course/CoursePageFrame.tsx';
 import frame from '../../learn/course/Frame.module.css';
-import { Frame, Problem } from '../../learn/course/Frame.tsx';
 import { LibraryNavigation } from '../../shell/top-bar/LibraryNavigation.tsx';
 import { HistoryChecker } from '../recorded/HistoryChecker.tsx';
 import { useLinkedProblem, useProblemDraft } from '../typed-problem/use-problem.ts';
@@ -22,7 +22,7 @@ const Checker = ({ hash }: PageProps) => {
   );
   return (
     <>
-      <Problem text={linkError} />
+      <ProblemMessage text={linkError} />
       <HistoryChecker {...checker} />
     </>
   );
@@ -30,7 +30,7 @@ const Checker = ({ hash }: PageProps) => {
 
 /** The page on which a history is typed and judged. */
 export const HistoryPage = ({ hash }: PageProps) => (
-  <Frame
+  <CoursePageFrame
     title="History checker"
     help="formats/histories"
     navigation={<LibraryNavigation current="history" />}
@@ -44,5 +44,5 @@ export const HistoryPage = ({ hash }: PageProps) => (
       </p>
       <Checker hash={hash} />
     </div>
-  </Frame>
+  </CoursePageFrame>
 );

@@ -3,7 +3,12 @@ import { pbft } from '../../../protocols/pbft/index.ts';
 import { raft } from '../../../protocols/raft/index.ts';
 import { seconds } from '../../../sim/data/time.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { exploreFormOf, exploreRequestOf, noViolationText, safetyChoices } from './explore-form.ts';
+import {
+  checkableSafetyProperties,
+  initialModelCheckingFormOf,
+  modelCheckingRequestOf,
+  noViolationText,
+} from './explore-form.ts';
 
 const scenario: Scenario = {
   protocol: 'raft',
@@ -16,20 +21,25 @@ const scenario: Scenario = {
 
 describe('the model-checking form', () => {
   it('begins with three servers, or the fewest that the protocol runs with', () => {
-    expect(exploreFormOf(raft, scenario, null).servers).toBe(3);
-    expect(exploreFormOf(pbft, scenario, null).servers).toBe(4);
+    expect(initialModelCheckingFormOf(raft, scenario, null).servers).toBe(3);
+    expect(initialModelCheckingFormOf(pbft, scenario, null).servers).toBe(4);
   });
 
   it('offers only properties that can be violated without time passing', () => {
-    const offered = safetyChoices(raft).map(({ value }) => value);
+    const offered = checkableSafetyProperties(raft).map(({ value }) => value);
     expect(offered).toContain('raft/election-safety');
     expect(offered).not.toContain('raft/somebody-can-be-served');
-    expect(exploreFormOf(raft, scenario, 'raft/log-matching').target).toBe('raft/log-matching');
-    expect(exploreFormOf(raft, scenario, 'linearizable').target).toBe('any');
+    expect(initialModelCheckingFormOf(raft, scenario, 'raft/log-matching').target).toBe(
+      'raft/log-matching',
+    );
+    expect(initialModelCheckingFormOf(raft, scenario, 'linearizable').target).toBe('any');
   });
 
   it('requests a cluster in which no client prefers a missing server', () => {
-    const order = exploreRequestOf(scenario, exploreFormOf(raft, scenario, null));
+    const order = modelCheckingRequestOf(
+      scenario,
+      initialModelCheckingFormOf(raft, scenario, null),
+    );
     expect(order.scenario).toMatchObject({ nodes: 3, clients: [{}] });
     expect(order.scenario.clients[0]).not.toHaveProperty('prefers');
   });

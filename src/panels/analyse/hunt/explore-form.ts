@@ -9,17 +9,17 @@ import { ANY } from '../../../hunt/target.ts';
 import { formatCount } from '../../../kit/presentation/words.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { targetPhrase } from './hunt-form.ts';
+import { searchTargetPhrase } from './hunt-form.ts';
 
 /** The user's model-checking settings. */
-export interface ExploreForm extends ExploreBounds {
+export interface ModelCheckingForm extends ExploreBounds {
   /** The ID of a safety monitor, or `any`. */
   readonly target: string;
   readonly servers: number;
 }
 
 /** Returns the properties that model checking can check. */
-export const safetyChoices = (protocol: Protocol) => [
+export const checkableSafetyProperties = (protocol: Protocol) => [
   { value: ANY, label: 'Any property' },
   ...safetyMonitors(protocol).map(({ id, title }) => ({ value: id, label: title })),
 ];
@@ -28,11 +28,11 @@ export const safetyChoices = (protocol: Protocol) => [
  * Returns the initial settings: up to three servers if the protocol allows, and bounds that take
  * seconds to check.
  */
-export const exploreFormOf = (
+export const initialModelCheckingFormOf = (
   protocol: Protocol,
   { nodes }: Scenario,
   target: string | null,
-): ExploreForm => ({
+): ModelCheckingForm => ({
   target:
     safetyMonitors(protocol).some(({ id }) => id === target) && target !== null ? target : ANY,
   servers: Math.max(protocol.nodeCounts.minimum, Math.min(3, nodes)),
@@ -43,9 +43,9 @@ export const exploreFormOf = (
 });
 
 /** Converts the form to a worker request. */
-export const exploreRequestOf = (
+export const modelCheckingRequestOf = (
   scenario: Scenario,
-  { servers, target, ...bounds }: ExploreForm,
+  { servers, target, ...bounds }: ModelCheckingForm,
 ): ExploreRequest => ({ scenario: withServers(scenario, servers), target, bounds });
 
 /** Returns two sentences for a search that found no violation: what was checked, and what remains unchecked. */
@@ -54,7 +54,7 @@ export const noViolationText = (
   { depth, end, states }: ExploreResult,
   target: string,
 ): readonly [found: string, open: string] => {
-  const breaks = targetPhrase(protocol, target);
+  const breaks = searchTargetPhrase(protocol, target);
   if (end === 'all') {
     return [
       `Checked all ${formatCount(states, 'state')} within these bounds: none ${breaks}.`,

@@ -1,16 +1,16 @@
 import { useDeferredValue } from 'react';
-import { ProblemFrame } from '../typed-problem/ProblemFrame.tsx';
-import type { TypedProblem } from '../typed-problem/problem-link.ts';
-import { VerdictPlace } from '../typed-problem/Verdict.tsx';
+import { ProblemPageFrame } from '../typed-problem/ProblemPageFrame.tsx';
+import { VerdictSlotContext } from '../typed-problem/ProblemVerdict.tsx';
+import type { UserEnteredProblem } from '../typed-problem/problem-link.ts';
 import { HistoryVerdicts } from './HistoryVerdicts.tsx';
+import { ParsedTableGrid } from './ParsedTableGrid.tsx';
 import styles from './RecordedHistory.module.css';
-import { ScheduleVerdicts, SitesVerdict } from './ScheduleVerdicts.tsx';
-import { TableGrid } from './TableGrid.tsx';
-import { useTypedReading } from './use-typed-reading.ts';
+import { GlobalSerializabilityVerdict, ScheduleVerdicts } from './ScheduleVerdicts.tsx';
+import { useParsedUserText } from './use-parsed-user-text.ts';
 
 interface HistoryCheckerProps {
-  readonly problem: TypedProblem;
-  readonly onChange: (problem: TypedProblem) => void;
+  readonly problem: UserEnteredProblem;
+  readonly onChange: (problem: UserEnteredProblem) => void;
   /** Reads every text as a schedule of transactions. */
   readonly isForSchedules?: boolean;
 }
@@ -22,7 +22,7 @@ export const HistoryChecker = ({
   isForSchedules = false,
 }: HistoryCheckerProps) => {
   const text = useDeferredValue(problem.text);
-  const { headings, reading, table, ...grid } = useTypedReading(
+  const { headings, reading, table, ...grid } = useParsedUserText(
     { ...problem, text },
     isForSchedules,
   );
@@ -47,7 +47,7 @@ export const HistoryChecker = ({
     </div>
   ));
   return (
-    <ProblemFrame
+    <ProblemPageFrame
       page={isForSchedules ? 'isolation' : 'history'}
       label={isForSchedules ? 'Schedule' : 'History, one line per process'}
       problem={problem}
@@ -55,7 +55,7 @@ export const HistoryChecker = ({
       reading={reading}
     >
       {table && (
-        <TableGrid
+        <ParsedTableGrid
           table={table}
           reading={reading}
           {...grid}
@@ -63,9 +63,9 @@ export const HistoryChecker = ({
         />
       )}
       {reading.kind === 'schedule' && (
-        <SitesVerdict reads={reading.reads} hidesAnswer={question.hidesAnswer} />
+        <GlobalSerializabilityVerdict reads={reading.reads} hidesAnswer={question.hidesAnswer} />
       )}
-      {reads.length > 1 ? <VerdictPlace value={null}>{parts}</VerdictPlace> : parts}
-    </ProblemFrame>
+      {reads.length > 1 ? <VerdictSlotContext value={null}>{parts}</VerdictSlotContext> : parts}
+    </ProblemPageFrame>
   );
 };

@@ -2,8 +2,8 @@ import { useMemo } from 'react';
 import { CRITERIA } from '../../../check/judge.ts';
 import type { HistoryRead } from '../../../check/recorded/read-history.ts';
 import { PictureView } from '../typed-problem/PictureView.tsx';
-import { Criteria } from './Criteria.tsx';
-import { judgeTyped } from './judge-recorded.ts';
+import { ConsistencyCriteriaVerdicts } from './ConsistencyCriteriaVerdicts.tsx';
+import { checkTypedHistory } from './judge-recorded.ts';
 import { historyPicture } from './pictures/history-picture.ts';
 
 /** A history or schedule, and the question that is asked about it. */
@@ -24,12 +24,12 @@ export const HistoryVerdicts = ({
   onChoose,
 }: VerdictsProps<HistoryRead>) => {
   const chosen = CRITERIA.find((each) => each === criterion) ?? 'linearizable';
-  const verdicts = useMemo(() => judgeTyped(read), [read]);
+  const verdicts = useMemo(() => checkTypedHistory(read), [read]);
   const shown = hidesAnswer ? undefined : verdicts[chosen];
   const picture = useMemo(() => historyPicture(title, read, shown), [title, read, shown]);
   return (
     <>
-      <Criteria
+      <ConsistencyCriteriaVerdicts
         read={read}
         verdicts={verdicts}
         hidesAnswer={hidesAnswer}

@@ -7,18 +7,24 @@ import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import { useAsync } from '../../common/use-async.ts';
 import { useProblemDraft } from '../typed-problem/use-problem.ts';
-import { Criteria } from './Criteria.tsx';
+import { ConsistencyCriteriaVerdicts } from './ConsistencyCriteriaVerdicts.tsx';
 import { HistoryChart } from './HistoryChart.tsx';
 import { HistoryChecker } from './HistoryChecker.tsx';
 import { counterexampleIn } from './judge-recorded.ts';
 import styles from './RecordedHistory.module.css';
 import { recordedChart } from './recorded-bars.ts';
-import { judgeWeakerInWorker, type OpenedHistory, useRecorded } from './recorded-store.ts';
+import {
+  checkWeakerCriteriaInWorker,
+  type OpenedHistory,
+  useRecordedHistory,
+} from './recorded-store.ts';
 
 const Recording = (opened: Extract<OpenedHistory, { kind: 'history' }>) => {
   const { history, notRead, text, verdict } = opened;
   const [chosen, choose] = useState<Criterion>('linearizable');
-  const weaker = useAsync(useCallback((signal) => judgeWeakerInWorker(text, signal), [text]));
+  const weaker = useAsync(
+    useCallback((signal) => checkWeakerCriteriaInWorker(text, signal), [text]),
+  );
   const verdicts = { ...weaker.value, linearizable: verdict };
   const shown = verdicts[chosen];
   const chart = useMemo(() => recordedChart(history, counterexampleIn(shown)), [history, shown]);
@@ -26,7 +32,12 @@ const Recording = (opened: Extract<OpenedHistory, { kind: 'history' }>) => {
   const [before, after] = left;
   return (
     <>
-      <Criteria read={opened} verdicts={verdicts} chosen={chosen} onChoose={choose} />
+      <ConsistencyCriteriaVerdicts
+        read={opened}
+        verdicts={verdicts}
+        chosen={chosen}
+        onChoose={choose}
+      />
       <p className={styles['about']}>
         {count(history.length, 'operation')} by {count(clients.length, 'client')}:{' '}
         {formatOutcomes(countOutcomes(history))}.
@@ -55,10 +66,10 @@ const Typed = ({ opened }: { readonly opened: OpenedHistory }) => {
 
 /** A dialog that shows a history's verdicts and its operations as bars, without a cluster. */
 const RecordedHistory = () => {
-  const opened = useRecorded((state) => state.opened);
+  const opened = useRecordedHistory((state) => state.opened);
   if (opened === null) return null;
   return (
-    <Dialog roomy title={opened.name} onClose={() => useRecorded.setState({ opened: null })}>
+    <Dialog roomy title={opened.name} onClose={() => useRecordedHistory.setState({ opened: null })}>
       {opened.kind === 'typed' ? (
         <Typed opened={opened} />
       ) : (

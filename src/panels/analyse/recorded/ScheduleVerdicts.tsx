@@ -8,14 +8,14 @@ import { describeGlobal, judgeSites } from '../../../check/schedules/sites.ts';
 import { capitalised } from '../../../scenario/wording.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { PictureView } from '../typed-problem/PictureView.tsx';
-import { Verdict } from '../typed-problem/Verdict.tsx';
+import { ProblemVerdict } from '../typed-problem/ProblemVerdict.tsx';
 import { CriterionButtons } from './CriterionButtons.tsx';
 import type { VerdictsProps } from './HistoryVerdicts.tsx';
-import { schedulePicture, sitesPicture } from './pictures/schedule-picture.ts';
+import { schedulePicture, sitesPrecedenceGraphPicture } from './pictures/schedule-picture.ts';
 import styles from './RecordedHistory.module.css';
 
 const PlaySchedule = lazyComponent(
-  async () => (await import('./isolation/PlaySchedule.tsx')).PlaySchedule,
+  async () => (await import('./isolation/PlayScheduleButton.tsx')).PlayScheduleButton,
 );
 
 const ALL_SITES = 'All sites together';
@@ -55,39 +55,42 @@ export const ScheduleVerdicts = ({
         chosen={chosen}
         onChoose={onChoose}
       />
-      <Verdict className={styles[isViolated ? 'broken' : 'verdict']}>
+      <ProblemVerdict className={styles[isViolated ? 'broken' : 'verdict']}>
         {hidesAnswer && `Is this schedule ${nameOf(chosen)}?`}
         {shown instanceof BadInput && noVerdictText(shown)}
         {verdict &&
           `The schedule is ${isViolated ? 'not ' : ''}${nameOf(chosen)}. ${verdict.sentence}`}
-      </Verdict>
+      </ProblemVerdict>
       <PictureView picture={picture} />
       {schedule.some(isAccess) && <PlaySchedule schedule={schedule} />}
     </>
   );
 };
 
-interface SitesVerdictProps {
+interface GlobalSerializabilityVerdictProps {
   readonly reads: readonly ScheduleRead[];
   readonly hidesAnswer: boolean;
 }
 
 /** The verdict on global serializability, if the schedules are those of several sites. */
-export const SitesVerdict = ({ reads, hidesAnswer }: SitesVerdictProps) => {
+export const GlobalSerializabilityVerdict = ({
+  reads,
+  hidesAnswer,
+}: GlobalSerializabilityVerdictProps) => {
   const judged = useMemo(() => judgeSites(reads), [reads]);
   if (judged === null) return null;
   const shown = hidesAnswer || judged instanceof BadInput ? null : judged;
-  const picture = shown && sitesPicture(ALL_SITES, shown);
+  const picture = shown && sitesPrecedenceGraphPicture(ALL_SITES, shown);
   return (
     <div>
       <h2 className={styles['label']}>{ALL_SITES}</h2>
-      <Verdict className={styles[shown?.verdict.kind === 'violated' ? 'broken' : 'verdict']}>
+      <ProblemVerdict className={styles[shown?.verdict.kind === 'violated' ? 'broken' : 'verdict']}>
         {hidesAnswer
           ? 'Is this execution globally serializable?'
           : judged instanceof BadInput
             ? noVerdictText(judged)
             : describeGlobal(judged)}
-      </Verdict>
+      </ProblemVerdict>
       {picture && <PictureView picture={picture} />}
     </div>
   );

@@ -14,7 +14,7 @@ import { requireOneVerdict } from '../../../check/schedules/two-readings.ts';
 import type { CriterionVerdict } from '../../../check/verdict.ts';
 
 /** A parsed and checked history, or the parse error. */
-export type Recorded =
+export type CheckedRecordedHistory =
   | {
       readonly kind: 'history';
       readonly history: readonly HistoryOperation[];
@@ -45,14 +45,14 @@ const judgeBy = (
   );
 
 /** Judges a short history by every criterion. */
-export const judgeTyped = (read: HistoryRead): Verdicts =>
+export const checkTypedHistory = (read: HistoryRead): Verdicts =>
   judgeBy(read, CRITERIA, { ...optionsOf(read), budgetSteps: TYPED_BUDGET_STEPS });
 
 /**
- * Judges a recorded history by every criterion except linearizability, which `judgeRecorded` checks. The text must
+ * Judges a recorded history by every criterion except linearizability, which `checkRecordedHistory` checks. The text must
  * parse.
  */
-export const judgeWeaker = (text: string): Verdicts => {
+export const checkWeakerCriteria = (text: string): Verdicts => {
   const read = readHistory(text, null);
   return judgeBy(
     read,
@@ -66,7 +66,7 @@ export const counterexampleIn = (verdict: CriterionVerdict | undefined): readonl
   verdict?.kind === 'violated' ? verdict.operations : [];
 
 /** Parses and checks a recorded history, like the `check` command. */
-export const judgeRecorded = (text: string): Recorded => {
+export const checkRecordedHistory = (text: string): CheckedRecordedHistory => {
   try {
     const read = readHistory(text, null);
     requireOneVerdict(text, read);

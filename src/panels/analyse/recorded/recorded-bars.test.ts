@@ -1,6 +1,10 @@
 import { expect, it } from 'vitest';
-import { judgeRecorded } from './judge-recorded.ts';
-import { initialScrollPosition, type RecordedBar, recordedChart } from './recorded-bars.ts';
+import { checkRecordedHistory } from './judge-recorded.ts';
+import {
+  initialScrollPosition,
+  type RecordedOperationBar,
+  recordedChart,
+} from './recorded-bars.ts';
 
 const event = (process: number, type: string, f: string, value: string): string =>
   `{:process ${process}, :type :${type}, :f :${f}, :value ${value}}`;
@@ -15,7 +19,7 @@ const stale = [
 ].join('\n');
 
 it('a recorded history has a verdict, and a bar for each operation, in the order of its lines', () => {
-  const read = judgeRecorded(stale);
+  const read = checkRecordedHistory(stale);
   if (read.kind !== 'history' || read.verdict.kind !== 'violated') throw new Error('It is broken.');
   const { bars, clients, left } = recordedChart(read.history, read.verdict.operations);
   expect(clients).toEqual(['p0', 'p1', 'p2']);
@@ -33,7 +37,7 @@ it('a long history is drawn only around the violation', () => {
     event(0, 'invoke', 'write', String(place)),
     event(0, 'ok', 'write', String(place)),
   ]).flat();
-  const read = judgeRecorded(
+  const read = checkRecordedHistory(
     [...lines.slice(0, 2_000), ...stale.split('\n').slice(4), ...lines.slice(2_000)].join('\n'),
   );
   if (read.kind !== 'history' || read.verdict.kind !== 'violated') throw new Error('It is broken.');
@@ -43,11 +47,11 @@ it('a long history is drawn only around the violation', () => {
 });
 
 it('an invalid history is reported with its line', () => {
-  expect(judgeRecorded('{"version": 1,,\n}')).toMatchObject({ kind: 'problem', line: 1 });
+  expect(checkRecordedHistory('{"version": 1,,\n}')).toMatchObject({ kind: 'problem', line: 1 });
 });
 
 it('scrolls to the counterexample, and always shows the violating response', () => {
-  const bar = (from: number, to: number, violates: boolean): RecordedBar => ({
+  const bar = (from: number, to: number, violates: boolean): RecordedOperationBar => ({
     id: `${from}`,
     client: 'p0',
     outcome: 'ok',

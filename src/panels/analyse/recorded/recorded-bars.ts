@@ -2,7 +2,7 @@ import { describeOperation } from '../../../check/describe.ts';
 import type { HistoryOperation } from '../../../check/history.ts';
 
 /** One recorded operation as a bar. Positions are ranks in the order of invocations and responses. */
-export interface RecordedBar {
+export interface RecordedOperationBar {
   readonly id: string;
   readonly client: string;
   readonly from: number;
@@ -18,7 +18,7 @@ export interface RecordedBar {
 export interface RecordedChart {
   /** In the order in which they first appear. */
   readonly clients: readonly string[];
-  readonly bars: readonly RecordedBar[];
+  readonly bars: readonly RecordedOperationBar[];
   /** The number of horizontal positions. */
   readonly length: number;
   /** The number of operations omitted before and after those drawn. */
@@ -67,7 +67,10 @@ export const recordedChart = (
  * Returns the left edge of a view that is `room` positions wide. It starts before the counterexample's
  * first operation, unless that would hide the violating response.
  */
-export const initialScrollPosition = (bars: readonly RecordedBar[], room: number): number => {
+export const initialScrollPosition = (
+  bars: readonly RecordedOperationBar[],
+  room: number,
+): number => {
   const wrong = bars.filter(({ violates }) => violates);
   const [first] = wrong;
   const last = wrong.at(-1);

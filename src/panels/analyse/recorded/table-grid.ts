@@ -1,16 +1,16 @@
 import { type HeadingRole, ROLES } from '../../../check/tables/headings.ts';
 import type { TableCorrections, TypedTable } from '../../../check/tables/table.ts';
 import { capitalised } from '../../../scenario/wording.ts';
-import type { TypedReading } from './typed-reading.ts';
+import type { ParsedUserText } from './typed-reading.ts';
 
 /**
  * The most rows and columns of a pasted table that are displayed. The first rows are enough to check each column's
  * role.
  */
-export const MAX_SHOWN = { rows: 200, columns: 110 } as const;
+export const MAX_SHOWN_TABLE_SIZE = { rows: 200, columns: 110 } as const;
 
 /** Returns the roles that a column can be given. */
-export const roleChoices = (
+export const columnRoleChoices = (
   role: HeadingRole | null,
   isSchedule: boolean,
 ): readonly { readonly value: HeadingRole | 'unknown'; readonly label: string }[] =>
@@ -20,7 +20,7 @@ export const roleChoices = (
   }));
 
 /** Adds the choice of a role for the column at an index. */
-export const withRole = (
+export const withColumnRole = (
   corrections: TableCorrections,
   index: number,
   role: HeadingRole,
@@ -36,13 +36,13 @@ export const withRole = (
  * Returns a key that identifies a table by its headings. The user's corrections apply only while this key stays the
  * same.
  */
-export const headingsOf = (table: TypedTable | null): string =>
+export const tableHeadingsKeyOf = (table: TypedTable | null): string =>
   JSON.stringify(table?.columns.map(({ heading }) => heading.text) ?? []);
 
 /** Whether the user should check the roles: the table has a mistake or an unknown column, or has been corrected. */
-export const isInDoubt = (
+export const areColumnRolesInDoubt = (
   { columns }: TypedTable,
-  { kind }: TypedReading,
+  { kind }: ParsedUserText,
   { roles, transpose }: TableCorrections,
 ): boolean =>
   kind === 'problem' ||

@@ -26,7 +26,7 @@ interface Account {
 }
 
 /** The histories or schedules in a typed text, or its first mistake. */
-export type TypedReading =
+export type ParsedUserText =
   | (Account & {
       readonly kind: 'history';
       readonly reads: readonly (HistoryRead & { readonly label: string })[];
@@ -82,7 +82,7 @@ const accountOf = (parts: readonly Clauses[]): Account => {
 };
 
 /** Returns the table in a typed text, if any. If there are several, returns the one that contains `line`. */
-export const findTypedTable = (
+export const findTableInUserText = (
   text: string,
   isForSchedules: boolean,
   corrections: TableCorrections = {},
@@ -107,11 +107,11 @@ export const findTypedTable = (
 /**
  * Parses the histories or schedules in a text that the user is typing. A mistake in the text is returned, not thrown.
  */
-export const readTyped = (
+export const parseUserText = (
   text: string,
   isForSchedules = false,
   corrections: TableCorrections = {},
-): TypedReading => {
+): ParsedUserText => {
   if (text.length > MAX_TYPED_CHARACTERS)
     return {
       kind: 'problem',

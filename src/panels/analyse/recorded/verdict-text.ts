@@ -59,7 +59,7 @@ export const verdictText = (
 };
 
 /** Asks whether a history satisfies a criterion. */
-export const questionText = (criterion: Criterion): string => {
+export const criterionQuestionText = (criterion: Criterion): string => {
   const [name, adjective] = CRITERION_WORDS[criterion];
   return adjective
     ? `Is this history ${adjective}?`

@@ -12,14 +12,14 @@ import { Select } from '../../../ui/Select.tsx';
 import { useAsync } from '../../common/use-async.ts';
 import { changeSweep } from './change.ts';
 import styles from './FactorForm.module.css';
-import { trialsJob } from './trials-store.ts';
+import { sweepTrialsJob } from './trials-store.ts';
 
 /** The maximum number of trials per combination in the browser. */
 const MOST_TRIALS = 10_000;
 
 /** Returns the factors that the current scenario can vary; empty until they have loaded. */
 const useFactors = (): readonly Factor[] => {
-  const text = useStore(trialsJob.store, ({ progress }) =>
+  const text = useStore(sweepTrialsJob.store, ({ progress }) =>
     JSON.stringify(progress?.points[0]?.scenario),
   );
   // Remembers the last scenario while a changed sweep has none yet, so that the form keeps its fields and the focus.

@@ -4,7 +4,7 @@ import { Button } from '../../../ui/Button.tsx';
 import { fileNameOf, saveFile } from '../../../ui/save-file.ts';
 import { chartFile } from './chart-file.ts';
 import type { ChartSpec } from './draw.ts';
-import styles from './Trials.module.css';
+import styles from './SweepTrialsRunner.module.css';
 
 /** Saves the chart, or every trial with its numbers. */
 export const SaveButtons = ({ part }: { readonly part: ChartSpec }) => {

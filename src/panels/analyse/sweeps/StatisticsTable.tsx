@@ -1,13 +1,13 @@
 import type { SweepResult } from '../../../compare/sweeps/run-sweep.ts';
 import { tipAttributes } from '../../../ui/Button.tsx';
-import { atQuantile, type Dot, dotsOf, valueText } from './chart-data.ts';
+import { type TrialDot, trialAtQuantile, trialDotsOf, valueText } from './chart-data.ts';
 import styles from './Tables.module.css';
 
 interface NumbersProps {
   readonly result: SweepResult;
   /** The index of the measure. */
   readonly measure: number;
-  readonly onOpen: (dot: Dot) => void;
+  readonly onOpen: (dot: TrialDot) => void;
 }
 
 const quantiles = [
@@ -51,8 +51,8 @@ export const StatisticsTable = ({ measure: place, onOpen, result }: NumbersProps
           {points.map((point, at) => {
             const name = point.levels.map(({ label }) => label).join(', ');
             const spread = point.spreads[place] ?? null;
-            const dots = dotsOf(point, at, place);
-            const open = (dot: Dot | undefined, words: string, text: string) =>
+            const dots = trialDotsOf(point, at, place);
+            const open = (dot: TrialDot | undefined, words: string, text: string) =>
               dot === undefined ? (
                 '–'
               ) : (
@@ -81,7 +81,7 @@ export const StatisticsTable = ({ measure: place, onOpen, result }: NumbersProps
                   </td>
                 ) : (
                   quantiles.map(({ share, title }) => {
-                    const dot = atQuantile(dots, share);
+                    const dot = trialAtQuantile(dots, share);
                     return (
                       <td key={title}>
                         {open(dot, title, dot === undefined ? '' : valueText(dot.value, measure))}

@@ -6,7 +6,7 @@ import {
 } from '../../../compare/sweeps/sweep-address.ts';
 import { crossProtocolGroup } from '../../../compare/sweeps/sweeps.ts';
 import { goTo } from '../../../session/routing/opening.ts';
-import { catalogue } from '../../common/catalogue.ts';
+import { protocolCatalogue } from '../../common/catalogue.ts';
 import styles from './Sweeps.module.css';
 
 /** The sweeps that are listed under "Start here", in order. The others are in a collapsed section. */
@@ -28,7 +28,7 @@ interface Group {
   readonly sweeps: readonly { readonly id: string; readonly title: string }[];
 }
 
-const allGroups: readonly Group[] = [crossProtocolGroup, ...catalogue].map(
+const allGroups: readonly Group[] = [crossProtocolGroup, ...protocolCatalogue].map(
   ({ sweeps = [], title }) => ({ title, sweeps }),
 );
 const allSweeps = allGroups.flatMap(({ sweeps }) => sweeps);

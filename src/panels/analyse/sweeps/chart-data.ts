@@ -3,7 +3,7 @@ import type { RunMeasure } from '../../../compare/sweeps/trial.ts';
 import type { DrawingForm, Sweep } from '../../../sim/protocol/sweep.ts';
 
 /** One trial in a chart. */
-export interface Dot {
+export interface TrialDot {
   /** The index of the trial's combination of factor levels in `SweepResult.points`. */
   readonly point: number;
   readonly seed: number;
@@ -11,11 +11,11 @@ export interface Dot {
 }
 
 /** Returns a combination's trials that have a value for a measure, in ascending order. */
-export const dotsOf = (
+export const trialDotsOf = (
   { trials }: Pick<PointResult, 'trials'>,
   point: number,
   measure: number,
-): readonly Dot[] =>
+): readonly TrialDot[] =>
   trials
     .flatMap((trial) => {
       const value = trial.kind === 'trial' ? (trial.values[measure] ?? null) : null;
@@ -24,14 +24,14 @@ export const dotsOf = (
     .sort((one, other) => one.value - other.value);
 
 /** Returns the trial at a quantile, by nearest rank. */
-export const atQuantile = (dots: readonly Dot[], share: number): Dot | undefined =>
+export const trialAtQuantile = (dots: readonly TrialDot[], share: number): TrialDot | undefined =>
   dots[Math.max(1, Math.ceil(share * dots.length)) - 1];
 
 /**
  * Returns the index of the factor on the axis: the last with several levels, all numeric. Null if
  * there is none.
  */
-export const axisOf = ({ vary }: Pick<Sweep, 'vary'>): number | null => {
+export const axisFactorIndexOf = ({ vary }: Pick<Sweep, 'vary'>): number | null => {
   const place = vary.findLastIndex(
     ({ levels }) => levels.length > 1 && levels.every(({ value }) => value !== undefined),
   );
@@ -39,11 +39,11 @@ export const axisOf = ({ vary }: Pick<Sweep, 'vary'>): number | null => {
 };
 
 /** Lists the chart types for a measure, the default first. */
-export const formsFor = (
+export const chartTypesFor = (
   sweep: Pick<Sweep, 'vary'>,
   { isVerdict }: Pick<RunMeasure, 'isVerdict'>,
 ): readonly DrawingForm[] => {
-  const isAlongAxis = axisOf(sweep) !== null;
+  const isAlongAxis = axisFactorIndexOf(sweep) !== null;
   const hasTwo = sweep.vary.length === 2;
   if (isVerdict && !hasTwo) return isAlongAxis ? ['bars', 'bands'] : ['bars'];
   return [
@@ -55,7 +55,7 @@ export const formsFor = (
 };
 
 /** The combinations that form one curve or line of a chart. */
-export interface Series {
+export interface ChartSeries {
   readonly name: string;
   /** The indices of the combinations, in axis order. */
   readonly points: readonly number[];
@@ -65,10 +65,10 @@ export interface Series {
  * Returns one curve per combination or, with an axis, one line per group of combinations that
  * differ only in the axis factor.
  */
-export const seriesOf = (
+export const chartSeriesOf = (
   { sweep, points }: Pick<SweepResult, 'sweep' | 'points'>,
   axis: number | null,
-): readonly Series[] => {
+): readonly ChartSeries[] => {
   const series = new Map<string, number[]>();
   points.forEach(({ levels }, place) => {
     const name = levels
@@ -119,7 +119,7 @@ export const markBinaryMeasures = (result: SweepResult): SweepResult => ({
       measure.isVerdict ||
       (isShare(measure) &&
         result.points.every((point) =>
-          dotsOf(point, 0, place).every(({ value }) => value === 0 || value === 1),
+          trialDotsOf(point, 0, place).every(({ value }) => value === 0 || value === 1),
         )),
   })),
 });

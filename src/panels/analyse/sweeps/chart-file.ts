@@ -1,5 +1,5 @@
-import { element, textElement } from '../../inspect/diagram/export/svg.ts';
-import { type ChartSpec, draw } from './draw.ts';
+import { svgElement, textElement } from '../../inspect/diagram/export/svg.ts';
+import { type ChartSpec, drawSweepChart } from './draw.ts';
 
 /** The dimensions of an exported chart and its title, in pixels. */
 const WIDTH = 900;
@@ -23,12 +23,12 @@ const inLight = (markup: string): string => {
 /** Returns the chart and its title as a standalone SVG file. */
 export const chartFile = (part: ChartSpec): Blob => {
   const { title } = part.result.sweep;
-  const picture = draw(part, WIDTH);
+  const picture = drawSweepChart(part, WIDTH);
   const height = Number(picture.getAttribute('height'));
   picture.setAttribute('y', String(TITLE_HEIGHT));
   picture.setAttribute('x', String(MARGIN));
   const drawn = new XMLSerializer().serializeToString(picture);
-  const whole = element(
+  const whole = svgElement(
     'svg',
     {
       xmlns: 'http://www.w3.org/2000/svg',
@@ -36,7 +36,7 @@ export const chartFile = (part: ChartSpec): Blob => {
       height: height + TITLE_HEIGHT + MARGIN,
       'font-family': 'var(--words)',
     },
-    element('rect', { width: '100%', height: '100%', fill: 'var(--panel)' }) +
+    svgElement('rect', { width: '100%', height: '100%', fill: 'var(--panel)' }) +
       textElement(title, {
         x: MARGIN,
         y: 30,

@@ -5,12 +5,12 @@ import { textWidth } from '../../../figures/text.ts';
 import type { DrawingForm, Factor, PublishedFigure } from '../../../sim/protocol/sweep.ts';
 import { epochColour } from '../../../ui/epoch.ts';
 import {
-  atQuantile,
-  axisOf,
+  axisFactorIndexOf,
   axisTitle,
-  type Dot,
-  dotsOf,
-  seriesOf,
+  chartSeriesOf,
+  type TrialDot,
+  trialAtQuantile,
+  trialDotsOf,
   valueText,
 } from './chart-data.ts';
 
@@ -25,11 +25,11 @@ export interface ChartSpec {
 
 /** A chart. `value` is the dot near the pointer, if any. */
 export type SweepChartElement = SVGSVGElement & {
-  readonly value?: (Dot & { readonly text: string }) | null;
+  readonly value?: (TrialDot & { readonly text: string }) | null;
 };
 
 /** A dot with its position on the chart's scales. */
-interface PlacedDot extends Dot {
+interface PlacedDot extends TrialDot {
   readonly x: number | string;
   readonly y: number | string;
   readonly text: string;
@@ -92,7 +92,7 @@ const publishedAt = (
 
 const nameOf = ({ levels }: PointResult): string => levels.map(({ label }) => label).join(', ');
 
-const dotText = (point: PointResult, dot: Dot, measure: RunMeasure): string =>
+const dotText = (point: PointResult, dot: TrialDot, measure: RunMeasure): string =>
   measure.isVerdict
     ? `${nameOf(point)}\n${dot.value === 1 ? 'example' : 'counterexample'}, seed ${dot.seed}`
     : `${nameOf(point)}\n${valueText(dot.value, measure)}, seed ${dot.seed}`;
@@ -132,7 +132,7 @@ const cumulative = (
   { isLogarithmic, measure: place, result }: ChartSpec,
   measure: RunMeasure,
 ): Parts => {
-  const series = seriesOf(result, null);
+  const series = chartSeriesOf(result, null);
   const dots: PlacedDot[] = [];
   const figures: { readonly figure: PublishedFigure; readonly along: number }[] = [];
   const marks = series.flatMap(({ points }, order) => {
@@ -140,7 +140,7 @@ const cumulative = (
     const point = result.points[at];
     if (point === undefined) return [];
     const { colour, symbol } = lookOf(order, series.length);
-    const all = dotsOf(point, at, place);
+    const all = trialDotsOf(point, at, place);
     const steps = all.map(({ value }, rank) => ({ value, share: (rank + 1) / all.length }));
     const own = Array.from({ length: Math.min(DOTS_ON_CURVE, all.length) }, (_, turn) => {
       const rank = Math.ceil(((turn + 1) * all.length) / Math.min(DOTS_ON_CURVE, all.length));
@@ -192,14 +192,14 @@ const cumulative = (
  * For a measure that is true or false in each trial, picks one trial with the rarer outcome. `dots` must be in
  * ascending order.
  */
-const rarerOf = (dots: readonly Dot[]): readonly Dot[] => {
+const rarerOf = (dots: readonly TrialDot[]): readonly TrialDot[] => {
   const mean = dots.reduce((sum, { value }) => sum + value, 0) / dots.length;
   return mean > 0.5 ? dots.slice(0, 1) : dots.slice(-1);
 };
 
 /** Samples the trials at the 5th, 50th, 95th and 100th percentiles. */
-const spreadOut = (dots: readonly Dot[]): readonly Dot[] =>
-  [0.05, 0.5, 0.95, 1].flatMap((share) => atQuantile(dots, share) ?? []);
+const spreadOut = (dots: readonly TrialDot[]): readonly TrialDot[] =>
+  [0.05, 0.5, 0.95, 1].flatMap((share) => trialAtQuantile(dots, share) ?? []);
 
 /** The most lines that get percentile bands. With more lines, the bands would hide each other. */
 const MOST_BANDS = 3;
@@ -208,8 +208,8 @@ const bands = (
   { isLogarithmic, measure: place, result }: ChartSpec,
   measure: RunMeasure,
 ): Parts => {
-  const axis = axisOf(result.sweep) ?? 0;
-  const series = seriesOf(result, axis);
+  const axis = axisFactorIndexOf(result.sweep) ?? 0;
+  const series = chartSeriesOf(result, axis);
   const { levels = [], name = '' } = result.sweep.vary[axis] ?? {};
   const xOf = (point: PointResult): number => point.levels[axis]?.value ?? 0;
   const dots: PlacedDot[] = [];
@@ -220,8 +220,8 @@ const bands = (
       const point = result.points[at];
       const spread = point?.spreads[place];
       if (point === undefined || spread == null) return [];
-      const all = dotsOf(point, at, place);
-      const quantile = (share: number): number => atQuantile(all, share)?.value ?? 0;
+      const all = trialDotsOf(point, at, place);
+      const quantile = (share: number): number => trialAtQuantile(all, share)?.value ?? 0;
       const x = xOf(point);
       for (const dot of measure.isVerdict ? rarerOf(all) : spreadOut(all)) {
         const y = measure.isVerdict ? spread.mean : dot.value;
@@ -325,7 +325,7 @@ const bars = ({ measure: place, result }: ChartSpec, measure: RunMeasure): Parts
     const spread = point.spreads[place];
     const name = nameOf(point);
     if (spread == null) return [];
-    const all = dotsOf(point, at, place);
+    const all = trialDotsOf(point, at, place);
     for (const dot of measure.isVerdict ? rarerOf(all) : spreadOut(all).slice(1, 2)) {
       dots.push({ ...dot, x: spread.mean, y: name, text: dotText(point, dot, measure) });
     }
@@ -400,7 +400,7 @@ const heat = ({ measure: place, result }: ChartSpec, measure: RunMeasure): Parts
     const spread = point.spreads[place];
     const [{ label: y = '' } = {}, { label: x = '' } = {}] = point.levels;
     if (spread == null) return [];
-    for (const dot of spreadOut(dotsOf(point, at, place)).slice(1, 2)) {
+    for (const dot of spreadOut(trialDotsOf(point, at, place)).slice(1, 2)) {
       dots.push({ ...dot, x, y, text: dotText(point, dot, measure) });
     }
     const published = publishedAt(result, place, point).map(
@@ -512,7 +512,7 @@ const keyMarks = (
 };
 
 /** Draws a sweep's results so far in the current theme. `width` is in pixels. */
-export const draw = (part: ChartSpec, width: number): SweepChartElement => {
+export const drawSweepChart = (part: ChartSpec, width: number): SweepChartElement => {
   const measure = part.result.measures[part.measure];
   if (measure === undefined) throw new Error('A sweep is drawn by one of its measures.');
   const { dots, height, key, marks, scales } = partsOf(part, measure);

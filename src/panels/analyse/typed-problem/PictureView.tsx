@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { Sections } from '../../../figures/Sections.tsx';
 import { Button } from '../../../ui/Button.tsx';
-import { useAction } from '../../common/use-async.ts';
+import { useAsyncAction } from '../../common/use-async.ts';
 import { useContentSize } from '../../common/use-content-size.ts';
 import type { ExportablePicture } from '../../inspect/picture/export-figure.tsx';
 import styles from './TypedProblem.module.css';
@@ -12,8 +12,8 @@ const download = async (picture: ExportablePicture, format: 'svg' | 'png'): Prom
   (await import('../../inspect/picture/export-figure.tsx')).exportPicture(picture, format);
 
 /** The buttons that save a picture. */
-export const Downloads = ({ picture }: { readonly picture: ExportablePicture }) => {
-  const { error, run, status } = useAction();
+export const PictureDownloadButtons = ({ picture }: { readonly picture: ExportablePicture }) => {
+  const { error, run, status } = useAsyncAction();
   return (
     <div className={styles['tools']}>
       {(['svg', 'png'] as const).map((format) => (
@@ -54,7 +54,7 @@ export const PictureView = ({ picture }: { readonly picture: ExportablePicture }
           <Sections layout={layout} />
         </svg>
       </div>
-      <Downloads picture={picture} />
+      <PictureDownloadButtons picture={picture} />
     </div>
   );
 };

@@ -35,19 +35,22 @@ const problemSchema = v.object({
 });
 
 /** A typed history, schedule or message diagram, with the choices that were made about it. */
-export type TypedProblem = v.InferOutput<typeof problemSchema>;
+export type UserEnteredProblem = v.InferOutput<typeof problemSchema>;
 
 /** The name of a problem's page in its address. */
-export type ProblemPage = 'history' | 'isolation' | 'diagram';
+export type ProblemPageName = 'history' | 'isolation' | 'diagram';
 
 /** Parses a problem's JSON. Returns null if it is invalid. */
-export const parseProblem = (json: string | undefined): TypedProblem | null => {
+export const parseProblem = (json: string | undefined): UserEnteredProblem | null => {
   const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), problemSchema), json);
   return parsed.success ? parsed.output : null;
 };
 
 /** Returns the address that opens a problem, or null if its text is too long. */
-export const problemAddress = (page: ProblemPage, problem: TypedProblem): string | null =>
+export const problemAddress = (
+  page: ProblemPageName,
+  problem: UserEnteredProblem,
+): string | null =>
   problem.text.length > MAX_CHARACTERS
     ? null
     : `#/course/${page}/${VERSION}/${packText(JSON.stringify(v.parse(problemSchema, problem)))}`;
@@ -58,7 +61,7 @@ export const problemAddress = (page: ProblemPage, problem: TypedProblem): string
  */
 export const readProblemAddress = (
   hash: string,
-): { readonly problem?: TypedProblem; readonly error?: string } => {
+): { readonly problem?: UserEnteredProblem; readonly error?: string } => {
   const [version, payload = ''] = hash.replace(/\?.*/, '').split('/').slice(3);
   if (!version) return {};
   if (Number(version) > VERSION)

@@ -3,20 +3,23 @@ import { normalizeLink } from '../../../scenario/links/link-text.ts';
 import { replaceAddress } from '../../../session/routing/browser-history.ts';
 import { saveDraft, useDraft } from '../../../session/storage/drafts.ts';
 import {
-  type ProblemPage,
+  type ProblemPageName,
   parseProblem,
   problemAddress,
   readProblemAddress,
-  type TypedProblem,
+  type UserEnteredProblem,
 } from './problem-link.ts';
 
-type ProblemState = readonly [TypedProblem, (problem: TypedProblem) => void];
+type ProblemState = readonly [UserEnteredProblem, (problem: UserEnteredProblem) => void];
 
-const isOn = (page: ProblemPage): boolean =>
+const isOn = (page: ProblemPageName): boolean =>
   normalizeLink(location.hash).startsWith(`#/course/${page}`);
 
 /** Puts a problem in the address bar, unless the user is leaving its page. */
-export const showInAddress = (page: ProblemPage, problem: TypedProblem): void => {
+export const putProblemInAddressBar = (
+  page: ProblemPageName,
+  problem: UserEnteredProblem,
+): void => {
   if (isOn(page)) replaceAddress(problemAddress(page, problem) ?? `#/course/${page}`);
 };
 
@@ -24,7 +27,10 @@ export const showInAddress = (page: ProblemPage, problem: TypedProblem): void =>
  * Calls `onOpen` when the user follows a link to the page that is already open. The router would ignore the link that
  * it opened last, even though edits have changed the problem since.
  */
-export const useLinksToCurrentPage = (page: ProblemPage, onOpen: (hash: string) => void): void =>
+export const useLinksToCurrentPage = (
+  page: ProblemPageName,
+  onOpen: (hash: string) => void,
+): void =>
   useEffect(() => {
     const open = (): void => {
       if (isOn(page)) onOpen(normalizeLink(location.hash));
@@ -53,7 +59,7 @@ export const useProblemDraft = (name: string, example: string): ProblemState => 
  * in the address, so that they never replace the user's draft.
  */
 export const useLinkedProblem = (
-  page: ProblemPage,
+  page: ProblemPageName,
   hash: string,
   [draft, setDraft]: ProblemState,
 ) => {
@@ -64,12 +70,12 @@ export const useLinkedProblem = (
   const problem = linked.problem ?? draft;
   const [first] = useState(problem);
   useLayoutEffect(() => {
-    if (problem !== first && linked.error === undefined) showInAddress(page, problem);
+    if (problem !== first && linked.error === undefined) putProblemInAddressBar(page, problem);
   }, [page, problem, first, linked]);
   return {
     problem,
     linkError: linked.error,
-    onChange: (next: TypedProblem): void => {
+    onChange: (next: UserEnteredProblem): void => {
       setLinked(linked.problem ? { problem: next } : {});
       if (!linked.problem) setDraft(next);
     },

@@ -5,8 +5,8 @@ import type { Run } from '../../../sim/run/run.ts';
 import type { ScriptEntry } from '../../../sim/scenario/intervention.ts';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import styles from './Authoring.module.css';
-import { EntryForm, surroundingsOf } from './EntryForm.tsx';
-import { applySteps, goToStep } from './step-actions.ts';
+import { actionFormContextOf, ScriptEntryForm } from './ScriptEntryForm.tsx';
+import { goToStep, replaceStorySteps } from './step-actions.ts';
 import { insertStep } from './story-steps.ts';
 
 const close = (): void => setAuthoring(true);
@@ -20,7 +20,7 @@ export const ActionDialog = ({ run, index }: { readonly run: Run; readonly index
   const save = (edited: ScriptEntry): void => {
     const { atMicros } = edited;
     const others = withScript(scenario, withoutScriptEntry(scenario.script, entry));
-    const refusal = applySteps(
+    const refusal = replaceStorySteps(
       atMicros === entry.atMicros
         ? withScript(scenario, scenario.script.with(index, edited))
         : insertStep(others, { kind: 'action', atMicros, entry: edited }),
@@ -34,9 +34,9 @@ export const ActionDialog = ({ run, index }: { readonly run: Run; readonly index
   };
   return (
     <Dialog narrow title="Edit action" onClose={close}>
-      <EntryForm
+      <ScriptEntryForm
         entry={entry}
-        around={surroundingsOf(run)}
+        around={actionFormContextOf(run)}
         untilMicros={scenario.untilMicros}
         submit="Save"
         onSubmit={save}

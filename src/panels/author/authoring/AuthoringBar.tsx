@@ -7,19 +7,19 @@ import { useSession } from '../../../session/store.ts';
 import { setAuthoring, useAuthoring } from '../../../session/story/authoring.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
-import { useAction } from '../../common/use-async.ts';
+import { useAsyncAction } from '../../common/use-async.ts';
 import styles from './Authoring.module.css';
 import { AuthoringButtons } from './AuthoringButtons.tsx';
 import { AuthoringDialog } from './AuthoringDialog.tsx';
-import { openForm } from './open-form.ts';
-import { StepList } from './StepList.tsx';
-import { keepStoryDrafts, listStoryDrafts, loadStoryDraft } from './story-drafts.ts';
-import { WordsToCheck } from './WordsToCheck.tsx';
+import { OutdatedCaptionsNotice } from './OutdatedCaptionsNotice.tsx';
+import { openAuthoringForm } from './open-form.ts';
+import { StoryStepList } from './StoryStepList.tsx';
+import { autosaveStoryDrafts, listStoryDrafts, loadStoryDraft } from './story-drafts.ts';
 
 const DraftsButton = () => {
-  useEffect(keepStoryDrafts, []);
+  useEffect(autosaveStoryDrafts, []);
   const hasDrafts = useSyncExternalStore(watchStorage, () => listStoryDrafts().length > 0);
-  const { open, error } = useAction();
+  const { open, error } = useAsyncAction();
   const listItems = () =>
     listStoryDrafts().map((draft, index, all) => {
       const age = all.slice(0, index).filter(({ title }) => title === draft.title).length;
@@ -73,16 +73,16 @@ export const AuthoringBar = () => {
       {isAuthoring ? (
         <>
           <AuthoringButtons />
-          <Button onClick={() => openForm({ kind: 'title' })}>Rename</Button>
+          <Button onClick={() => openAuthoringForm({ kind: 'title' })}>Rename</Button>
           <DraftsButton />
           <Button onClick={() => setAuthoring(false)}>Done</Button>
-          <WordsToCheck>
+          <OutdatedCaptionsNotice>
             <small>
               {scenario?.captions && 'Click the caption to reword it. '}New stops and faults go
               after the highlighted row, at the time shown.
             </small>
-          </WordsToCheck>
-          {scenario && <StepList scenario={scenario} />}
+          </OutdatedCaptionsNotice>
+          {scenario && <StoryStepList scenario={scenario} />}
         </>
       ) : (
         scenario?.challenge?.goal

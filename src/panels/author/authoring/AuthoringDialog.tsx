@@ -6,9 +6,9 @@ import type { Run } from '../../../sim/run/run.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { ActionDialog } from './ActionDialog.tsx';
 import { CaptionDialog } from './CaptionDialog.tsx';
+import { ChallengeGoalDialog } from './ChallengeGoalDialog.tsx';
 import { FormDialog, TextField, useForm } from './Form.tsx';
-import { readSeconds, readText } from './form-values.ts';
-import { GoalDialog } from './GoalDialog.tsx';
+import { readSecondsField, readTextField } from './form-values.ts';
 
 const EditorDialog = lazyComponent(async () => (await import('./EditorDialog.tsx')).EditorDialog);
 
@@ -27,9 +27,9 @@ const TitleDialog = ({ run }: { readonly run: Run }) => {
         ...renameStory(
           run.protocol.scenarios,
           scenario,
-          readText(form.values, 'title', 'Enter a title.'),
+          readTextField(form.values, 'title', 'Enter a title.'),
         ),
-        untilMicros: readSeconds(form.values, 'end'),
+        untilMicros: readSecondsField(form.values, 'end'),
       })}
     >
       <TextField label="Title" {...form.bind('title')} />
@@ -45,5 +45,9 @@ export const AuthoringDialog = (form: AuthoringForm) => {
   if (form.kind === 'text') return <EditorDialog run={run} />;
   if (form.kind === 'action') return <ActionDialog run={run} index={form.index ?? -1} />;
   if (form.kind === 'title') return <TitleDialog run={run} />;
-  return form.kind === 'goal' ? <GoalDialog run={run} /> : <CaptionDialog run={run} {...form} />;
+  return form.kind === 'goal' ? (
+    <ChallengeGoalDialog run={run} />
+  ) : (
+    <CaptionDialog run={run} {...form} />
+  );
 };

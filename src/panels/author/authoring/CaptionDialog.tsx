@@ -8,22 +8,22 @@ import { Button } from '../../../ui/Button.tsx';
 import styles from './Authoring.module.css';
 import {
   applyCaption,
-  captionValues,
+  captionFormValues,
   removeQuestionOrCaption,
   suggestedEndMicros,
 } from './caption-form.ts';
-import { type Form, FormDialog, TextField, useForm } from './Form.tsx';
-import { readSeconds, rowsOf } from './form-values.ts';
+import { type AuthoringFormState, FormDialog, TextField, useForm } from './Form.tsx';
+import { readSecondsField, repeatedFieldIndicesOf } from './form-values.ts';
 import { goToStep } from './step-actions.ts';
 
 const QuestionFields = ({
   form,
   isComputed,
 }: {
-  readonly form: Form;
+  readonly form: AuthoringFormState;
   readonly isComputed: boolean;
 }) => {
-  const rows = rowsOf(form.values, 'option');
+  const rows = repeatedFieldIndicesOf(form.values, 'option');
   const radio = (value: string, label: string) => (
     <label className={styles['check']}>
       <input
@@ -68,7 +68,7 @@ export const CaptionDialog = ({ run, kind, index = -1 }: AuthoringForm & { reado
   const noun = kind === 'question' || caption?.ask !== undefined ? 'question' : 'caption';
   const [hasQuestion, setHasQuestion] = useState(noun === 'question');
   const form = useForm(`${noun}.${hashOf(caption ?? scenario.protocol)}`, {
-    ...captionValues(caption ?? { atMicros: run.nowMicros, text: '' }),
+    ...captionFormValues(caption ?? { atMicros: run.nowMicros, text: '' }),
     end: formatSeconds(suggestedEndMicros(scenario, run.nowMicros)),
   });
   // If a stop already exists at this time, the new stop is placed a microsecond later. After saving, the run seeks
@@ -85,7 +85,7 @@ export const CaptionDialog = ({ run, kind, index = -1 }: AuthoringForm & { reado
       form={form}
       save={() =>
         applyCaption(
-          { ...scenario, untilMicros: readSeconds(form.values, 'end') },
+          { ...scenario, untilMicros: readSecondsField(form.values, 'end') },
           index,
           form.values,
           hasQuestion,

@@ -11,13 +11,13 @@ import { UNDO } from '../../../text/standard-shortcuts.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import { fileNameOf, saveFile } from '../../../ui/save-file.ts';
-import { useAction } from '../../common/use-async.ts';
+import { useAsyncAction } from '../../common/use-async.ts';
 import styles from './Authoring.module.css';
-import { createEditor, goToLine, replaceText } from './editor.ts';
-import { examples } from './examples.ts';
-import { playText, readText } from './story-text.ts';
+import { createStoryTextEditor, goToLine, replaceText } from './editor.ts';
+import { storyTextExamples } from './examples.ts';
+import { openParsedStory, parseStoryText } from './story-text.ts';
 import {
-  currentText,
+  currentStoryText,
   saveAppliedText,
   saveUnappliedText,
   textDraftName,
@@ -30,17 +30,17 @@ export const EditorDialog = ({ run }: { readonly run: Run }) => {
   const isFollowing = useRef(false);
   const content = useRef<HTMLElement | null>(null);
   const [name] = useState(textDraftName);
-  const [original] = useState(currentText);
+  const [original] = useState(currentStoryText);
   const [text, setText] = useState(() => unappliedText(name) ?? original);
   const [status, setStatus] = useState('Restored your draft, which differs from the open run.');
   const [problems, setProblems] = useState<readonly StoryProblem[]>([]);
-  const { open, cancel, error } = useAction();
+  const { open, cancel, error } = useAsyncAction();
   const apply = useCallback(
     (written: string): void => {
       open(
-        () => readText(written),
+        () => parseStoryText(written),
         (read) => {
-          const found = playText(read);
+          const found = openParsedStory(read);
           setProblems(found);
           if (found.length > 0) return;
           saveAppliedText(name, written);
@@ -52,7 +52,7 @@ export const EditorDialog = ({ run }: { readonly run: Run }) => {
   );
   const mount = useCallback(
     (parent: HTMLDivElement) => {
-      const editor = createEditor(parent, unappliedText(name) ?? original, {
+      const editor = createStoryTextEditor(parent, unappliedText(name) ?? original, {
         onProblems: setProblems,
         onSubmit: apply,
         onChange(written) {
@@ -138,7 +138,7 @@ export const EditorDialog = ({ run }: { readonly run: Run }) => {
     >
       <div className={styles['bar']}>
         Examples:
-        {Object.entries(examples).map(([name, example]) => (
+        {Object.entries(storyTextExamples).map(([name, example]) => (
           <Button
             key={name}
             tip={`Replace the text; ${formatShortcut(UNDO)} in the editor restores it`}

@@ -41,7 +41,7 @@ export const useForm = (name: string, initial: FormValues) => {
   };
 };
 
-export type Form = ReturnType<typeof useForm>;
+export type AuthoringFormState = ReturnType<typeof useForm>;
 
 /** A labelled single-line text input. */
 export const TextField = ({
@@ -65,7 +65,7 @@ export const Checkbox = ({
   name,
   children,
 }: {
-  readonly form: Form;
+  readonly form: AuthoringFormState;
   readonly name: string;
   readonly children: ReactNode;
 }) => (
@@ -96,7 +96,7 @@ export const replaceScenario = ({ protocol, scenario: before }: Run, scenario: S
 interface FormDialogProps {
   readonly title: string;
   readonly run: Run;
-  readonly form: Form;
+  readonly form: AuthoringFormState;
   /** Returns the edited scenario, or throws a FieldError. */
   readonly save: () => Scenario;
   /** Returns the scenario without the item being edited. */

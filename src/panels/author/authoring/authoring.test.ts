@@ -6,14 +6,14 @@ import { readChallenge } from '../../../course/challenges/testing/read-challenge
 import { loadChallengeItem } from '../../../course/items/challenge.ts';
 import { solutionOf } from '../../../scenario/stories/run-question.ts';
 import { Run } from '../../../sim/run/run.ts';
-import { briefingOf } from '../../learn/challenge/attempt-text.ts';
-import { applyCaption, captionValues, removeQuestionOrCaption } from './caption-form.ts';
+import { challengeBriefingOf } from '../../learn/challenge/attempt-text.ts';
+import { applyCaption, captionFormValues, removeQuestionOrCaption } from './caption-form.ts';
 import { completionsAfter } from './completions.ts';
-import { examples } from './examples.ts';
-import { conditionChoices } from './goal-choices.ts';
-import { applyGoal, goalValues } from './goal-form.ts';
+import { storyTextExamples } from './examples.ts';
+import { goalConditionChoices } from './goal-choices.ts';
+import { goalFormValues, scenarioWithChallengeGoal } from './goal-form.ts';
 
-const text = examples['Story with a question'] ?? '';
+const text = storyTextExamples['Story with a question'] ?? '';
 const { protocol, scenario } = await readChallenge(text);
 const [caption] = scenario.captions ?? [];
 assert(caption?.ask);
@@ -61,11 +61,13 @@ describe('the question form', () => {
   });
 
   it('does not turn a question into the briefing of a challenge', () => {
-    expect(briefingOf(applyCaption(scenario, -1, { ...values, time: '0' }, true))).toBe('');
+    expect(challengeBriefingOf(applyCaption(scenario, -1, { ...values, time: '0' }, true))).toBe(
+      '',
+    );
   });
 
   it('keeps a computed answer', () => {
-    expect(applyCaption(scenario, 0, captionValues(caption), true)).toEqual(scenario);
+    expect(applyCaption(scenario, 0, captionFormValues(caption), true)).toEqual(scenario);
     expect(solutionOf(protocol, scenario, ask).answer).toBe('No');
   });
 });
@@ -73,13 +75,13 @@ describe('the question form', () => {
 it.each(builtInChallenges)('the goal form preserves $id', async (entry) => {
   const loaded = await readChallenge(entry.text);
   const run = Run.start(loaded.protocol, loaded.scenario);
-  expect(applyGoal(run, goalValues(run))).toEqual({
+  expect(scenarioWithChallengeGoal(run, goalFormValues(run))).toEqual({
     ...loaded.scenario,
     challenge: { fromMicros: 0, ...loaded.scenario.challenge },
   });
 });
 
-it.each(Object.entries(examples))(
+it.each(Object.entries(storyTextExamples))(
   'the example "%s" runs without skipping a step',
   async (_, example) => {
     const loaded = await readChallenge(example);
@@ -116,16 +118,16 @@ it('keeps the author’s later questions when a goal is set', () => {
     value0: 'ok',
     'allow restart': 'on',
   };
-  expect(applyGoal(run, { ...goalValues(run), ...goal })).toMatchObject({
+  expect(scenarioWithChallengeGoal(run, { ...goalFormValues(run), ...goal })).toMatchObject({
     captions: scenario.captions,
     script: scenario.script,
   });
 });
 
 it('names winning conditions in words', () => {
-  expect(conditionChoices(Run.start(protocol, scenario)).get('false read-your-writes')?.label).toBe(
-    'Violate “Read your writes”',
-  );
+  expect(
+    goalConditionChoices(Run.start(protocol, scenario)).get('false read-your-writes')?.label,
+  ).toBe('Violate “Read your writes”');
 });
 
 it('sets a changed algorithm as homework, with only the goals that are judged', async () => {
@@ -133,10 +135,10 @@ it('sets a changed algorithm as homework, with only the goals that are judged', 
     builtInChallenges.find(({ id }) => id === 'forgetful-voter').text,
   );
   const run = Run.start(protocol, scenario);
-  expect(conditionChoices(run).has('false raft/state-machine-safety')).toBe(true);
-  expect(conditionChoices(run).has('false raft/leader-completeness')).toBe(false);
+  expect(goalConditionChoices(run).has('false raft/state-machine-safety')).toBe(true);
+  expect(goalConditionChoices(run).has('false raft/leader-completeness')).toBe(false);
   const item = await loadChallengeItem(
-    challengeAddress(applyGoal(run, goalValues(run)), [], protocol.revision),
+    challengeAddress(scenarioWithChallengeGoal(run, goalFormValues(run)), [], protocol.revision),
     'Week 3',
   );
   expect(await item.mark({ moves: storedSolution(scenario) })).toMatchObject([{ score: 1 }]);

@@ -4,7 +4,12 @@ import type { FormValues } from '../../../session/storage/drafts.ts';
 import { copyStepsToStoryVersion } from '../../../session/story/edited-run.ts';
 import { type Micros, seconds } from '../../../sim/data/time.ts';
 import type { Caption, Prediction, Scenario } from '../../../sim/scenario/scenario.ts';
-import { FieldError, readSeconds, readText, rowsOf } from './form-values.ts';
+import {
+  FieldError,
+  readSecondsField,
+  readTextField,
+  repeatedFieldIndicesOf,
+} from './form-values.ts';
 import { insertStep } from './story-steps.ts';
 
 const CORRECT = 'Correct.';
@@ -14,7 +19,7 @@ const INCORRECT = 'Not quite.';
  * Converts a caption to form values. The default feedback ("Correct." or "Not quite.") is left blank, so that it is
  * right again if the author marks another option as correct.
  */
-export const captionValues = ({ atMicros, text, ask }: Caption): FormValues => {
+export const captionFormValues = ({ atMicros, text, ask }: Caption): FormValues => {
   const values: Record<string, string> = {
     time: formatSeconds(atMicros),
     text: text === ask?.question ? '' : text,
@@ -50,8 +55,10 @@ export const suggestedEndMicros = (
       );
 
 const readQuestion = (values: FormValues, before: Prediction | undefined): Prediction => {
-  const question = readText(values, 'question', 'Enter the question.');
-  const rows = rowsOf(values, 'option').filter((row) => readText(values, `option${row}`) !== '');
+  const question = readTextField(values, 'question', 'Enter the question.');
+  const rows = repeatedFieldIndicesOf(values, 'option').filter(
+    (row) => readTextField(values, `option${row}`) !== '',
+  );
   if (rows.length < 2)
     throw new FieldError(rows.includes(0) ? 'option1' : 'option0', 'Enter at least two options.');
   const computed = values['correct'] === 'computed' ? before : undefined;
@@ -59,9 +66,9 @@ const readQuestion = (values: FormValues, before: Prediction | undefined): Predi
   if (computed === undefined && correct < 0)
     throw new FieldError('correct', 'Mark one option as correct.');
   const options = rows.map((row, index) => {
-    const text = readText(values, `option${row}`);
+    const text = readTextField(values, `option${row}`);
     const reply =
-      readText(values, `reply${row}`, computed && 'Enter feedback for each option.') ||
+      readTextField(values, `reply${row}`, computed && 'Enter feedback for each option.') ||
       (index === correct ? CORRECT : INCORRECT);
     const old = computed?.options[row];
     // Computed answers are matched against an option's `value`, or else its text. So a reworded option keeps its old
@@ -84,8 +91,10 @@ export const applyCaption = (
   const before = scenario.captions?.[index];
   const ask = hasQuestion ? readQuestion(values, before?.ask) : undefined;
   const text =
-    readText(values, 'text') || ask?.question || readText(values, 'text', 'Enter the caption.');
-  const atMicros = readSeconds(values, 'time', scenario.untilMicros);
+    readTextField(values, 'text') ||
+    ask?.question ||
+    readTextField(values, 'text', 'Enter the caption.');
+  const atMicros = readSecondsField(values, 'time', scenario.untilMicros);
   for (const other of scenario.captions ?? []) {
     if (other === before || other.ask === undefined || ask === undefined) continue;
     if (other.atMicros === atMicros && before?.atMicros === atMicros)

@@ -13,10 +13,10 @@ import type { TestFreePlaySession } from '../../../session/testing/open-free-pla
 import { walkExperiment } from '../../../session/testing/walks.ts';
 import { rewordCaptionForViewer } from '../../../session/text/address-viewer.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import { loadDiagram } from '../share/load-diagram.ts';
+import { loadDiagramForExport } from '../share/load-diagram.ts';
 import { editCaptions } from './edit-captions.ts';
-import { applySteps, goToStep, rewordCaption } from './step-actions.ts';
-import { insertStep, stepsOf, withSteps } from './story-steps.ts';
+import { goToStep, replaceStorySteps, rewordCaption } from './step-actions.ts';
+import { authoredStepsOf, insertStep, storyWithSteps } from './story-steps.ts';
 
 const { getState } = pageSession.store;
 const { theRun } = pageSession.playback;
@@ -101,7 +101,7 @@ describe('a correction in the editor', () => {
     await edit((await playAfterRequest('paxos', [act('kill'), act('restart')])).run());
     const { script } = storyNow();
     const crash = { ...script[1], intervention: { kind: 'kill', node: 'n3' } };
-    expect(applySteps({ ...storyNow(), script: script.with(1, crash) })).toBe('');
+    expect(replaceStorySteps({ ...storyNow(), script: script.with(1, crash) })).toBe('');
     await settle();
     expect(actionsNow().at(-1)).toEqual({ kind: 'restart', node: 'n3' });
   });
@@ -109,8 +109,8 @@ describe('a correction in the editor', () => {
   it('closes the gap that a deleted action leaves', async () => {
     await editRequests();
     const [first, second, third] = storyNow().script;
-    const steps = stepsOf(storyNow()).filter(({ entry }) => entry !== second);
-    expect(applySteps(withSteps(storyNow(), steps))).toBe('');
+    const steps = authoredStepsOf(storyNow()).filter(({ entry }) => entry !== second);
+    expect(replaceStorySteps(storyWithSteps(storyNow(), steps))).toBe('');
     await settle();
     expect(storyNow().script).toEqual([first, { ...third, atMicros: second.atMicros }]);
   });
@@ -147,7 +147,7 @@ describe('a result that shares its instant with the next request', () => {
     expect(theRun().interventions.at(1)?.index ?? eventCount).toBe(eventCount);
     expect(rewordCaption(result, 'Done.')).toBe('');
     expect(theRun().eventCount).toBe(eventCount);
-    expect(withSteps(storyNow(), stepsOf(storyNow()))).toEqual(storyNow());
+    expect(storyWithSteps(storyNow(), authoredStepsOf(storyNow()))).toEqual(storyNow());
   });
 
   it('is followed by an added caption first, and no step loses its picture', async () => {
@@ -155,7 +155,7 @@ describe('a result that shares its instant with the next request', () => {
     const { atMicros } = stopWith(/The write x=1 /);
     const texts = textNow();
     const added = { kind: 'stop', atMicros, captions: [{ atMicros, text: 'Added.' }] };
-    expect(applySteps(insertStep(storyNow(), added))).toBe('');
+    expect(replaceStorySteps(insertStep(storyNow(), added))).toBe('');
     await settle();
     expect(stopWith(/^Added/).atMicros).toBeLessThan(storyNow().script[1].atMicros);
     expect(textNow().replace('Added.\n', '')).toBe(texts);
@@ -209,7 +209,7 @@ it('draws the whole story’s diagram from its first stop', async () => {
   await editRequests();
   const { signal } = new AbortController();
   goToStep(storyNow().captions.at(-1).atMicros);
-  const whole = await loadDiagram(theRun(), false, signal);
+  const whole = await loadDiagramForExport(theRun(), false, signal);
   goToStep(storyNow().captions[0].atMicros);
-  expect(await loadDiagram(theRun(), true, signal)).toEqual(whole);
+  expect(await loadDiagramForExport(theRun(), true, signal)).toEqual(whole);
 });

@@ -24,7 +24,7 @@ import { selectMessagesWithArrows } from '../../../stage/labels/use-message-labe
 import { drawnQuorumProof } from '../../../stage/proof.ts';
 import { awaitedChecklists } from '../../../stage/quorums/meters.ts';
 import { shownQuorums } from '../../../stage/quorums/shown-quorums.ts';
-import { bandSubjectOf } from '../../run/story/band-subject.ts';
+import { captionBandSubjectOf } from '../../run/story/band-subject.ts';
 import { loadPrintout } from '../print/load-printout.ts';
 import { editCaptions } from './edit-captions.ts';
 
@@ -53,7 +53,7 @@ const playFreely = async (protocol: Protocol, seed: number) => {
   }
   const { scenario } = play.run();
   const whole = runToCompletion(playToEnding(protocol, scenario));
-  play.session.followSubject(bandSubjectOf);
+  play.session.followSubject(captionBandSubjectOf);
   const pictures = listCaptionsSoFar(whole).map(({ stop }) => {
     play.session.playback.startSeek(positionOfStop(whole, stop));
     settle(play.session);
@@ -85,7 +85,7 @@ export const tests: SharedTests = (protocol) => {
     async (seeds) => {
       vi.stubGlobal('location', new URL('https://example.org/'));
       vi.stubGlobal('matchMedia', () => ({ matches: true }));
-      onTestFinished(pageSession.followSubject(bandSubjectOf));
+      onTestFinished(pageSession.followSubject(captionBandSubjectOf));
       onTestFinished(() => setAuthoring(false));
       for (const seed of seeds) {
         const { pictures, scenario } = await playFreely(protocol, seed);

@@ -68,7 +68,7 @@ interface EditorListeners {
 }
 
 /** Creates a CodeMirror editor for the story language. Tab leaves it, so it is not a keyboard trap. */
-export const createEditor = (
+export const createStoryTextEditor = (
   parent: HTMLElement,
   text: string,
   { onChange, onProblems, onSubmit }: EditorListeners,

@@ -1,7 +1,7 @@
 import { builtInChallenges } from '../../../course/challenges/entries.ts';
 
 /** Starting points for the text editor, by name. */
-export const examples: Readonly<Record<string, string>> = {
+export const storyTextExamples: Readonly<Record<string, string>> = {
   'Story with captions': `# A leader crashes (ends 3 s)
 on raft
 with nodes 3, seed 1

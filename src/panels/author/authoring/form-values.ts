@@ -15,25 +15,25 @@ export class FieldError extends Error {
 }
 
 /** Reads trimmed text. If `whenEmpty` is given, empty text is an error with that message. */
-export const readText = (values: FormValues, field: string, whenEmpty?: string): string => {
+export const readTextField = (values: FormValues, field: string, whenEmpty?: string): string => {
   const text = values[field]?.trim() ?? '';
   if (text === '' && whenEmpty !== undefined) throw new FieldError(field, whenEmpty);
   return text;
 };
 
 /** Reads a time in seconds. */
-export const readSeconds = (
+export const readSecondsField = (
   values: FormValues,
   field: string,
   maxMicros: Micros = MAX_RUN_MICROS,
 ): Micros => {
-  const micros = parseTime(readText(values, field), maxMicros);
+  const micros = parseTime(readTextField(values, field), maxMicros);
   if (typeof micros !== 'number') throw new FieldError(field, micros.wrong);
   return micros;
 };
 
 /** Returns the indices of the rows of a repeated control: `option0`, `option1` and so on. */
-export const rowsOf = (values: FormValues, prefix: string): readonly number[] =>
+export const repeatedFieldIndicesOf = (values: FormValues, prefix: string): readonly number[] =>
   Object.keys(values)
     .filter((name) => name.replace(/\d+$/, '') === prefix)
     .map((_, index) => index);

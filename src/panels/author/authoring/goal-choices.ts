@@ -16,13 +16,13 @@ import { printAllowance } from '../../../story/print-challenge.ts';
  * Returns the key of a winning condition. Conditions that differ only in the value that a node's field must have share
  * a key.
  */
-export const conditionKey = (condition: WinCondition): string =>
+export const goalConditionKey = (condition: WinCondition): string =>
   'node' in condition
     ? `node ${condition.node} ${condition.field}`
     : `${condition.holds} ${condition.verdict}`;
 
 /** Lists the conditions that the goal form offers, by key. */
-export const conditionChoices = ({
+export const goalConditionChoices = ({
   protocol,
   scenario,
   world,
@@ -47,7 +47,7 @@ export const conditionChoices = ({
   ];
   return new Map(
     conditions.map((condition) => [
-      conditionKey(condition),
+      goalConditionKey(condition),
       {
         condition,
         label: describeCondition(
@@ -97,7 +97,7 @@ const standardMoves = (run: Run): readonly (Allowance & { readonly label: string
  * Lists the rows of permitted moves for the goal form: those that the challenge already allows, and then the remaining
  * standard ones.
  */
-export const moveChoices = (run: Run): readonly MoveChoice[] => {
+export const allowedMoveChoices = (run: Run): readonly MoveChoice[] => {
   const standard = standardMoves(run).map((choice) => ({
     ...choice,
     key: printAllowance(choice),

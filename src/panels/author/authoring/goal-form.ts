@@ -10,8 +10,13 @@ import { omitFields } from '../../../sim/scenario/fields.ts';
 import type { ScriptEntry } from '../../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { impliedClients } from '../../../story/client-settings.ts';
-import { FieldError, readSeconds, readText, rowsOf } from './form-values.ts';
-import { conditionChoices, conditionKey, moveChoices } from './goal-choices.ts';
+import {
+  FieldError,
+  readSecondsField,
+  readTextField,
+  repeatedFieldIndicesOf,
+} from './form-values.ts';
+import { allowedMoveChoices, goalConditionChoices, goalConditionKey } from './goal-choices.ts';
 
 const DEFAULT_DURATION_MICROS = seconds(5);
 
@@ -33,7 +38,7 @@ const hasOwnCaptionsAhead = ({ protocol, scenario, nowMicros }: Run): boolean =>
 };
 
 /** Returns the form values for a run's challenge, or for a new one that starts at the current moment. */
-export const goalValues = (run: Run): FormValues => {
+export const goalFormValues = (run: Run): FormValues => {
   const { challenge, rulesOff = [], script, title = '', untilMicros } = run.scenario;
   const fromMicros = challenge === undefined ? run.nowMicros : (challenge.fromMicros ?? 0);
   const isTrimmed = challenge === undefined && !hasOwnCaptionsAhead(run);
@@ -52,10 +57,12 @@ export const goalValues = (run: Run): FormValues => {
     solution: checked(challenge?.solution !== undefined),
   };
   challenge?.conditions.forEach((condition, index) => {
-    values[`condition${index}`] = conditionKey(condition);
+    values[`condition${index}`] = goalConditionKey(condition);
     if ('node' in condition) values[`value${index}`] = condition.value;
   });
-  for (const { key, isAllowed, limit = '' } of moveChoices(run).filter((each) => each.isAllowed)) {
+  for (const { key, isAllowed, limit = '' } of allowedMoveChoices(run).filter(
+    (each) => each.isAllowed,
+  )) {
     values[`allow ${key}`] = checked(isAllowed);
     values[`limit ${key}`] = `${limit}`;
   }
@@ -65,20 +72,20 @@ export const goalValues = (run: Run): FormValues => {
 };
 
 const readCount = (values: FormValues, field: string): number | null => {
-  const text = readText(values, field);
+  const text = readTextField(values, field);
   if (text === '') return null;
   if (/^[1-9]\d*$/.test(text) && Number(text) <= limits.moves) return Number(text);
   throw new FieldError(field, `Enter a whole number from 1 to ${limits.moves}, or leave it blank.`);
 };
 
 const readConditions = (run: Run, values: FormValues): readonly WinCondition[] => {
-  const choices = conditionChoices(run);
-  const conditions = rowsOf(values, 'condition').flatMap((row) => {
-    const condition = choices.get(readText(values, `condition${row}`))?.condition ?? [];
+  const choices = goalConditionChoices(run);
+  const conditions = repeatedFieldIndicesOf(values, 'condition').flatMap((row) => {
+    const condition = choices.get(readTextField(values, `condition${row}`))?.condition ?? [];
     return 'node' in condition
       ? {
           ...condition,
-          value: readText(values, `value${row}`, 'Enter the value as the stage shows it.'),
+          value: readTextField(values, `value${row}`, 'Enter the value as the stage shows it.'),
         }
       : condition;
   });
@@ -87,7 +94,7 @@ const readConditions = (run: Run, values: FormValues): readonly WinCondition[] =
 };
 
 const readAllowances = (run: Run, values: FormValues): readonly Allowance[] => {
-  const choices = moveChoices(run);
+  const choices = allowedMoveChoices(run);
   const allowed = choices.filter(({ key }) => values[`allow ${key}`]);
   if (allowed.length === 0)
     throw new FieldError(`allow ${choices[0]?.key}`, 'Allow at least one kind of move.');
@@ -102,20 +109,20 @@ const readChallenge = (
   values: FormValues,
 ): Challenge & { readonly fromMicros: Micros } => {
   const { challenge: before, rulesOff = [] } = run.scenario;
-  const hints = readText(values, 'hints')
+  const hints = readTextField(values, 'hints')
     .split('\n')
     .map((hint) => hint.trim())
     .filter((hint) => hint !== '');
   const par = readCount(values, 'par');
-  const explanation = readText(values, 'explanation');
+  const explanation = readTextField(values, 'explanation');
   const rules = rulesOff.filter((rule) => values[`restore ${rule}`]);
   const { rules: _rules, ...settings } = before?.protection ?? {};
   const protection = rules.length === 0 ? settings : { rules, ...settings };
   return {
-    goal: readText(values, 'goal', 'Describe the goal for the player.'),
-    fromMicros: readSeconds(values, 'time'),
+    goal: readTextField(values, 'goal', 'Describe the goal for the player.'),
+    fromMicros: readSecondsField(values, 'time'),
     ...(before?.untilMicros !== undefined && {
-      untilMicros: Math.min(before.untilMicros, readSeconds(values, 'end')),
+      untilMicros: Math.min(before.untilMicros, readSecondsField(values, 'end')),
     }),
     conditions: readConditions(run, values),
     ...(values['atEnd'] && { isJudgedAtEnd: true }),
@@ -147,20 +154,20 @@ const readScript = (
  * Returns the run's scenario with the challenge that the form describes. Throws a FieldError if the form is incomplete,
  * or if the challenge is won without any move.
  */
-export const applyGoal = (run: Run, values: FormValues): Scenario => {
+export const scenarioWithChallengeGoal = (run: Run, values: FormValues): Scenario => {
   if (run.scenario.rulesOffFromMicros)
     throw new FieldError(
       'goal',
       'A challenge cannot switch a rule off during the run. Switch it on and off again in Setup.',
     );
   const challenge = readChallenge(run, values);
-  const untilMicros = readSeconds(values, 'end');
+  const untilMicros = readSecondsField(values, 'end');
   if (untilMicros <= challenge.fromMicros)
     throw new FieldError('end', 'The run must end after the player takes over.');
   const renamed = renameStory(
     run.protocol.scenarios,
     run.scenario,
-    readText(values, 'title', 'Enter a title.'),
+    readTextField(values, 'title', 'Enter a title.'),
   );
   // Drops `freePlay` and the expectations, which do not apply to a challenge. The other fields stay, since a challenge
   // can still be a library story.

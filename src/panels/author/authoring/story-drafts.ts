@@ -49,7 +49,7 @@ export const saveOpenStory = (): void => {
  * Stores the open story as a draft after every edit, but not when a link, a file or the Back button opens it. Returns a
  * function that unsubscribes.
  */
-export const keepStoryDrafts = (): (() => void) => {
+export const autosaveStoryDrafts = (): (() => void) => {
   let latest = pageSession.store.getState().run?.scenario;
   let save = createDraftSaver(STORAGE_KEY);
   return pageSession.store.subscribe(({ canUndo, run, visit }, before) => {
@@ -72,15 +72,15 @@ export const keepStoryDrafts = (): (() => void) => {
 
 /** Loads a draft, and returns a function that replaces the open scenario with it. */
 export const loadStoryDraft = async ({ text }: StoredDraft): Promise<() => void> => {
-  const { playText, readText } = await import('./story-text.ts');
+  const { openParsedStory, parseStoryText } = await import('./story-text.ts');
   const parsed = parseScenarioFile(text);
   // An earlier version of the page may have stored the draft. Like an old link, it keeps that version's engine
   // behaviour, so its run does not change.
-  const read = await readText(
+  const read = await parseStoryText(
     parsed.kind === 'problem' ? text : formatScenario(keepFormerEngine(parsed.scenario)),
   );
   return () => {
-    const [problem] = playText(read);
+    const [problem] = openParsedStory(read);
     if (problem) pageSession.store.setState({ notices: [problem.sentence] });
     else pageSession.store.getState().ownWords?.accept();
   };

@@ -2,7 +2,13 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readChallenge } from '../../../course/challenges/testing/read-challenge.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { type AuthoredStep, insertStep, moveStep, stepsOf, withSteps } from './story-steps.ts';
+import {
+  type AuthoredStep,
+  authoredStepsOf,
+  insertStep,
+  moveStep,
+  storyWithSteps,
+} from './story-steps.ts';
 
 const { scenario: empty } = await readChallenge('# Steps (ends 3 s)\non raft\nwith nodes 3\n');
 
@@ -20,9 +26,9 @@ const nameOf = (step: AuthoredStep): string =>
   step.kind === 'stop'
     ? step.captions.map(({ text }) => text).join('+')
     : Reflect.get(step.entry.intervention, 'node');
-const namesOf = (scenario: Scenario) => stepsOf(scenario).map(nameOf);
+const namesOf = (scenario: Scenario) => authoredStepsOf(scenario).map(nameOf);
 const timesOf = (scenario: Scenario) =>
-  stepsOf(scenario).map((step) => `${nameOf(step)}@${step.atMicros}`);
+  authoredStepsOf(scenario).map((step) => `${nameOf(step)}@${step.atMicros}`);
 
 /** Steps crowded into a few microseconds. */
 const stories = fc
@@ -58,7 +64,7 @@ it('exchanges a step with its neighbour and with no other', () => {
 });
 
 it('leaves a fault at its time when a stop moves past it', () => {
-  const story = withSteps(empty, [stop(10, 'a'), crash(50, 'n1'), stop(90, 'b')]);
+  const story = storyWithSteps(empty, [stop(10, 'a'), crash(50, 'n1'), stop(90, 'b')]);
   expect(timesOf(moveStep(story, 2, -1))).toEqual(['a@10', 'b@49', 'n1@50']);
   expect(timesOf(moveStep(story, 0, 1))).toEqual(['n1@50', 'a@50', 'b@90']);
 });

@@ -24,7 +24,7 @@ const precedesAction = (step: AuthoredStep | undefined): boolean =>
  * Lists a story's actions and stops in the order in which the reader sees them. At one instant, actions come before the
  * stop, unless that stop has `sharedMicros`.
  */
-export const stepsOf = (story: Scenario): readonly AuthoredStep[] => {
+export const authoredStepsOf = (story: Scenario): readonly AuthoredStep[] => {
   const { script, captions = [] } = story;
   return [
     ...script.map((entry): AuthoredStep => ({ kind: 'action', atMicros: entry.atMicros, entry })),
@@ -46,7 +46,7 @@ export const stepsOf = (story: Scenario): readonly AuthoredStep[] => {
  * Returns the time to seek to in order to show a step. That is the step's own time, or a microsecond later for an
  * action that follows a stop at the same instant.
  */
-export const shownMicrosOf = (steps: readonly AuthoredStep[], step: AuthoredStep): Micros =>
+export const stepDisplayMicrosOf = (steps: readonly AuthoredStep[], step: AuthoredStep): Micros =>
   step.atMicros +
   Number(
     steps.some((each) => each !== step && each.atMicros === step.atMicros && precedesAction(each)),
@@ -67,7 +67,7 @@ const earliestAfter = (previous: AuthoredStep | undefined, step: AuthoredStep): 
 };
 
 /** Returns the story with these steps, delaying each as little as their order requires. */
-export const withSteps = (scenario: Scenario, steps: readonly AuthoredStep[]): Scenario => {
+export const storyWithSteps = (scenario: Scenario, steps: readonly AuthoredStep[]): Scenario => {
   const script: ScriptEntry[] = [];
   const captions: Caption[] = [];
   let previous: AuthoredStep | undefined;
@@ -90,10 +90,11 @@ export const withSteps = (scenario: Scenario, steps: readonly AuthoredStep[]): S
 
 /** Adds a step after all others up to its time. It never joins or replaces a stop. */
 export const insertStep = (scenario: Scenario, step: AuthoredStep): Scenario => {
-  const steps = stepsOf(scenario);
-  const index = steps.findLastIndex((each) => shownMicrosOf(steps, each) <= step.atMicros) + 1;
-  // The new step goes before any step that is only a microsecond later, which `withSteps` then delays if necessary.
-  return withSteps(scenario, steps.toSpliced(index, 0, step));
+  const steps = authoredStepsOf(scenario);
+  const index =
+    steps.findLastIndex((each) => stepDisplayMicrosOf(steps, each) <= step.atMicros) + 1;
+  // The new step goes before any step that is only a microsecond later, which `storyWithSteps` then delays if necessary.
+  return storyWithSteps(scenario, steps.toSpliced(index, 0, step));
 };
 
 /**
@@ -101,13 +102,13 @@ export const insertStep = (scenario: Scenario, step: AuthoredStep): Scenario => 
  * goes to its neighbour's moment, so that moving a stop leaves the faults where they are.
  */
 export const moveStep = (scenario: Scenario, index: number, direction: -1 | 1): Scenario => {
-  const steps = stepsOf(scenario);
+  const steps = authoredStepsOf(scenario);
   const step = steps[index];
   const other = steps[index + direction];
   if (step === undefined || other === undefined) return scenario;
   const isAlike = step.kind === other.kind;
   const lead = Number(!isAlike && step.kind === 'stop' && direction < 0);
-  return withSteps(
+  return storyWithSteps(
     scenario,
     steps
       .with(index, isAlike ? { ...other, atMicros: step.atMicros } : other)

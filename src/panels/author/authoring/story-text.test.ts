@@ -3,7 +3,7 @@ import { raft } from '../../../protocols/raft/index.ts';
 import { pageSession } from '../../../session/store.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { World } from '../../../sim/world/world.ts';
-import { findTextErrors, playText, readText, textOfScenario } from './story-text.ts';
+import { findTextErrors, openParsedStory, parseStoryText, textOfScenario } from './story-text.ts';
 
 const scenario: Scenario = {
   protocol: 'raft',
@@ -21,7 +21,7 @@ beforeEach(() => pageSession.open(raft, scenario, 0, { isPausePressed: true }));
 
 it('describes the whole scenario and can be played again', async () => {
   expect(await findTextErrors(text)).toEqual([]);
-  expect(playText(await readText(text.replace('crash n2', 'crash n3')))).toEqual([]);
+  expect(openParsedStory(await parseStoryText(text.replace('crash n2', 'crash n3')))).toEqual([]);
   expect(shown()?.script[0]?.intervention).toEqual({ kind: 'kill', node: 'n3' });
   pageSession.undo();
   expect(shown()?.script).toEqual(scenario.script);
@@ -33,7 +33,7 @@ it('reports the faulty lines and keeps the open scenario', async () => {
   const wrong = [...lines.slice(0, place), '3 ms dance n1', '4 ms sing', ...lines.slice(place)];
   const mistakes = await findTextErrors(wrong.join('\n'));
   expect(mistakes.map(({ line }) => line)).toEqual([place + 1, place + 2]);
-  const impossible = playText(await readText(text.replace('crash n2', 'crash n9')));
+  const impossible = openParsedStory(await parseStoryText(text.replace('crash n2', 'crash n9')));
   expect(await findTextErrors(text.replace('crash n2', 'crash n9'))).toEqual(impossible);
   expect(impossible).toMatchObject([{ line: place + 1 }]);
   expect(impossible[0]?.sentence).toContain('n9');
@@ -46,6 +46,6 @@ it('finds errors without simulating, although opening a story without a revision
   const step = vi.spyOn(World.prototype, 'step');
   expect(await findTextErrors(story)).toEqual([]);
   expect(step).not.toHaveBeenCalled();
-  await readText(story);
+  await parseStoryText(story);
   expect(step).toHaveBeenCalled();
 });

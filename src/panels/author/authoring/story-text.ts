@@ -34,7 +34,7 @@ export const textOfScenario = (
 type ReadText = Awaited<ReturnType<typeof readRunnableFile>>;
 
 /** Parses a story's text, and loads its protocol. */
-export const readText = (text: string): Promise<ReadText> =>
+export const parseStoryText = (text: string): Promise<ReadText> =>
   readRunnableFile(text, loadProtocol, 'draft');
 
 const errorsOf = (read: ReadText): readonly StoryProblem[] => {
@@ -50,8 +50,8 @@ const errorsOf = (read: ReadText): readonly StoryProblem[] => {
 export const findTextErrors = async (text: string): Promise<readonly StoryProblem[]> =>
   errorsOf(await validateFile(text, loadProtocol, 'draft'));
 
-/** Replaces the open scenario with a story from `readText`. Returns the errors that prevent this. */
-export const playText = (read: ReadText): readonly StoryProblem[] => {
+/** Replaces the open scenario with a story from `parseStoryText`. Returns the errors that prevent this. */
+export const openParsedStory = (read: ReadText): readonly StoryProblem[] => {
   if (read.kind !== 'scenario') return errorsOf(read);
   const { lineOf, protocol, scenario, details, notices = [] } = read;
   const flaw = findChallengeFlaw(protocol, scenario);

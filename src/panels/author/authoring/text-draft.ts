@@ -43,7 +43,7 @@ const textOf = (draft: FormValues | null): string | undefined => {
  * Returns the open scenario as story text. If the scenario has not changed since the author applied a text, returns
  * that text, with its comments and layout.
  */
-export const currentText = (): string => {
+export const currentStoryText = (): string => {
   const draft = loadDraft(`applied.${textDraftName()}`) ?? loadDraft('applied');
   const text = textOf(draft);
   return text !== undefined && draft?.['printed'] === printOpenScenario(false)

@@ -4,8 +4,8 @@ import { STARTER_MACHINE } from '../../../session/user-protocol/short-machine-so
 import { standalone } from '../../../standalone/page.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { saveFile } from '../../../ui/save-file.ts';
-import { Guide } from './Guide.tsx';
-import { OpenDialog } from './OpenDialog.tsx';
+import { OpenCodeDialog } from './OpenCodeDialog.tsx';
+import { WritingGuide } from './WritingGuide.tsx';
 
 interface FileButtonsProps {
   /** The text in the editor. */
@@ -57,8 +57,8 @@ export const FileButtons = ({ onOpen, text }: FileButtonsProps) => {
       >
         Guide
       </Button>
-      {dialog === 'guide' && <Guide onClose={closeDialog} />}
-      {dialog === 'open' && <OpenDialog current={text} onOpen={open} onClose={closeDialog} />}
+      {dialog === 'guide' && <WritingGuide onClose={closeDialog} />}
+      {dialog === 'open' && <OpenCodeDialog current={text} onOpen={open} onClose={closeDialog} />}
     </>
   );
 };

@@ -4,7 +4,7 @@ import { isPresentedOrEmbedded } from '../../../session/page/layout.ts';
 import { recordUnknownNameError } from '../../../session/user-protocol/code-status.ts';
 import type { CodePaneState } from '../../../session/user-protocol/editor.ts';
 import { whenSettled } from '../../../ui/when-idle.ts';
-import type { TypeConnection } from '../../editor/type-connection.ts';
+import type { TypeCheckerConnection } from '../../editor/type-connection.ts';
 import { checkTypes } from '../../editor/type-support.ts';
 
 /**
@@ -12,10 +12,10 @@ import { checkTypes } from '../../editor/type-support.ts';
  * checker is large, so its first use waits until the page has loaded and is idle. A presentation or an embed starts it
  * only for editing. Returns a function that stops the checks.
  */
-export const checkNames = (
+export const checkForUnknownNames = (
   store: StoreApi<CodePaneState>,
   view: EditorView,
-  checker: TypeConnection,
+  checker: TypeCheckerConnection,
 ): (() => void) => {
   let isStopped = false;
   const check = async (): Promise<void> => {

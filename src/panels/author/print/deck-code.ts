@@ -5,4 +5,4 @@ import { createGlobalStore } from '../../../runtime/stores.ts';
  * The field with the embed code for reveal.js, which the Slides dialog shows. The Share dialog has the link, so it
  * builds the field and stores it here before it closes.
  */
-export const useDeckCode = createGlobalStore<ReactElement | null>(() => null);
+export const useRevealJsCodeField = createGlobalStore<ReactElement | null>(() => null);

@@ -3,7 +3,7 @@ import { shareUrl } from '../../../session/routing/public-site.ts';
 import { sharedViewOf } from '../../../session/routing/shared-view.ts';
 import { pageSession } from '../../../session/store.ts';
 import { useAsync } from '../../common/use-async.ts';
-import { QrScreen } from './QrCode.tsx';
+import { FullScreenQrCode } from './QrCode.tsx';
 
 const loadUrl = async (): Promise<string | null> => {
   if (pageSession.store.getState().run === null) return shareUrl(location.href);
@@ -16,5 +16,5 @@ export const PresentedQrCode = ({ onClose }: { readonly onClose: () => void }) =
   const { error, value } = useAsync(loadUrl);
   // If making the link failed, as when its module cannot be loaded, the page's current address is used instead.
   const url = error === undefined ? value : shareUrl(location.href);
-  return url !== undefined && <QrScreen url={url} onClose={onClose} />;
+  return url !== undefined && <FullScreenQrCode url={url} onClose={onClose} />;
 };

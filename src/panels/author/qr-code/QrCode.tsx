@@ -27,14 +27,14 @@ const TooLong = ({ image }: { readonly image: QrImage | null }) => (
   </p>
 );
 
-interface QrScreenProps {
+interface FullScreenQrCodeProps {
   /** Null if the run is too large for a link. */
   readonly url: string | null;
   readonly onClose: () => void;
 }
 
 /** A link as a QR code that fills the screen, for a class to scan. */
-export const QrScreen = ({ onClose, url }: QrScreenProps) => {
+export const FullScreenQrCode = ({ onClose, url }: FullScreenQrCodeProps) => {
   const image = useMemo(() => (url === null ? null : renderQrImage(url)), [url]);
   const width = screenWidthOf(image);
   return (
@@ -70,7 +70,7 @@ const QrCode = ({ url }: { readonly url: string }) => {
         <Code image={image} width={previewWidth} />
       )}
       <Button onClick={() => setIsEnlarged(true)}>Show QR code full screen</Button>
-      {isEnlarged && <QrScreen url={url} onClose={() => setIsEnlarged(false)} />}
+      {isEnlarged && <FullScreenQrCode url={url} onClose={() => setIsEnlarged(false)} />}
     </>
   );
 };

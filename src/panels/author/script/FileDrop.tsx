@@ -2,11 +2,11 @@ import { useEffect, useState } from 'react';
 import { pageSession, useSession } from '../../../session/store.ts';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
-import { useRecorded } from '../../analyse/recorded/recorded-store.ts';
+import { useRecordedHistory } from '../../analyse/recorded/recorded-store.ts';
 import { ErrorMessage } from '../../common/ErrorMessage.tsx';
 import { droppedFiles } from './dropped-files.ts';
 import styles from './FileDrop.module.css';
-import { requestImport } from './request-import.ts';
+import { importFilesUnlessSuperseded } from './request-import.ts';
 
 const RecordedHistory = lazyComponent(
   async () => (await import('../../analyse/recorded/RecordedHistory.tsx')).default,
@@ -22,7 +22,7 @@ const holdsFile = (event: DragEvent): boolean =>
 const FileDrop = () => {
   const [isOver, setIsOver] = useState(false);
   const refused = useSession((state) => state.fileError);
-  const isRecorded = useRecorded((state) => state.opened !== null);
+  const isRecorded = useRecordedHistory((state) => state.opened !== null);
   useEffect(() => {
     const onOver = (event: DragEvent): void => {
       if (!holdsFile(event)) return;
@@ -36,7 +36,7 @@ const FileDrop = () => {
       if (!holdsFile(event)) return;
       event.preventDefault();
       setIsOver(false);
-      if (event.dataTransfer) void requestImport(droppedFiles(event.dataTransfer));
+      if (event.dataTransfer) void importFilesUnlessSuperseded(droppedFiles(event.dataTransfer));
     };
     window.addEventListener('dragover', onOver);
     window.addEventListener('dragleave', onLeave);

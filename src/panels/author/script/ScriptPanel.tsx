@@ -13,15 +13,15 @@ import { ErrorMessage } from '../../common/ErrorMessage.tsx';
 import { useShownRun } from '../../common/use-shown-run.ts';
 import { useUndoRedo } from '../../run/branches/use-undo-redo.ts';
 import { AuthoringButtons } from '../authoring/AuthoringButtons.tsx';
-import { surroundingsOf } from '../authoring/EntryForm.tsx';
-import { useEntryText } from '../authoring/use-entry-text.ts';
-import { WordsToCheck } from '../authoring/WordsToCheck.tsx';
+import { OutdatedCaptionsNotice } from '../authoring/OutdatedCaptionsNotice.tsx';
+import { actionFormContextOf } from '../authoring/ScriptEntryForm.tsx';
+import { useScriptEntryFormatter } from '../authoring/use-script-entry-formatter.ts';
 import { CaptionRow } from './CaptionRow.tsx';
-import { RowKeys } from './row-keys.ts';
+import { StableRowKeys } from './row-keys.ts';
 import styles from './ScriptPanel.module.css';
-import { NewEntry, ScriptRow } from './ScriptRow.tsx';
+import { NewScriptEntryForm, ScriptRow } from './ScriptRow.tsx';
 import { scriptLines } from './script-lines.ts';
-import { useRunFiles } from './use-run-files.tsx';
+import { useRunFileActions } from './use-run-file-actions.tsx';
 
 /** Lists the actions and captions of the script for editing. */
 export const ScriptPanel = () => {
@@ -43,7 +43,7 @@ export const ScriptPanel = () => {
  * Moves the focus to an entry's or caption's line after the list changes, so that keyboard users
  * continue from there.
  */
-const useLineFocus = (keys: RowKeys) => {
+const useLineFocus = (keys: StableRowKeys) => {
   const list = useRef<HTMLOListElement>(null);
   const wanted = useRef<string | null>(null);
   useEffect(() => {
@@ -66,7 +66,7 @@ const useLineFocus = (keys: RowKeys) => {
 };
 
 const Script = ({ run }: { readonly run: Run }) => {
-  const files = useRunFiles();
+  const files = useRunFileActions();
   const addButton = useRef<HTMLButtonElement>(null);
   const { canUndo, canRedo, undo, redo, undoButton, redoButton } = useUndoRedo();
   const actionError = useSession((state) =>
@@ -74,11 +74,11 @@ const Script = ({ run }: { readonly run: Run }) => {
   );
   const isAuthoring = useAuthoring((state) => state.isAuthoring);
   const [isAdding, setIsAdding] = useState(false);
-  const [keys] = useState(() => new RowKeys());
+  const [keys] = useState(() => new StableRowKeys());
   const { list, focusOn, focusOnKey } = useLineFocus(keys);
   const branch = currentBranch(pageSession.treeNow());
-  const textOf = useEntryText();
-  const around = surroundingsOf(run);
+  const textOf = useScriptEntryFormatter();
+  const around = actionFormContextOf(run);
   const script = { scenario: branch.scenario, off: branch.off };
   const lines = scriptLines(script, keys);
   /**
@@ -151,11 +151,11 @@ const Script = ({ run }: { readonly run: Run }) => {
       {!standalone && (
         <div className={styles['authoring']}>
           <AuthoringButtons />
-          {!isAuthoring && <WordsToCheck />}
+          {!isAuthoring && <OutdatedCaptionsNotice />}
         </div>
       )}
       {isAdding && (
-        <NewEntry {...{ script, around }} atMicros={run.nowMicros} onDone={stopAdding} />
+        <NewScriptEntryForm {...{ script, around }} atMicros={run.nowMicros} onDone={stopAdding} />
       )}
       {lines.length === 0 && !isAdding && (
         <p className={styles['none']}>

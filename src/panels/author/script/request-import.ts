@@ -1,9 +1,9 @@
 import { beginPageNavigation } from '../../../session/routing/opening.ts';
 import { pageSession } from '../../../session/store.ts';
-import { messageOf } from '../../common/use-async.ts';
+import { errorMessageOf } from '../../common/use-async.ts';
 
 /** Opens files that were dropped or chosen, unless the user opens something else first. The importer loads on first use. */
-export const requestImport = async (
+export const importFilesUnlessSuperseded = async (
   files: readonly File[] | Promise<readonly File[]>,
 ): Promise<void> => {
   const signal = beginPageNavigation();
@@ -12,6 +12,6 @@ export const requestImport = async (
     await importFiles(listed, signal);
   } catch (error) {
     if (!signal.aborted)
-      pageSession.showFileError({ name: 'The file', sentence: messageOf(error) });
+      pageSession.showFileError({ name: 'The file', sentence: errorMessageOf(error) });
   }
 };

@@ -1,5 +1,5 @@
 /** Gives each entry or caption a key that is stable when it moves. */
-export class RowKeys {
+export class StableRowKeys {
   readonly #keys = new WeakMap<object, string>();
   #last = 0;
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { deleteEntry, moveEntry } from '../../../session/branches/script-edits.ts';
 import type { ScriptEntry } from '../../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { RowKeys } from './row-keys.ts';
+import { StableRowKeys } from './row-keys.ts';
 import { scriptLines } from './script-lines.ts';
 
 const heal: ScriptEntry = { atMicros: 400_000, intervention: { kind: 'heal' } };
@@ -27,7 +27,7 @@ const told = (lines: ReturnType<typeof scriptLines>) =>
 const keyOf = (lines: ReturnType<typeof scriptLines>, entry: ScriptEntry) =>
   lines.find((line) => line.kind === 'entry' && line.row.entry === entry)?.key;
 
-const keys = new RowKeys();
+const keys = new StableRowKeys();
 
 describe('the lines of a script', () => {
   it('list actions and captions in time order, including disabled ones', () => {

@@ -2,7 +2,7 @@ import type { Branch } from '../../../session/branches/branches.ts';
 import { type ScriptRow, scriptRows } from '../../../session/branches/script-edits.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import type { Caption } from '../../../sim/scenario/scenario.ts';
-import type { RowKeys } from './row-keys.ts';
+import type { StableRowKeys } from './row-keys.ts';
 
 /** An action or caption in the script panel. */
 export type ScriptPanelLine = {
@@ -28,7 +28,7 @@ export type ScriptPanelLine = {
  */
 export const scriptLines = (
   { scenario, off }: Pick<Branch, 'scenario' | 'off'>,
-  keys: RowKeys,
+  keys: StableRowKeys,
 ): readonly ScriptPanelLine[] => {
   const count = new Map<object, number>();
   const keyOf = (shown: object): string => {

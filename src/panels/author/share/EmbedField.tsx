@@ -3,7 +3,7 @@ import { shareUrl, usePublicSite } from '../../../session/routing/public-site.ts
 import { CopyField } from './CopyField.tsx';
 import { embedCode } from './embed-code.ts';
 import type { EmbedLinks } from './embed-links.ts';
-import { StartChoice } from './StartChoice.tsx';
+import { LinkStartChooser } from './LinkStartChooser.tsx';
 
 /** The link that the Share dialog offers. */
 export interface SharedLink {
@@ -45,7 +45,7 @@ export const EmbedField = (link: SharedLink & { readonly isForDeck?: boolean }) 
           : 'Paste this into a web page’s HTML. In Moodle, use the editor’s source view. The code for reveal.js is under Slides.'}
       </CopyField>
       {embeds && (
-        <StartChoice
+        <LinkStartChooser
           label="What to embed"
           choices={['play', 'paused']}
           start={start}

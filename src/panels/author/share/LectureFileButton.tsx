@@ -1,7 +1,7 @@
 import type { Course } from '../../../course/course.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Status } from '../../../ui/Status.tsx';
-import { useAction } from '../../common/use-async.ts';
+import { useAsyncAction } from '../../common/use-async.ts';
 import styles from './SharePopover.module.css';
 
 const download = async (course: Course): Promise<string> =>
@@ -15,7 +15,7 @@ export const LectureFileButton = ({
   readonly course: Course;
   readonly label?: string;
 }) => {
-  const { status, error, run } = useAction();
+  const { status, error, run } = useAsyncAction();
   return (
     <>
       <Button

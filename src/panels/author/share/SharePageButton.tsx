@@ -8,7 +8,7 @@ import type { SharedPage } from './SharePage.tsx';
 const SharePage = lazyComponent(async () => (await import('./SharePage.tsx')).SharePage);
 
 /** Where a Share dialog opens, and how it closes. */
-export interface SharePlacement {
+export interface ShareDialogPlacement {
   readonly anchor: HTMLElement;
   readonly onClose: () => void;
 }
@@ -17,7 +17,7 @@ export interface SharePlacement {
 export const ShareButton = ({
   open,
 }: {
-  readonly open: (placement: SharePlacement) => ReactNode;
+  readonly open: (placement: ShareDialogPlacement) => ReactNode;
 }) => {
   const [dialog, setDialog] = useState<ReactNode>(null);
   const onClose = (): void => setDialog(null);

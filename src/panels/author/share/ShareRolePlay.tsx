@@ -4,10 +4,10 @@ import { packNote } from '../../../scenario/links/note.ts';
 import { noteAtDecision, useOpenedRolePlay } from '../../../session/role-play/opened.ts';
 import type { RolePlayController } from '../../../session/role-play/player.ts';
 import { rolePlayLinksOf } from '../../../session/role-play/share.ts';
-import { AddToMenu, type SlidePart } from './AddToMenu.tsx';
+import { AddToCourseMenu, type SlidePlayablePart } from './AddToCourseMenu.tsx';
+import { LINK_START_LABELS, LinkStartChooser } from './LinkStartChooser.tsx';
 import { NoteField } from './NoteField.tsx';
 import { ShareDialog } from './ShareDialog.tsx';
-import { STARTS, StartChoice } from './StartChoice.tsx';
 import { stagePicture } from './shared-picture.ts';
 
 interface ShareRolePlayProps
@@ -16,14 +16,14 @@ interface ShareRolePlayProps
   readonly title: string;
 }
 
-const offer = (label: string, plays: string, link: string): SlidePart => ({
+const offer = (label: string, plays: string, link: string): SlidePlayablePart => ({
   label,
   plays,
   itemNow: () => ({ link, title: '' }),
 });
 
 const download = async (title: string, protocol: string, address: string): Promise<string> =>
-  (await import('./download-html.ts')).download({
+  (await import('./download-html.ts')).downloadStandaloneHtml({
     title,
     address,
     protocols: [protocol],
@@ -43,7 +43,7 @@ export const ShareRolePlay = ({ anchor, onClose, player, title }: ShareRolePlayP
     title,
     hash: links[start],
     embeddedHash: isMoment ? links.embeddedMoment : links.wholeSlide,
-    label: STARTS[start].label,
+    label: LINK_START_LABELS[start].label,
     opens: isMoment && shown && !isOver ? `this result of ${place}` : place,
   };
   const whole = offer('Every decision', 'every decision', links.wholeSlide);
@@ -71,11 +71,11 @@ export const ShareRolePlay = ({ anchor, onClose, player, title }: ShareRolePlayP
               setStart('moment');
             }}
           />
-          <StartChoice choices={['moment', 'start']} start={start} onChange={setStart} />
+          <LinkStartChooser choices={['moment', 'start']} start={start} onChange={setStart} />
         </>
       }
     >
-      <AddToMenu
+      <AddToCourseMenu
         similarTo={links.start}
         parts={isOver ? [whole] : isMoment && index > 0 ? [rest, single] : [whole, single]}
       />

@@ -1,7 +1,7 @@
 import { draftIdOf, listDrafts, type StoredDraft } from '../../../session/course/drafts.ts';
 import { listLectures } from '../../../session/lecture/stored-lectures.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import type { AssignmentChoice } from './AddToMenu.tsx';
+import type { AssignmentChoice } from './AddToCourseMenu.tsx';
 
 const lastAssignmentDraft = (): StoredDraft | undefined => {
   const lectureIds = listLectures().map(({ id }) => id);
@@ -9,7 +9,10 @@ const lastAssignmentDraft = (): StoredDraft | undefined => {
 };
 
 /** Like `listAssignmentChoices`, for a link. */
-export const listLinkChoices = (link: string, title: string): readonly AssignmentChoice[] => {
+export const listAssignmentChoicesForLink = (
+  link: string,
+  title: string,
+): readonly AssignmentChoice[] => {
   const choice = (label: string, draft?: StoredDraft): AssignmentChoice => ({
     label,
     save: async () =>

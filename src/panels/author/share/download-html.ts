@@ -28,7 +28,7 @@ const read = async (path: string): Promise<Uint8Array> => {
 };
 
 /** Downloads a self-contained HTML file that is built from this site's own files. Returns a confirmation message. */
-export const download = async (opening: StandaloneStart): Promise<string> => {
+export const downloadStandaloneHtml = async (opening: StandaloneStart): Promise<string> => {
   const html = await exportHtml({ read, custom: readCustomSite() }, opening);
   const name = `${fileNameOf(opening.title)}.html`;
   saveFile(name, new Blob([html], { type: 'text/html' }));
@@ -61,10 +61,12 @@ const openingOf = async (shared: SharedView): Promise<StandaloneStart> => {
 
 /** Downloads an HTML file that opens the run at the shared view. Returns a confirmation message. */
 export const downloadRun = async (place: SharedView): Promise<string> =>
-  `${await download(await openingOf(place))}${place.scenario.challenge ? ' It has the run but not its challenge.' : ''}`;
+  `${await downloadStandaloneHtml(await openingOf(place))}${place.scenario.challenge ? ' It has the run but not its challenge.' : ''}`;
 
 /** Downloads a lecture, as its link would open it. */
 export const downloadLecture = async (course: Course): Promise<string> => {
   const { loadCourse } = await import('../../../course/load-course.ts');
-  return download(startOfLecture(await loadCourse(parseCourse(formatCourse(course)))));
+  return downloadStandaloneHtml(
+    startOfLecture(await loadCourse(parseCourse(formatCourse(course)))),
+  );
 };

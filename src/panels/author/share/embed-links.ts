@@ -3,7 +3,7 @@ import { linkToLocation } from '../../../session/routing/address.ts';
 import type { SharedView } from '../../../session/routing/shared-view.ts';
 import { hasUserActions } from '../../../session/story/own-run.ts';
 import { lectureItem } from './lecture-item.ts';
-import type { LinkStart } from './share-link.ts';
+import type { LinkStartPoint } from './share-link.ts';
 
 /** The two links for embedding a run: `play` opens at its first action, and `paused` at the moment shown. */
 export type EmbedLinks = Readonly<Record<'play' | 'paused', string>>;
@@ -15,7 +15,7 @@ export type EmbedLinks = Readonly<Record<'play' | 'paused', string>>;
  */
 export const embedLinksOf = async (
   place: SharedView,
-  start: LinkStart,
+  start: LinkStartPoint,
 ): Promise<EmbedLinks | undefined> => {
   const isAboutMoment =
     start === 'moment' && (place.view.note || indistinguishableRunBranchOf(place.tree));

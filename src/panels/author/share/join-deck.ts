@@ -16,7 +16,7 @@ interface DeckWindow {
  *
  * This function's text is pasted into the frame's `onload` attribute, so it can use nothing else from Quorate.
  */
-export function joinDeck(frame: HTMLIFrameElement): void {
+export function forwardRemoteKeysToFrame(frame: HTMLIFrameElement): void {
   const slide = frame.closest('.reveal section');
   if (!slide) return;
   const audience: Window | false | null =

@@ -20,10 +20,10 @@ import { storyNavigation } from '../../../session/story/story.ts';
 import { isStory } from '../../../session/story/story-state.ts';
 import { rewordCaptionForViewer } from '../../../session/text/address-viewer.ts';
 import { shuffled, streamKey } from '../../../sim/data/random.ts';
-import { bandContentOf } from '../../run/story/band-content.ts';
+import { captionBandContentOf } from '../../run/story/band-content.ts';
 import { loadPrintout } from '../print/load-printout.ts';
 import { embedLinksOf } from './embed-links.ts';
-import { lectureItem, partOf } from './lecture-item.ts';
+import { lectureItem, lectureRunPartOf } from './lecture-item.ts';
 import { defaultLinkStart } from './share-link.ts';
 
 export const appliesTo = isRegistered;
@@ -44,7 +44,7 @@ const settle = (): string => {
   // A second press skips a story's motion.
   if (getState().mode === 'playing' && isStory(run().scenario)) storyNavigation.next();
   while (getState().pendingSeek !== null || pageSession.playback.isDriven()) pageSession.frame(100);
-  return bandContentOf(getState()).text;
+  return captionBandContentOf(getState()).text;
 };
 
 /** Opens an item of a lecture, and steps through it. */
@@ -76,7 +76,7 @@ const pressUntilLeft = async (direction): Promise<string[]> => {
 
 /** Saves the run with the default choice, and plays it backwards and then forwards. */
 const present = async (protocol, previous?): Promise<string[]> => {
-  const part = partOf(getState(), defaultLinkStart(run().scenario));
+  const part = lectureRunPartOf(getState(), defaultLinkStart(run().scenario));
   const { link } = await lectureItem(part, sharedViewOf(pageSession, 'all'), previous);
   const backwards = await walk(protocol, link, 'back');
   const forwards = await walk(protocol, link, 'next');

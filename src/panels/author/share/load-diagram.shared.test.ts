@@ -4,8 +4,8 @@ import type { SharedTests } from '../../../protocols/testing/every-folder/shared
 import { runOptions } from '../../../scenario/run-options.ts';
 import { withAwaitedActionsUntil } from '../../../scenario/stories/pending-stops.ts';
 import { Run } from '../../../sim/run/run.ts';
-import { findFirstEvent } from '../../inspect/run-diagram/extent.ts';
-import { loadDiagram } from './load-diagram.ts';
+import { findFirstDiagramEvent } from '../../inspect/run-diagram/extent.ts';
+import { loadDiagramForExport } from './load-diagram.ts';
 
 export const appliesTo = isRegistered;
 
@@ -20,9 +20,9 @@ export const tests: SharedTests = (protocol) => {
       runOptions,
     );
     ended.advanceTo(times.at(-1));
-    const { description } = await loadDiagram(Run.start(protocol, scenario), true, signal);
-    expect(description).toEqual((await loadDiagram(ended, false, signal)).description);
+    const { description } = await loadDiagramForExport(Run.start(protocol, scenario), true, signal);
+    expect(description).toEqual((await loadDiagramForExport(ended, false, signal)).description);
     expect(description.at(-1)).not.toMatch(/everything from|the run before/);
-    expect(findFirstEvent(ended)).toBeLessThanOrEqual(ended.events.countUntil(times[0]));
+    expect(findFirstDiagramEvent(ended)).toBeLessThanOrEqual(ended.events.countUntil(times[0]));
   });
 };

@@ -3,20 +3,23 @@ import { withAwaitedActionsUntil } from '../../../scenario/stories/pending-stops
 import { stopsOf } from '../../../scenario/stories/story-stops.ts';
 import { openPausedSession } from '../../../session/lecture/open-still.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import { drawSharedRun, type RunDrawing } from '../../inspect/run-diagram/drawing.ts';
+import {
+  drawRunDiagramForExport,
+  type RunDiagramDrawing,
+} from '../../inspect/run-diagram/drawing.ts';
 
 /**
  * Draws the message diagram that the Share dialog saves. A story that is shared from its start is drawn up to its last
  * stop, even if the user has not got that far.
  */
-export const loadDiagram = async (
+export const loadDiagramForExport = async (
   run: Run,
   isFromStart: boolean,
   signal: AbortSignal,
-): Promise<RunDrawing | null> => {
+): Promise<RunDiagramDrawing | null> => {
   const { protocol, scenario: story } = run;
   const atMicros = stopsOf(story.captions).at(-1)?.atMicros ?? 0;
-  if (!isFromStart || atMicros <= run.nowMicros) return drawSharedRun(run);
+  if (!isFromStart || atMicros <= run.nowMicros) return drawRunDiagramForExport(run);
   const scenario = withAwaitedActionsUntil(protocol, story, atMicros, runOptions);
   const still = await openPausedSession(
     protocol,
@@ -24,5 +27,5 @@ export const loadDiagram = async (
     {},
     signal,
   );
-  return drawSharedRun(still.playback.theRun());
+  return drawRunDiagramForExport(still.playback.theRun());
 };

@@ -14,10 +14,10 @@ import { firstStopMicros, isStory } from '../../../session/story/story-state.ts'
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 
 /** Where a shared link opens: at the current moment, at the start of the run, or as a challenge to play. */
-export type LinkStart = 'moment' | 'start' | 'challenge';
+export type LinkStartPoint = 'moment' | 'start' | 'challenge';
 
 /** Chooses a start that does not give away a story's ending or a challenge's solution. */
-export const defaultLinkStart = (scenario: Scenario | undefined): LinkStart => {
+export const defaultLinkStart = (scenario: Scenario | undefined): LinkStartPoint => {
   if (scenario?.captions?.some(({ ask }) => ask !== undefined)) return 'start';
   if (scenario?.challenge !== undefined) return 'challenge';
   return scenario && isStory(scenario) ? 'start' : 'moment';
@@ -27,7 +27,7 @@ export const defaultLinkStart = (scenario: Scenario | undefined): LinkStart => {
  * Returns the view that a link with this `start` opens. Unless `start` is 'moment', it has only the current branch and
  * no challenge solution, and is at a story's first stop or at free play's first action.
  */
-export const placeAt = (place: SharedView, start: LinkStart): SharedView => {
+export const runLocationToShare = (place: SharedView, start: LinkStartPoint): SharedView => {
   if (start === 'moment') return place;
   const scenario = withoutSolution(place.scenario);
   const action = isFreePlay(scenario)
@@ -43,10 +43,13 @@ export const placeAt = (place: SharedView, start: LinkStart): SharedView => {
 };
 
 /** Makes the link to share. Only a link to a moment contains a challenge's stored solution. */
-export const shareLink = async (place: SharedView, start: LinkStart): Promise<LinkOrError> => {
+export const createShareLink = async (
+  place: SharedView,
+  start: LinkStartPoint,
+): Promise<LinkOrError> => {
   const scenario = withoutSolution(place.scenario);
   if (start !== 'challenge' || scenario.challenge === undefined)
-    return linkToLocation(placeAt(place, start));
+    return linkToLocation(runLocationToShare(place, start));
   const { challengeAddress } = await import('../../../course/challenges/address.ts');
   const hash = challengeAddress(scenario, [], place.protocol.revision);
   return hash.length > MAXIMUM_LINK_CHARACTERS

@@ -4,42 +4,42 @@ import {
   closest,
   descendantsOf,
   isFunction,
-  type Syntax,
+  type SyntaxTreeNode,
   siblingOf,
-  wrappedBy,
+  wrappedExpressionOf,
 } from './syntax.ts';
 
 /** The names in one file. A definition is the name's node in its declaration. */
-export interface Bindings {
+export interface NameBindings {
   /** Returns the definition that a use of a name refers to, or null for a global. */
-  readonly definitionOf: (use: Syntax) => Syntax | null;
-  readonly usesOf: (definition: Syntax) => readonly Syntax[];
+  readonly definitionOf: (use: SyntaxTreeNode) => SyntaxTreeNode | null;
+  readonly usesOf: (definition: SyntaxTreeNode) => readonly SyntaxTreeNode[];
   /** Returns whether a name is declared once and never assigned to. */
-  readonly isConstant: (definition: Syntax) => boolean;
+  readonly isConstant: (definition: SyntaxTreeNode) => boolean;
 }
 
 /** Returns whether a node reads a variable, as the shorthand property `{ machine }` also does. */
-export const isUse = ({ name, parent }: Syntax): boolean =>
+export const isVariableRead = ({ name, parent }: SyntaxTreeNode): boolean =>
   name === 'VariableName' ||
   (name === 'PropertyDefinition' && parent?.name === 'Property' && parent.parts.length === 1);
 
-const isDefinition = ({ name, parent }: Syntax): boolean =>
+const isDefinition = ({ name, parent }: SyntaxTreeNode): boolean =>
   name === 'VariableDefinition' ||
   (name === 'TypeDefinition' && parent?.name === 'EnumDeclaration') ||
   (name === 'PropertyName' && parent?.name === 'PatternProperty' && !childOf(parent, ':'));
 
 /** Lists the names that a parameter or the left side of a declaration defines. It may be a pattern. */
-export const definitionsIn = (target: Syntax): readonly Syntax[] =>
+export const namesDefinedIn = (target: SyntaxTreeNode): readonly SyntaxTreeNode[] =>
   [target, ...descendantsOf(target)].filter(isDefinition);
 
 /** Lists a function's parameters, without their types and defaults. */
-export const parametersOf = (callee: Syntax): readonly Syntax[] =>
+export const parametersOf = (callee: SyntaxTreeNode): readonly SyntaxTreeNode[] =>
   (childOf(callee, 'ParamList')?.parts ?? []).filter(({ name }) =>
     /^(VariableDefinition|(Object|Array)Pattern|Spread)$/.test(name),
   );
 
 /** Returns the value that a declaration gives to one name. */
-export const initializerOf = (definition: Syntax): Syntax | undefined => {
+export const initializerOf = (definition: SyntaxTreeNode): SyntaxTreeNode | undefined => {
   if (definition.parent?.name !== 'VariableDeclaration') return undefined;
   const offset = siblingOf(definition)?.name === 'TypeAnnotation' ? 2 : 1;
   return siblingOf(definition, offset)?.name === 'Equals'
@@ -48,7 +48,7 @@ export const initializerOf = (definition: Syntax): Syntax | undefined => {
 };
 
 /** Returns whether an expression is assigned to, also by destructuring, or is deleted. */
-export const isWritten = (node: Syntax): boolean => {
+export const isAssignedOrDeleted = (node: SyntaxTreeNode): boolean => {
   const { parent } = node;
   if (parent === null) return false;
   const isInPattern =
@@ -58,7 +58,7 @@ export const isWritten = (node: Syntax): boolean => {
   // then fails at the `=`.
   if (/^(=|of|in)$/.test(siblingOf(node)?.text ?? '') && parent.name !== 'BinaryExpression')
     return true;
-  if (isInPattern || wrappedBy(parent) === node) return isWritten(parent);
+  if (isInPattern || wrappedExpressionOf(parent) === node) return isAssignedOrDeleted(parent);
   if (parent.name === 'AssignmentExpression') return parent.parts[0] === node;
   return (
     /^(Unary|Postfix)Expression$/.test(parent.name) &&
@@ -66,7 +66,7 @@ export const isWritten = (node: Syntax): boolean => {
   );
 };
 
-const scopeOf = ({ parent }: Syntax): Syntax | null => {
+const scopeOf = ({ parent }: SyntaxTreeNode): SyntaxTreeNode | null => {
   const declaration = closest(parent, ({ name }) => !/Pattern/.test(name));
   const isVar = childOf(declaration, 'var') !== undefined;
   return closest(
@@ -79,28 +79,28 @@ const scopeOf = ({ parent }: Syntax): Syntax | null => {
 };
 
 /** Reads the names in the nodes of a file. */
-export const readBindings = (nodes: readonly Syntax[]): Bindings => {
-  const scopes = new Map<Syntax | null, Map<string, Syntax>>();
-  const redeclared = new Set<Syntax>();
+export const readBindings = (nodes: readonly SyntaxTreeNode[]): NameBindings => {
+  const scopes = new Map<SyntaxTreeNode | null, Map<string, SyntaxTreeNode>>();
+  const redeclared = new Set<SyntaxTreeNode>();
   for (const definition of nodes.filter(isDefinition)) {
     const scope = scopeOf(definition);
-    const names = scopes.get(scope) ?? new Map<string, Syntax>();
+    const names = scopes.get(scope) ?? new Map<string, SyntaxTreeNode>();
     if (names.has(definition.text)) redeclared.add(definition);
     scopes.set(scope, names.set(definition.text, definition));
   }
-  const definitionOf = (use: Syntax): Syntax | null => {
+  const definitionOf = (use: SyntaxTreeNode): SyntaxTreeNode | null => {
     const scope = closest(use, (each) => scopes.get(each)?.has(use.text) === true);
     return (scope && scopes.get(scope)?.get(use.text)) ?? null;
   };
-  const uses = new Map<Syntax | null, Syntax[]>();
-  const assigned = new Set<Syntax | null>();
-  for (const use of nodes.filter(isUse)) {
+  const uses = new Map<SyntaxTreeNode | null, SyntaxTreeNode[]>();
+  const assigned = new Set<SyntaxTreeNode | null>();
+  for (const use of nodes.filter(isVariableRead)) {
     const definition = definitionOf(use);
     uses
       .set(definition, uses.get(definition) ?? [])
       .get(definition)
       ?.push(use);
-    if (isWritten(use)) assigned.add(definition);
+    if (isAssignedOrDeleted(use)) assigned.add(definition);
   }
   return {
     definitionOf,
@@ -110,7 +110,7 @@ export const readBindings = (nodes: readonly Syntax[]): Bindings => {
 };
 
 /** Returns the exported name that a definition imports, `*` for a whole module, or null if it is no import. */
-export const importedNameOf = (definition: Syntax | null): string | null => {
+export const importedNameOf = (definition: SyntaxTreeNode | null): string | null => {
   if (!definition || !/^Import(Group|Declaration)$/.test(definition.parent?.name ?? ''))
     return null;
   const isRenamed = siblingOf(definition, -1)?.name === 'as';

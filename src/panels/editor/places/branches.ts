@@ -1,9 +1,9 @@
 /* Finds the statements that ran inside an action or handler that has a branch. */
 import { Text } from '@codemirror/state';
 import { keyStatements } from '../../../sandbox/source/statement-keys.ts';
-import { argumentsOf, descendantsOf, isFunction, type Syntax } from './syntax.ts';
+import { argumentsOf, descendantsOf, isFunction, type SyntaxTreeNode } from './syntax.ts';
 import type { SourceMemberRange } from './types.ts';
-import { partOf, type Value, type Values } from './values.ts';
+import { type StaticValueResolver, subexpressionValueOf, type Value } from './values.ts';
 
 const BRANCHES = /^(If|Switch|Try|For|While|Do)Statement$/;
 
@@ -13,10 +13,11 @@ const BRANCHES = /^(If|Switch|Try|For|While|Do)Statement$/;
  */
 const MAX_DEPTH = 3;
 
-const isBlock = (node: Syntax | null): boolean => /^(Block|SwitchBody)$/.test(node?.name ?? '');
+const isBlock = (node: SyntaxTreeNode | null): boolean =>
+  /^(Block|SwitchBody)$/.test(node?.name ?? '');
 
 /** Whether a node is a statement of a block or `switch`, or the body of a branch without braces. */
-const isStatement = ({ name, parent }: Syntax): boolean => {
+const isStatement = ({ name, parent }: SyntaxTreeNode): boolean => {
   const isListed = isBlock(parent);
   return name === 'Block'
     ? isListed
@@ -24,7 +25,7 @@ const isStatement = ({ name, parent }: Syntax): boolean => {
 };
 
 /** Returns the part of a statement that is sure to have run: all of it up to the first block or statement inside it. */
-const headOf = (statement: Syntax): SourceMemberRange => {
+const headOf = (statement: SyntaxTreeNode): SourceMemberRange => {
   const { from, text, to } = statement;
   const inner = descendantsOf(statement).find((each) => isBlock(each) || isStatement(each));
   const end = inner ? inner.from + Number(isBlock(inner)) : to;
@@ -34,16 +35,20 @@ const headOf = (statement: Syntax): SourceMemberRange => {
 
 /** Returns the key of each statement in a file, as the sandbox reports it. */
 export const readStatementKeys = (
-  nodes: readonly Syntax[],
+  nodes: readonly SyntaxTreeNode[],
   source: string,
-): ReadonlyMap<Syntax, string> => {
+): ReadonlyMap<SyntaxTreeNode, string> => {
   // The sandbox's parser also counts Unicode's two separators as line breaks.
   const text = Text.of(source.split(/[\n\u2028\u2029]/));
   return keyStatements(nodes.filter(isStatement), ({ from }) => text.lineAt(from).number);
 };
 
 /** Lists the functions in an action, a list of actions or a handler. */
-const functionsIn = (values: Values, given: Value | null, depth = 0): readonly Syntax[] => {
+const functionsIn = (
+  values: StaticValueResolver,
+  given: Value | null,
+  depth = 0,
+): readonly SyntaxTreeNode[] => {
   const value = depth > MAX_DEPTH ? null : values.resolve(given);
   if (value === null) return [];
   const { callee, node } = value;
@@ -51,13 +56,13 @@ const functionsIn = (values: Values, given: Value | null, depth = 0): readonly S
   if (!callee && !/^(Array|Object)Expression$/.test(node.name)) return [];
   return (callee ? argumentsOf(node) : node.parts)
     .map((part) => (part.name === 'Property' && !isFunction(part) ? part.parts.at(-1) : part))
-    .flatMap((part) => functionsIn(values, partOf(value, part), depth + 1));
+    .flatMap((part) => functionsIn(values, subexpressionValueOf(value, part), depth + 1));
 };
 
 /** Lists the statements in actions or a handler, with their keys. A function without a branch has none. */
 export const listStatements = (
-  values: Values,
-  keys: ReadonlyMap<Syntax, string>,
+  values: StaticValueResolver,
+  keys: ReadonlyMap<SyntaxTreeNode, string>,
   code: Value | null,
 ): readonly (readonly [key: string, place: SourceMemberRange])[] =>
   [...new Set(functionsIn(values, code))]

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { draw, pick, streamKey } from '../../../sim/data/random.ts';
-import { judgeTransitions } from './compare-marks.testing.ts';
+import { checkTransitionRanges } from './compare-marks.testing.ts';
 
 /** Each puts the value `V` into the new name `H`, and gives the expression that reaches it again. */
 const HOLDERS = [
@@ -79,11 +79,11 @@ const through = (holders: readonly (typeof HOLDERS)[number][], change: string): 
 };
 
 it.each(HOLDERS)('notices a change through %s', (...holder) => {
-  expect(judgeTransitions(through([holder], "V.after[10] = 'b';"))).toEqual(['enclosing']);
+  expect(checkTransitionRanges(through([holder], "V.after[10] = 'b';"))).toEqual(['enclosing']);
 });
 
 it.each(CHANGES)('notices %s', (change) => {
-  expect(judgeTransitions(through([], change))).toEqual(['enclosing']);
+  expect(checkTransitionRanges(through([], change))).toEqual(['enclosing']);
 });
 
 it('notices any change through any chain of holders', () => {
@@ -91,7 +91,7 @@ it('notices any change through any chain of holders', () => {
     const bits = (index: number) => draw(streamKey(seed, 'holders'), index);
     const holders = [0, 1, 2].map((index) => pick(bits(index), HOLDERS));
     const source = through(holders, pick(bits(3), CHANGES));
-    expect.soft(judgeTransitions(source), source).toEqual(['enclosing']);
+    expect.soft(checkTransitionRanges(source), source).toEqual(['enclosing']);
   }
 });
 
@@ -104,7 +104,7 @@ it.each([
   '[a].forEach((each) => { if (!each.after) throw new Error(); });',
   'const hide = (a) => { a.after = {}; }; hide({});',
 ])('stays exact beside %s', (statements) => {
-  expect(judgeTransitions(fileWith(statements))).toEqual(['exact']);
+  expect(checkTransitionRanges(fileWith(statements))).toEqual(['exact']);
 });
 
 it('gives up on constants that double at every level', () => {
@@ -113,5 +113,5 @@ it('gives up on constants that double at every level', () => {
     (_, level) => `const c${level + 1} = { ...c${level}, ...c${level} };`,
   );
   const source = fileWith(`const c0 = {};\n${levels.join('\n')}`).replace('b: {}', 'b: {}, ...c40');
-  expect(judgeTransitions(source)).toEqual(['enclosing']);
+  expect(checkTransitionRanges(source)).toEqual(['enclosing']);
 });

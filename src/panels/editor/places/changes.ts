@@ -4,26 +4,26 @@
  */
 import { memoize } from 'es-toolkit/function';
 import {
-  type Bindings,
-  definitionsIn,
   importedNameOf,
   initializerOf,
-  isUse,
-  isWritten,
+  isAssignedOrDeleted,
+  isVariableRead,
+  type NameBindings,
+  namesDefinedIn,
   parametersOf,
 } from './bindings.ts';
 import {
   argumentsOf,
   childOf,
   closest,
-  hasError,
+  hasParseError,
   isFunction,
   keyNodeOf,
   literalKeyOf,
-  type Syntax,
+  type SyntaxTreeNode,
   siblingOf,
-  unwrap,
-  wrappedBy,
+  unwrapSyntaxNode,
+  wrappedExpressionOf,
 } from './syntax.ts';
 
 /** The special steps of a route, besides `.name`: any key or index, a function's result, and any route at all. */
@@ -34,7 +34,7 @@ const [ANY_KEY, RESULT, ANYWHERE] = ['*', '()', '**'];
  * member, such as `['.idle', '.after']`, and its last step is the member itself.
  */
 interface Holder {
-  readonly node: Syntax;
+  readonly node: SyntaxTreeNode;
   readonly route: readonly string[];
 }
 
@@ -63,7 +63,7 @@ const HOLDING_CALLS = /^Object\.(entries|freeze|fromEntries|seal|values)$/;
 const READERS =
   /^(Export\w+|ExpressionStatement|ImportGroup|Interpolation|UnaryExpression|\w+Type|(If|While|Switch|Do)Statement|ForInSpec)$/;
 
-const stepOf = (key: Syntax | undefined): string => {
+const stepOf = (key: SyntaxTreeNode | undefined): string => {
   const literal = literalKeyOf(key);
   return literal === null ? ANY_KEY : `.${literal}`;
 };
@@ -71,7 +71,7 @@ const stepOf = (key: Syntax | undefined): string => {
 const mayMatch = (one: string | undefined, other: string): boolean =>
   one === other || (one !== RESULT && (one === ANY_KEY || other === ANY_KEY));
 
-const anywhereIn = (node: Syntax): Holder => ({ node, route: [ANYWHERE] });
+const anywhereIn = (node: SyntaxTreeNode): Holder => ({ node, route: [ANYWHERE] });
 
 /** Returns whether a holder's value may be the literal itself, rather than something that contains it. */
 const mayBeLiteral = ({ route }: Holder): boolean => route.length === 1;
@@ -80,7 +80,11 @@ const join = (flows: readonly Flow[]): Flow =>
   flows.includes(null) ? null : flows.flatMap((each) => each ?? []);
 
 /** Follows a value into the uses of a name, or of every name in a pattern. */
-const intoTarget = (target: Syntax | undefined, { route }: Holder, bindings: Bindings): Flow => {
+const intoTarget = (
+  target: SyntaxTreeNode | undefined,
+  { route }: Holder,
+  bindings: NameBindings,
+): Flow => {
   if (target === undefined || target.name === 'Spread') return null;
   if (target.name === 'VariableDefinition')
     return bindings.isConstant(target)
@@ -88,33 +92,33 @@ const intoTarget = (target: Syntax | undefined, { route }: Holder, bindings: Bin
       : null;
   // Destructuring the literal itself only reads its members.
   if (route.length === 1 && route[0] !== ANYWHERE) return [];
-  return definitionsIn(target).flatMap((each) => bindings.usesOf(each).map(anywhereIn));
+  return namesDefinedIn(target).flatMap((each) => bindings.usesOf(each).map(anywhereIn));
 };
 
 /** Returns the function that an expression is, or that it names directly. */
-const localFunctionOf = (given: Syntax, bindings: Bindings): Syntax | null => {
-  const node = unwrap(given);
-  const definition = isUse(node) ? bindings.definitionOf(node) : null;
+const localFunctionOf = (given: SyntaxTreeNode, bindings: NameBindings): SyntaxTreeNode | null => {
+  const node = unwrapSyntaxNode(given);
+  const definition = isVariableRead(node) ? bindings.definitionOf(node) : null;
   if (definition === null) return isFunction(node) ? node : null;
   const value =
     definition.parent?.name === 'FunctionDeclaration'
       ? definition.parent
       : initializerOf(definition);
-  return value && bindings.isConstant(definition) && isFunction(unwrap(value))
-    ? unwrap(value)
+  return value && bindings.isConstant(definition) && isFunction(unwrapSyntaxNode(value))
+    ? unwrapSyntaxNode(value)
     : null;
 };
 
 /** Returns whether a function uses `arguments`, through which it could reach a value without naming a parameter. */
-const usesHiddenArguments = ({ text }: Syntax): boolean => /\barguments\b/.test(text);
+const usesHiddenArguments = ({ text }: SyntaxTreeNode): boolean => /\barguments\b/.test(text);
 
-const intoArgument = (holder: Holder, call: Syntax, bindings: Bindings): Flow => {
+const intoArgument = (holder: Holder, call: SyntaxTreeNode, bindings: NameBindings): Flow => {
   const [first] = call.parts;
   if (first === undefined || call.name !== 'CallExpression') return null;
-  const callee = unwrap(first);
+  const callee = unwrapSyntaxNode(first);
   const isMethod = callee.name === 'MemberExpression';
   const owner = (isMethod && callee.parts[0]) || callee;
-  const definition = isUse(owner) ? bindings.definitionOf(owner) : null;
+  const definition = isVariableRead(owner) ? bindings.definitionOf(owner) : null;
   const name = isMethod ? (callee.parts[1]?.text ?? '') : importedNameOf(definition);
   if (importedNameOf(definition) !== null || XSTATE_METHODS.test(name ?? ''))
     return name === 'defineProtocol' ? [] : [anywhereIn(call)];
@@ -130,15 +134,15 @@ const intoArgument = (holder: Holder, call: Syntax, bindings: Bindings): Flow =>
     : intoTarget(parameters[given.indexOf(holder.node)], holder, bindings);
 };
 
-const intoCallback = (callback: Syntax | undefined, bindings: Bindings): Flow => {
+const intoCallback = (callback: SyntaxTreeNode | undefined, bindings: NameBindings): Flow => {
   const local = callback && localFunctionOf(callback, bindings);
   if (!local) return callback?.text === 'Boolean' ? [] : null;
   return parametersOf(local)
-    .flatMap(definitionsIn)
+    .flatMap(namesDefinedIn)
     .flatMap((each) => bindings.usesOf(each).map(anywhereIn));
 };
 
-const intoMethod = (holder: Holder, step: string, call: Syntax, file: File): Flow => {
+const intoMethod = (holder: Holder, step: string, call: SyntaxTreeNode, file: File): Flow => {
   const [first, second, ...rest] = holder.route;
   if (file.usesThis || step === ANY_KEY || first === RESULT) return null;
   if (CHANGING_METHODS.test(step)) return null;
@@ -153,19 +157,19 @@ const intoMethod = (holder: Holder, step: string, call: Syntax, file: File): Flo
   return join([[anywhereIn(call)], callback ? intoCallback(callback, file.bindings) : []]);
 };
 
-const intoMember = (holder: Holder, member: Syntax, file: File): Flow => {
+const intoMember = (holder: Holder, member: SyntaxTreeNode, file: File): Flow => {
   const [first, ...rest] = holder.route;
   const step = stepOf(member.parts[1]);
-  const call = closest(member.parent, (each) => wrappedBy(each) === undefined);
+  const call = closest(member.parent, (each) => wrappedExpressionOf(each) === undefined);
   if (call?.name === 'CallExpression') return intoMethod(holder, step, call, file);
   if (first !== ANYWHERE && !mayMatch(first, step)) return [];
-  if (mayBeLiteral(holder) && isWritten(member)) return null;
+  if (mayBeLiteral(holder) && isAssignedOrDeleted(member)) return null;
   if (first === ANYWHERE) return [anywhereIn(member)];
   return rest.length === 0 ? [] : [{ node: member, route: rest }];
 };
 
 /** Follows a value into the object or array that it is a member of, or is spread into. */
-const intoContainer = ({ node, route }: Holder, container: Syntax, step: string): Flow => {
+const intoContainer = ({ node, route }: Holder, container: SyntaxTreeNode, step: string): Flow => {
   if (siblingOf(node, -1)?.name !== 'Spread') return [{ node: container, route: [step, ...route] }];
   // A copy shares the literal's members, but a change of the copy is no change of the literal.
   return route.length === 1 && route[0] !== ANYWHERE ? [] : [{ node: container, route }];
@@ -185,10 +189,10 @@ const outOfFunction = ({ node, route }: Holder, file: File): Flow => {
 };
 
 /** Given the value in a declaration, returns the name or pattern that it is assigned to. */
-const targetOf = (value: Syntax): Syntax | undefined =>
+const targetOf = (value: SyntaxTreeNode): SyntaxTreeNode | undefined =>
   siblingOf(value, siblingOf(value, -2)?.name === 'TypeAnnotation' ? -3 : -2);
 
-const intoParent = (holder: Holder, parent: Syntax, file: File): Flow => {
+const intoParent = (holder: Holder, parent: SyntaxTreeNode, file: File): Flow => {
   const { node, route } = holder;
   switch (parent.name) {
     case 'MemberExpression':
@@ -229,7 +233,7 @@ const intoParent = (holder: Holder, parent: Syntax, file: File): Flow => {
 
 /** What the search knows of a whole file. */
 interface File {
-  readonly bindings: Bindings;
+  readonly bindings: NameBindings;
   /** True if the file uses `this` outside a class, so that any method of an object may change that object. */
   readonly usesThis: boolean;
 }
@@ -237,8 +241,10 @@ interface File {
 const follow = (holder: Holder, file: File): Flow => {
   const { node, route } = holder;
   const { parent } = node;
-  if (parent === null || hasError(parent)) return null;
-  return wrappedBy(parent) === node ? [{ node: parent, route }] : intoParent(holder, parent, file);
+  if (parent === null || hasParseError(parent)) return null;
+  return wrappedExpressionOf(parent) === node
+    ? [{ node: parent, route }]
+    : intoParent(holder, parent, file);
 };
 
 const idOf = ({ node, route }: Holder): string =>
@@ -247,11 +253,11 @@ const idOf = ({ node, route }: Holder): string =>
 /**
  * Returns a function that says whether other code may change a literal's member. For an array, pass null as the key.
  */
-export const createChangeTest = (
-  nodes: readonly Syntax[],
-  bindings: Bindings,
-): ((literal: Syntax, key: string | null) => boolean) => {
-  const isInMethod = (node: Syntax): boolean =>
+export const createMutationTest = (
+  nodes: readonly SyntaxTreeNode[],
+  bindings: NameBindings,
+): ((literal: SyntaxTreeNode, key: string | null) => boolean) => {
+  const isInMethod = (node: SyntaxTreeNode): boolean =>
     closest(node, (each) => isFunction(each) && each.name !== 'ArrowFunction')?.parent?.name !==
     'ClassBody';
   const file = {

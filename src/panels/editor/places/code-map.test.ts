@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { milliseconds } from '../../../sim/data/time.ts';
 import type { EventRecord } from '../../../sim/run/record.ts';
-import { listSteps, loadMapped } from './compare-marks.testing.ts';
+import { listPlaygroundSteps, loadProtocolWithCodeMap } from './compare-marks.testing.ts';
 
 /** Runs a file for 100 ms. Returns the steps of n1, each with its marks and their texts. */
 const follow = async (source: string, settings: object = {}) => {
-  const [protocol, map] = await loadMapped(source);
+  const [protocol, map] = await loadProtocolWithCodeMap(source);
   const textOf = (range) => range && map.source.slice(range.from, range.to);
   const stepOf = (record: EventRecord) => {
     const marks = map.marksOf(record)?.map((mark) => ({
@@ -15,7 +15,7 @@ const follow = async (source: string, settings: object = {}) => {
     }));
     return { record, marks, brief: marks?.map(({ kind, text }) => `${kind} ${text}`) };
   };
-  const steps = listSteps(protocol, settings, milliseconds(100)).filter(
+  const steps = listPlaygroundSteps(protocol, settings, milliseconds(100)).filter(
     ({ node }) => node === 'n1',
   );
   return { map, textOf, steps: steps.map(stepOf) };

@@ -8,13 +8,17 @@ import { unwrapCode } from '../../../sandbox/source/typed-code.ts';
 import { statechartOf } from '../../../sim/machine/statechart.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { listStatements, readStatementKeys } from './branches.ts';
-import { formatCondition, formatEventTest } from './conditions.ts';
-import { type FoundSourcePart, findDefinition, findPart } from './find-place.ts';
-import { listParts } from './parts.ts';
+import { formatEventTest, formatGuardCondition } from './conditions.ts';
+import {
+  type FoundSourcePart,
+  findGuardOrActionDefinition,
+  findMachinePartInSource,
+} from './find-place.ts';
+import { listMachineParts } from './parts.ts';
 import { findServerSource } from './server-source.ts';
-import { parse } from './syntax.ts';
+import { parseTypeScript } from './syntax.ts';
 import type { CodeMap, SourceMemberRange, StepSourceMark } from './types.ts';
-import { Values } from './values.ts';
+import { StaticValueResolver } from './values.ts';
 
 /** Replaces the Markdown around pasted code by spaces. The sandbox skips it too. */
 const blankMarkdown = (source: string): string => {
@@ -38,18 +42,18 @@ const PLAIN_MARK = { name: null, quorums: [], read: {}, condition: null, definit
 
 const createCodeMap = ({ machine }: Protocol, text: string): CodeMap => {
   const source = text.replace(/\r\n?/g, '\n');
-  const nodes = parse(blankMarkdown(source));
-  const values = new Values(nodes);
+  const nodes = parseTypeScript(blankMarkdown(source));
+  const values = new StaticValueResolver(nodes);
   const hasMachine = statechartOf(machine) !== null;
   const server = findServerSource(nodes, values, hasMachine);
-  const partAt = byPath((path) => findPart(values, server, path));
-  const definitionAt = byPath((path) => findDefinition(values, server, path));
+  const partAt = byPath((path) => findMachinePartInSource(values, server, path));
+  const definitionAt = byPath((path) => findGuardOrActionDefinition(values, server, path));
   const findGuard = (name: string) => definitionAt(['guards', name])?.value ?? null;
 
   const conditionOf = ({ definition, expectedEvent, path }: Visit): string | null => {
     if (expectedEvent !== null) return formatEventTest(expectedEvent);
     const guard = (definition ? definitionAt(definition) : partAt(path))?.value;
-    return guard ? formatCondition(values, findGuard, guard) : null;
+    return guard ? formatGuardCondition(values, findGuard, guard) : null;
   };
 
   const markOf = (visit: Visit): StepSourceMark => {
@@ -80,7 +84,7 @@ const createCodeMap = ({ machine }: Protocol, text: string): CodeMap => {
       .filter(([key]) => statements.includes(key))
       .map(([, place]) => ({ ...PLAIN_MARK, kind: 'branch', place }));
 
-  const parts = listParts(machine);
+  const parts = listMachineParts(machine);
   const trace = createTracer(machine);
   return {
     source,

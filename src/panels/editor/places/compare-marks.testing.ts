@@ -13,19 +13,21 @@ import type { EventRecord } from '../../../sim/run/record.ts';
 import { Run } from '../../../sim/run/run.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { codeMapOf } from './code-map.ts';
-import { readTruePlaces } from './true-places.testing.ts';
-import type { CodeMap, Range, SourceMemberRange, StepSourceMark } from './types.ts';
+import { readTrueSourcePositions } from './true-places.testing.ts';
+import type { CodeMap, CodeOffsetRange, SourceMemberRange, StepSourceMark } from './types.ts';
 
-type TruePlaces = ReturnType<typeof readTruePlaces>;
+type TruePlaces = ReturnType<typeof readTrueSourcePositions>;
 
 /** Loads a file without registering it, and returns its protocol and map. */
-export const loadMapped = async (source: string): Promise<readonly [Protocol, CodeMap]> => {
+export const loadProtocolWithCodeMap = async (
+  source: string,
+): Promise<readonly [Protocol, CodeMap]> => {
   const protocol = connectProtocol(await startSandbox(source), source);
   return [protocol, codeMapOf(protocol) as CodeMap];
 };
 
 /** Lists the servers' steps in the start of a protocol's playground, in which clients send requests. */
-export const listSteps = (
+export const listPlaygroundSteps = (
   protocol: Protocol,
   settings: Partial<Scenario>,
   untilMicros = seconds(1),
@@ -36,10 +38,13 @@ export const listSteps = (
   return [...run.records].filter((record) => triggerOf(record) !== null);
 };
 
-const isAt = (place: Range, truth: Range | null | undefined): boolean =>
+const isAt = (place: CodeOffsetRange, truth: CodeOffsetRange | null | undefined): boolean =>
   place.from === truth?.from && place.to === truth.to;
 
-const judgePlace = (place: SourceMemberRange | null, along: readonly (Range | null)[]) => {
+const judgePlace = (
+  place: SourceMemberRange | null,
+  along: readonly (CodeOffsetRange | null)[],
+) => {
   if (place?.isExact) return isAt(place, along.at(-1)) ? 'exact' : 'wrong';
   return place === null || along.some((each) => isAt(place, each)) ? 'enclosing' : 'wrong';
 };
@@ -56,15 +61,15 @@ const judgeMark = (
 ];
 
 /** Counts a file's steps by their worst mark. A step with no marks is a start, or an event that the kit has answered. */
-export const compareMarks = async (source: string, seeds: readonly number[]) => {
-  const [protocol, map] = await loadMapped(source);
-  const truth = readTruePlaces(
+export const countStepsByMarkAccuracy = async (source: string, seeds: readonly number[]) => {
+  const [protocol, map] = await loadProtocolWithCodeMap(source);
+  const truth = readTrueSourcePositions(
     map.source.replace(/^.*```ts|```\s*$/gs, (markdown) => ' '.repeat(markdown.length)),
   );
   const counts = { exact: 0, ignored: 0, unmarked: 0, enclosing: 0, wrong: 0, untraced: 0 };
   for (const seed of seeds) {
     const script = randomFaultScript(seed, 3, seconds(1));
-    for (const record of listSteps(protocol, { seed, script }, seconds(1.5))) {
+    for (const record of listPlaygroundSteps(protocol, { seed, script }, seconds(1.5))) {
       const trace = createTracer(protocol.machine)(record);
       const marks = map.marksOf(record) ?? [];
       const verdicts = (trace?.visits ?? []).flatMap((visit, index) =>
@@ -83,16 +88,18 @@ export const compareMarks = async (source: string, seeds: readonly number[]) => 
 };
 
 /** Judges the places of all transitions that a file's machine takes. It runs without the sandbox, which is much faster. */
-export const judgeTransitions = (source: string): readonly string[] => {
-  const truth = readTruePlaces(source);
+export const checkTransitionRanges = (source: string): readonly string[] => {
+  const truth = readTrueSourcePositions(source);
   const defined = defineProtocol({ id: 'judged', machine: truth.machine } as never) as Protocol;
   const protocol = { ...defined, code: { declaredId: 'judged', source } };
-  const verdicts = listSteps(protocol, { nodes: 2 }, milliseconds(15)).flatMap((record) => {
-    const marks = codeMapOf(protocol)?.marksOf(record) ?? [];
-    const visits = createTracer(protocol.machine)(record)?.visits ?? [];
-    return visits.flatMap((visit, index) =>
-      judgeMark(marks[index] as StepSourceMark, visit, truth),
-    );
-  });
+  const verdicts = listPlaygroundSteps(protocol, { nodes: 2 }, milliseconds(15)).flatMap(
+    (record) => {
+      const marks = codeMapOf(protocol)?.marksOf(record) ?? [];
+      const visits = createTracer(protocol.machine)(record)?.visits ?? [];
+      return visits.flatMap((visit, index) =>
+        judgeMark(marks[index] as StepSourceMark, visit, truth),
+      );
+    },
+  );
   return [...new Set(verdicts)].sort();
 };

@@ -5,11 +5,11 @@ import {
   isComment,
   isFunction,
   literalKeyOf,
-  resultsOf,
-  type Syntax,
-  unwrap,
+  returnedSyntaxNodesOf,
+  type SyntaxTreeNode,
+  unwrapSyntaxNode,
 } from './syntax.ts';
-import { argumentOf, type Value, type Values } from './values.ts';
+import { argumentOf, type StaticValueResolver, type Value } from './values.ts';
 
 /** Returns the expression that defines a named guard. */
 type FindGuard = (name: string) => Value | null;
@@ -20,7 +20,7 @@ const MAX_DEPTH = 3;
 const OPERATORS: Readonly<Record<string, string>> = { and: ' && ', or: ' || ' };
 
 /** Returns a node's text without its comments and line breaks. */
-const formatNode = (node: Syntax): string =>
+const formatNode = (node: SyntaxTreeNode): string =>
   descendantsOf(node)
     .filter(isComment)
     .reduceRight(
@@ -31,9 +31,9 @@ const formatNode = (node: Syntax): string =>
     .trim();
 
 /** A function with one result is shown as that expression, and any other as its whole body. */
-const formatFunction = (callee: Syntax): string => {
-  const [result, second] = resultsOf(callee);
-  return formatNode(result && !second ? unwrap(result) : (callee.parts.at(-1) ?? callee));
+const formatFunction = (callee: SyntaxTreeNode): string => {
+  const [result, second] = returnedSyntaxNodesOf(callee);
+  return formatNode(result && !second ? unwrapSyntaxNode(result) : (callee.parts.at(-1) ?? callee));
 };
 
 /** Describes a `when` guard's test of the event's type, as in "the event is Vote". */
@@ -44,8 +44,8 @@ export const formatEventTest = (expected: string): string =>
  * Returns a guard's condition, such as `term > my.currentTerm`. A named guard inside `not`, `and` or `or` is replaced
  * by its own condition.
  */
-export const formatCondition = (
-  values: Values,
+export const formatGuardCondition = (
+  values: StaticValueResolver,
   findGuard: FindGuard,
   guard: Value,
   depth = 0,
@@ -54,7 +54,7 @@ export const formatCondition = (
   const value = values.resolve(guard);
   if (value === null || depth > MAX_DEPTH) return written;
   const format = (inner: Value | null | undefined): string =>
-    inner ? formatCondition(values, findGuard, inner, depth + 1) : '…';
+    inner ? formatGuardCondition(values, findGuard, inner, depth + 1) : '…';
   const { callee = '', node } = value;
   if (callee === 'not') return `!(${format(argumentOf(value, 0))})`;
   if (callee === 'when') return format(argumentOf(value, 1));
@@ -67,7 +67,7 @@ export const formatCondition = (
   if (callee) return formatNode(node);
   // A call such as `atLeast(3)` is shown as written, because its arguments say more than the function that it returns.
   if (isFunction(node))
-    return unwrap(guard.node).name === 'CallExpression' ? written : formatFunction(node);
+    return unwrapSyntaxNode(guard.node).name === 'CallExpression' ? written : formatFunction(node);
   const type = values.resolve(values.membersOf(value, 'type')[0]?.value) ?? value;
   const definition = findGuard(literalKeyOf(type.node) ?? '');
   return definition ? format(definition) : written;

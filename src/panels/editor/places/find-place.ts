@@ -3,16 +3,16 @@
  * next key cannot be located for certain, it returns the last place reached, marked as inexact.
  */
 import type { Path } from '../../../kit/statechart/visits.ts';
-import type { ServerSource } from './server-source.ts';
+import type { ServerDefinitionSource } from './server-source.ts';
 import { childOf, keyNodeOf } from './syntax.ts';
 import type { SourceMemberRange } from './types.ts';
 import {
-  type Candidates,
-  firstDefined,
-  type Member,
-  uncertain,
+  asConditionalCandidates,
+  type MemberCandidates,
+  mergeMemberCandidates,
+  type PossibleMemberDefinition,
+  type StaticValueResolver,
   type Value,
-  type Values,
 } from './values.ts';
 
 /** Where a part of the definition is written. `value` is its expression, or null if the place is not exact. */
@@ -21,7 +21,7 @@ export interface FoundSourcePart {
   readonly value: Value | null;
 }
 
-const placeOf = ({ whole }: Member, isExact: boolean): SourceMemberRange => {
+const placeOf = ({ whole }: PossibleMemberDefinition, isExact: boolean): SourceMemberRange => {
   const { from, name, parts, to } = whole;
   if (name !== 'Property') return { from, to, keyTo: from, valueFrom: from, isExact };
   const key = childOf(whole, ']') ?? keyNodeOf(whole);
@@ -34,10 +34,10 @@ const placeOf = ({ whole }: Member, isExact: boolean): SourceMemberRange => {
  * candidate must be the right one even if it is uncertain.
  */
 const descend = (
-  values: Values,
-  candidates: Candidates,
+  values: StaticValueResolver,
+  candidates: MemberCandidates,
   rest: Path,
-  outer: Member | null,
+  outer: PossibleMemberDefinition | null,
 ): FoundSourcePart | null => {
   const [member, second] = candidates;
   // No candidate means that the source lacks this part, as for the handlers that the kit adds by itself.
@@ -51,9 +51,9 @@ const descend = (
 };
 
 /** Finds a part of the servers' machine or handlers. Returns null if the source shows nothing that encloses it. */
-export const findPart = (
-  values: Values,
-  server: ServerSource,
+export const findMachinePartInSource = (
+  values: StaticValueResolver,
+  server: ServerDefinitionSource,
   [key, ...rest]: Path,
 ): FoundSourcePart | null =>
   key === undefined
@@ -64,15 +64,15 @@ export const findPart = (
  * Finds the definition of a named guard or action, or of an operand in it, by a path such as `guards`, `canLead`, 1.
  * Returns null unless the place is exact.
  */
-export const findDefinition = (
-  values: Values,
-  { implementations }: ServerSource,
+export const findGuardOrActionDefinition = (
+  values: StaticValueResolver,
+  { implementations }: ServerDefinitionSource,
   [group = '', name = '', ...rest]: Path,
 ): FoundSourcePart | null => {
-  const candidates = firstDefined(implementations, (each) =>
+  const candidates = mergeMemberCandidates(implementations, (each) =>
     values.membersOf(each, group).flatMap((member, _, all) => {
       const inner = values.membersOf(member?.value, name);
-      return all.length === 1 && member?.isCertain ? inner : uncertain(inner);
+      return all.length === 1 && member?.isCertain ? inner : asConditionalCandidates(inner);
     }),
   );
   const found = descend(values, candidates, rest, null);

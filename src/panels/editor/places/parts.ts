@@ -6,7 +6,7 @@ import { type Path, pathOfState } from '../../../kit/statechart/visits.ts';
 import { statechartOf, statesIn } from '../../../sim/machine/statechart.ts';
 
 /** The parts of a definition that a step can visit. */
-export interface Parts {
+export interface VisitableMachineParts {
   readonly states: readonly { readonly path: readonly string[]; readonly isInnermost: boolean }[];
   readonly transitions: readonly Path[];
   /** Entry and exit actions, or `start` and `enter`. The source may lack some of them. */
@@ -44,7 +44,7 @@ const actionNamesOf = (state: AnyStateNode): readonly string[] => {
   );
 };
 
-const partsOfChart = (chart: AnyStateMachine): Parts => {
+const partsOfChart = (chart: AnyStateMachine): VisitableMachineParts => {
   const states = statesIn(chart.root);
   return {
     states: states
@@ -56,7 +56,7 @@ const partsOfChart = (chart: AnyStateMachine): Parts => {
   };
 };
 
-const partsOfHandlers = ({ inEveryState = {}, states }: AnyDefinition): Parts => ({
+const partsOfHandlers = ({ inEveryState = {}, states }: AnyDefinition): VisitableMachineParts => ({
   states: Object.keys(states).map((role) => ({ path: [role], isInnermost: true })),
   transitions: [
     ...Object.entries(states).flatMap(([role, handlers]) =>
@@ -69,7 +69,7 @@ const partsOfHandlers = ({ inEveryState = {}, states }: AnyDefinition): Parts =>
 });
 
 /** Lists the parts of a protocol's `machine`. */
-export const listParts = (wrapper: AnyStateMachine): Parts => {
+export const listMachineParts = (wrapper: AnyStateMachine): VisitableMachineParts => {
   const chart = statechartOf(wrapper);
   return chart ? partsOfChart(chart) : partsOfHandlers(wrapper.config.meta.definition);
 };

@@ -1,24 +1,29 @@
 /* Finds the definition of the servers in a protocol file: their machine with its named guards and actions, or their handlers. */
 import { initializerOf } from './bindings.ts';
-import { childOf, type Syntax, siblingOf } from './syntax.ts';
-import { argumentOf, type Member, type Value, type Values } from './values.ts';
+import { childOf, type SyntaxTreeNode, siblingOf } from './syntax.ts';
+import {
+  argumentOf,
+  type PossibleMemberDefinition,
+  type StaticValueResolver,
+  type Value,
+} from './values.ts';
 
 /**
  * The expressions that define the servers. The path of every state, transition, guard or action starts at one of them.
  */
-export interface ServerSource {
+export interface ServerDefinitionSource {
   /** The machine's configuration, or the definition that has the handlers. */
   readonly root: Value | null;
   /** The property `machine`, which encloses every part of the machine. */
-  readonly machine: Member | null;
+  readonly machine: PossibleMemberDefinition | null;
   /** The arguments of `provide`, `extend` and `setup`, or the second of `createMachine`. An earlier one overrides a later one. */
   readonly implementations: readonly (Value | null)[];
 }
 
 /** Lists the expressions that a file exports. The default export comes first. */
-const listExports = (nodes: readonly Syntax[]): readonly Syntax[] => {
+const listExports = (nodes: readonly SyntaxTreeNode[]): readonly SyntaxTreeNode[] => {
   const declarations = nodes.filter(({ name }) => name === 'ExportDeclaration');
-  const isDefault = (node: Syntax): boolean =>
+  const isDefault = (node: SyntaxTreeNode): boolean =>
     siblingOf(node, -1)?.name === 'default' || siblingOf(node, 2)?.text === 'default';
   const exported = declarations.flatMap((declaration) => {
     if (childOf(declaration, 'default')) return declaration.parts.slice(-1);
@@ -41,7 +46,7 @@ const listSetups = (value: Value | undefined): readonly (Value | null)[] => {
     : [null];
 };
 
-const readMachine = (value: Value | null | undefined): Omit<ServerSource, 'machine'> => {
+const readMachine = (value: Value | null | undefined): Omit<ServerDefinitionSource, 'machine'> => {
   if (value?.callee === 'createMachine')
     return { root: argumentOf(value, 0), implementations: [argumentOf(value, 1)] };
   if (value?.callee === '.createMachine')
@@ -52,13 +57,17 @@ const readMachine = (value: Value | null | undefined): Omit<ServerSource, 'machi
 };
 
 /** Returns the only candidate for a member, or null. */
-const memberOf = (values: Values, object: Value | null, key: string): Member | null => {
+const memberOf = (
+  values: StaticValueResolver,
+  object: Value | null,
+  key: string,
+): PossibleMemberDefinition | null => {
   const [member = null, second] = values.membersOf(object, key);
   return second === undefined ? member : null;
 };
 
 /** Returns the definition in a call of `defineProtocol`, or that of its `node`. */
-const definitionIn = (values: Values, call: Value): Value | null => {
+const definitionIn = (values: StaticValueResolver, call: Value): Value | null => {
   const definition = argumentOf(call, 0);
   if (values.membersOf(definition, 'node').every((each) => each === null)) return definition;
   const node = values.resolve(memberOf(values, definition, 'node')?.value);
@@ -67,10 +76,10 @@ const definitionIn = (values: Values, call: Value): Value | null => {
 
 /** Finds the servers' definition, as the sandbox chooses it among a file's exports. */
 export const findServerSource = (
-  nodes: readonly Syntax[],
-  values: Values,
+  nodes: readonly SyntaxTreeNode[],
+  values: StaticValueResolver,
   hasMachine: boolean,
-): ServerSource => {
+): ServerDefinitionSource => {
   const exported = listExports(nodes).map((node) => values.resolve({ node }));
   const protocol = exported.find((each) => each?.callee === 'defineProtocol');
   if (!protocol) {

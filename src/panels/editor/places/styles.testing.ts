@@ -9,7 +9,7 @@ const COUNT = 'assign({ n: ({ context }) => context.n + 1 })';
 const EXPORT = "export default defineProtocol({ id: 'styled', machine });";
 
 /** Files that a user might well write. Every mark in them must be exact. */
-export const ORDINARY: Readonly<Record<string, string>> = {
+export const ORDINARY_STYLE_FILES: Readonly<Record<string, string>> = {
   'quoted keys and string targets': `${IMPORTS}
 const machine = createMachine({ ${CONTEXT}, "initial": "is idle", 'states': {
   "is idle": { 'after': { '90': 'busy', 1e3: 'busy' }, on: { "ping": "busy" } },
@@ -113,7 +113,7 @@ ${EXPORT}
 };
 
 /** Files that hide some of their parts from a reader who does not run them. No mark in them may be wrong. */
-export const HARD: Readonly<Record<string, string>> = {
+export const OBSCURE_STYLE_FILES: Readonly<Record<string, string>> = {
   'a parameter that hides a constant': `${IMPORTS}
 const rest = { after: { 10: 'a' } };
 const build = ({ rest }, pause = 50) => createMachine({ ${CONTEXT}, initial: 'a', states: { a: { after: { [pause]: 'rest', [pause + 1]: 'a' } }, rest } });

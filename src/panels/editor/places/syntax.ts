@@ -1,24 +1,24 @@
 /* The editor's syntax tree as plain objects, which unlike Lezer's own nodes can be compared and used as keys. */
 import { typescriptLanguage } from '@codemirror/lang-javascript';
-import type { Range } from './types.ts';
+import type { CodeOffsetRange } from './types.ts';
 
 /** A node of the tree. `name` is Lezer's, such as `ObjectExpression` or `(`. */
-export interface Syntax extends Range {
+export interface SyntaxTreeNode extends CodeOffsetRange {
   readonly name: string;
   readonly text: string;
-  readonly parent: Syntax | null;
+  readonly parent: SyntaxTreeNode | null;
   /** All child nodes, including punctuation and comments. */
-  readonly children: readonly Syntax[];
+  readonly children: readonly SyntaxTreeNode[];
   /** The child nodes without punctuation and comments. A syntax error counts as a part. */
-  readonly parts: readonly Syntax[];
+  readonly parts: readonly SyntaxTreeNode[];
 }
 
 const ERROR = '⚠';
 
 /** Parses TypeScript, and lists all nodes in document order. The first is the root. */
-export const parse = (source: string): readonly Syntax[] => {
-  const nodes: Syntax[] = [];
-  const open: (Syntax & { children: Syntax[]; parts: Syntax[] })[] = [];
+export const parseTypeScript = (source: string): readonly SyntaxTreeNode[] => {
+  const nodes: SyntaxTreeNode[] = [];
+  const open: (SyntaxTreeNode & { children: SyntaxTreeNode[]; parts: SyntaxTreeNode[] })[] = [];
   typescriptLanguage.parser.parse(source).iterate({
     enter({ from, name, to }) {
       const parent = open.at(-1) ?? null;
@@ -43,25 +43,29 @@ export const parse = (source: string): readonly Syntax[] => {
   const hidesCode = nodes.some(
     ({ name, text }) => name === 'LineComment' && /[\u2028\u2029]/.test(text),
   );
-  return hidesCode ? parse('') : nodes;
+  return hidesCode ? parseTypeScript('') : nodes;
 };
 
 /** Returns whether a node is a comment. */
-export const isComment = ({ name }: Syntax): boolean => /^(Line|Block)Comment$/.test(name);
+export const isComment = ({ name }: SyntaxTreeNode): boolean => /^(Line|Block)Comment$/.test(name);
 
 /** Returns whether the parser has failed directly inside a node, so that its parts may be misread. */
-export const hasError = ({ parts }: Syntax): boolean => parts.some(({ name }) => name === ERROR);
+export const hasParseError = ({ parts }: SyntaxTreeNode): boolean =>
+  parts.some(({ name }) => name === ERROR);
 
 /** Returns a node's first child of a kind. */
-export const childOf = (node: Syntax | null, name: string): Syntax | undefined =>
+export const childOf = (node: SyntaxTreeNode | null, name: string): SyntaxTreeNode | undefined =>
   node?.children.find((each) => each.name === name);
 
 /** Returns the part that follows a node, or with an offset of -1 the one before it. */
-export const siblingOf = (node: Syntax, offset = 1): Syntax | undefined =>
+export const siblingOf = (node: SyntaxTreeNode, offset = 1): SyntaxTreeNode | undefined =>
   node.parent?.parts[node.parent.parts.indexOf(node) + offset];
 
 /** Returns a node or its nearest ancestor that passes a test. */
-export const closest = (node: Syntax | null, test: (each: Syntax) => boolean): Syntax | null => {
+export const closest = (
+  node: SyntaxTreeNode | null,
+  test: (each: SyntaxTreeNode) => boolean,
+): SyntaxTreeNode | null => {
   let current = node;
   while (current !== null && !test(current)) current = current.parent;
   return current;
@@ -69,10 +73,10 @@ export const closest = (node: Syntax | null, test: (each: Syntax) => boolean): S
 
 /** Lists the nodes inside a node, in document order. It does not look into those that fail `enters`. */
 export const descendantsOf = (
-  node: Syntax,
-  enters: (each: Syntax) => boolean = () => true,
-): readonly Syntax[] => {
-  const found: Syntax[] = [];
+  node: SyntaxTreeNode,
+  enters: (each: SyntaxTreeNode) => boolean = () => true,
+): readonly SyntaxTreeNode[] => {
+  const found: SyntaxTreeNode[] = [];
   const pending = node.children.toReversed();
   for (let each = pending.pop(); each; each = pending.pop()) {
     found.push(each);
@@ -82,13 +86,17 @@ export const descendantsOf = (
 };
 
 /** Returns whether a node is a function of any form, which includes a method. */
-export const isFunction = (node: Syntax): boolean => childOf(node, 'ParamList') !== undefined;
+export const isFunction = (node: SyntaxTreeNode): boolean =>
+  childOf(node, 'ParamList') !== undefined;
 
 /**
  * If a node only wraps another expression, as `(x)`, `x!`, `x<T>`, `<T>x` and `x as T` wrap `x`, returns that
  * expression.
  */
-export const wrappedBy = ({ name, parts }: Syntax): Syntax | undefined => {
+export const wrappedExpressionOf = ({
+  name,
+  parts,
+}: SyntaxTreeNode): SyntaxTreeNode | undefined => {
   if (name === 'PrefixCast') return parts.at(-1);
   const isWrapper =
     /^(Parenthesized|Instantiation)Expression$/.test(name) ||
@@ -98,17 +106,17 @@ export const wrappedBy = ({ name, parts }: Syntax): Syntax | undefined => {
 };
 
 /** Removes the parentheses and type assertions around an expression. */
-export const unwrap = (node: Syntax): Syntax => {
-  const inner = wrappedBy(node);
-  return inner ? unwrap(inner) : node;
+export const unwrapSyntaxNode = (node: SyntaxTreeNode): SyntaxTreeNode => {
+  const inner = wrappedExpressionOf(node);
+  return inner ? unwrapSyntaxNode(inner) : node;
 };
 
 /** Lists the arguments of a call. A spread is a node of its own, before its operand. */
-export const argumentsOf = (call: Syntax): readonly Syntax[] =>
+export const argumentsOf = (call: SyntaxTreeNode): readonly SyntaxTreeNode[] =>
   childOf(call, 'ArgList')?.parts ?? [];
 
 /** Lists the expressions that a function can return. */
-export const resultsOf = (callee: Syntax): readonly Syntax[] => {
+export const returnedSyntaxNodesOf = (callee: SyntaxTreeNode): readonly SyntaxTreeNode[] => {
   const body = callee.parts.at(-1);
   if (body?.name !== 'Block') return body ? [body] : [];
   return descendantsOf(body, (each) => !isFunction(each)).flatMap(
@@ -117,7 +125,7 @@ export const resultsOf = (callee: Syntax): readonly Syntax[] => {
 };
 
 /** Returns the key that a name, string or number spells: `1_000` is "1000". Null for an escape or any other node. */
-export const literalKeyOf = (node: Syntax | undefined): string | null => {
+export const literalKeyOf = (node: SyntaxTreeNode | undefined): string | null => {
   if (node === undefined || node.text.includes('\\')) return null;
   const { name, text } = node;
   if (name === 'PropertyDefinition' || name === 'PropertyName') return text;
@@ -127,5 +135,5 @@ export const literalKeyOf = (node: Syntax | undefined): string | null => {
 };
 
 /** Returns the key of a property, which may be a computed one. */
-export const keyNodeOf = (property: Syntax): Syntax | undefined =>
+export const keyNodeOf = (property: SyntaxTreeNode): SyntaxTreeNode | undefined =>
   property.parts.find(({ name }) => !/^(async|get|set|Star)$/.test(name));

@@ -4,10 +4,10 @@ import ts from 'typescript-5';
 import * as xstate from 'xstate';
 import * as kit from '../../../kit/index.ts';
 import type { Path } from '../../../kit/statechart/visits.ts';
-import type { Range } from './types.ts';
+import type { CodeOffsetRange } from './types.ts';
 
 /** The property or item that put a value into an object. */
-interface Origin extends Range {
+interface Origin extends CodeOffsetRange {
   readonly key: string;
   readonly value: unknown;
 }
@@ -40,7 +40,7 @@ const tagLiterals: ts.TransformerFactory<ts.SourceFile> = (context) => (file) =>
 };
 
 /** Runs a protocol file, and returns the true positions of the objects that it defines. */
-export const readTruePlaces = (source: string) => {
+export const readTrueSourcePositions = (source: string) => {
   const origins = new Map<object, Map<string, Origin>>();
   const everyOrigin: Origin[] = [];
   const $tag = (single: object, from: number, to: number): object => {
@@ -110,12 +110,12 @@ export const readTruePlaces = (source: string) => {
     /** The file's own machine, if it has one. */
     machine: machine as xstate.AnyStateMachine,
     /** Lists the position of each key of a path. The last is the part itself, and those before it enclose it. */
-    along: (path: Path): readonly (Range | null)[] => [
+    along: (path: Path): readonly (CodeOffsetRange | null)[] => [
       originOf(definition, 'machine'),
       ...follow(root, path),
     ],
     /** Returns the position of a named guard or action, or of an operand in it. */
-    definedAt([group = '', name = '', ...rest]: Path): Range | null {
+    definedAt([group = '', name = '', ...rest]: Path): CodeOffsetRange | null {
       const value = machine.implementations[group][name];
       const origin = everyOrigin.find((each) => each.key === name && each.value === value);
       return [origin, ...follow(value, rest)].at(-1) ?? null;

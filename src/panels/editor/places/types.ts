@@ -2,13 +2,13 @@ import type { Visit } from '../../../kit/statechart/visits.ts';
 import type { EventRecord } from '../../../sim/run/record.ts';
 
 /** UTF-16 offsets in `CodeMap.source`. */
-export interface Range {
+export interface CodeOffsetRange {
   readonly from: number;
   readonly to: number;
 }
 
 /** The range of a part of the definition in the source: a property including its key, or an item of a list. */
-export interface SourceMemberRange extends Range {
+export interface SourceMemberRange extends CodeOffsetRange {
   /** The end of the key. For an item of a list, it equals `from`. */
   readonly keyTo: number;
   /** The start of the value. */
@@ -32,7 +32,7 @@ export interface StepSourceMark extends Pick<Visit, 'name' | 'quorums' | 'read'>
 }
 
 /** Where a state is defined in the source. In a protocol that is written as handlers, each role counts as a state. */
-export interface StatePlace {
+export interface StateSourceRange {
   /** Its path with dots: `backup.trusting`. */
   readonly name: string;
   readonly path: readonly string[];
@@ -42,7 +42,7 @@ export interface StatePlace {
    * The object literal that defines the state. It lies outside `place` if the state's property only refers to a
    * constant.
    */
-  readonly body: Range | null;
+  readonly body: CodeOffsetRange | null;
 }
 
 /** Relates a protocol's steps to its source. */
@@ -50,7 +50,7 @@ export interface CodeMap {
   /** The source as the editor holds it, with only line feeds. */
   readonly source: string;
   /** Every state but the root, parents first. */
-  readonly states: readonly StatePlace[];
+  readonly states: readonly StateSourceRange[];
   /** The exact places that a `taken` mark can have. */
   readonly transitions: readonly SourceMemberRange[];
   /** The exact places that a `ran` or `action` mark can have. */

@@ -1,32 +1,32 @@
 /* Finds the expression that makes a value, and the property that makes a member, without running the code. */
 import {
-  type Bindings,
   importedNameOf,
   initializerOf,
-  isUse,
+  isVariableRead,
+  type NameBindings,
   parametersOf,
   readBindings,
 } from './bindings.ts';
-import { createChangeTest } from './changes.ts';
+import { createMutationTest } from './changes.ts';
 import {
   argumentsOf,
   childOf,
-  hasError,
+  hasParseError,
   isComment,
   isFunction,
   keyNodeOf,
   literalKeyOf,
-  resultsOf,
-  type Syntax,
+  returnedSyntaxNodesOf,
+  type SyntaxTreeNode,
   siblingOf,
-  unwrap,
+  unwrapSyntaxNode,
 } from './syntax.ts';
 
 /** An expression, with the arguments of the calls through which it was reached. */
 export interface Value {
-  readonly node: Syntax;
+  readonly node: SyntaxTreeNode;
   /** The argument bound to each parameter, keyed by the parameter's definition. Null is an unknown argument. */
-  readonly bound?: ReadonlyMap<Syntax, Value | null> | undefined;
+  readonly bound?: ReadonlyMap<SyntaxTreeNode, Value | null> | undefined;
   /** For a call of XState or the kit, the function's name: `setup`, or `.provide` for a method. */
   readonly callee?: string;
   /** If `callee` is a method, the object that it is called on. */
@@ -34,8 +34,8 @@ export interface Value {
 }
 
 /** A property or an item that may define a member. */
-export interface Member {
-  readonly whole: Syntax;
+export interface PossibleMemberDefinition {
+  readonly whole: SyntaxTreeNode;
   /** The member's value, or null for a getter or setter. */
   readonly value: Value | null;
   /** False if it depends on a condition, or if its key is unknown. */
@@ -46,7 +46,7 @@ export interface Member {
  * The members that may define a key, from the latest in the source back to the first that is certain. Null means code
  * that could not be analysed.
  */
-export type Candidates = readonly (Member | null)[];
+export type MemberCandidates = readonly (PossibleMemberDefinition | null)[];
 
 /** Limits on one search, so that recursive or very repetitive code cannot hang the page. */
 const MAX_DEPTH = 100;
@@ -58,21 +58,25 @@ const MAX_NODES_READ = 2_000_000;
 const IDENTITIES = /^(\.createStateConfig|\.createAction)$/;
 
 /** Returns a sub-expression of a value, with the same bound arguments. Returns null for a spread or a missing node. */
-export const partOf = ({ bound }: Value, node: Syntax | undefined): Value | null =>
-  node && node.name !== 'Spread' ? { node, bound } : null;
+export const subexpressionValueOf = (
+  { bound }: Value,
+  node: SyntaxTreeNode | undefined,
+): Value | null => (node && node.name !== 'Spread' ? { node, bound } : null);
 
 /** Returns an argument of a call. */
 export const argumentOf = (call: Value, index: number): Value | null => {
   const given = argumentsOf(call.node).slice(0, index + 1);
-  return given.some(({ name }) => name === 'Spread') ? null : partOf(call, given[index]);
+  return given.some(({ name }) => name === 'Spread')
+    ? null
+    : subexpressionValueOf(call, given[index]);
 };
 
 /** Joins the candidates of several sources, such as spreads. The first source overrides the others. */
-export const firstDefined = <Source>(
+export const mergeMemberCandidates = <Source>(
   sources: readonly Source[],
-  candidatesOf: (source: Source) => Candidates,
-): Candidates => {
-  const found: (Member | null)[] = [];
+  candidatesOf: (source: Source) => MemberCandidates,
+): MemberCandidates => {
+  const found: (PossibleMemberDefinition | null)[] = [];
   for (const source of sources) {
     found.push(...candidatesOf(source));
     if (found.at(-1)?.isCertain) break;
@@ -81,55 +85,56 @@ export const firstDefined = <Source>(
 };
 
 /** Returns the same candidates marked as uncertain, for use when they apply only under a condition. */
-export const uncertain = (candidates: Candidates): Candidates =>
+export const asConditionalCandidates = (candidates: MemberCandidates): MemberCandidates =>
   candidates.map((each) => each && { ...each, isCertain: false });
 
-const valueOfProperty = (object: Value, property: Syntax): Value | null => {
+const valueOfProperty = (object: Value, property: SyntaxTreeNode): Value | null => {
   if (childOf(property, 'get') || childOf(property, 'set')) return null;
-  return partOf(object, isFunction(property) ? property : property.parts.at(-1));
+  return subexpressionValueOf(object, isFunction(property) ? property : property.parts.at(-1));
 };
 
-const enumMembersOf = (body: Value, key: string): Candidates => {
+const enumMembersOf = (body: Value, key: string): MemberCandidates => {
   const whole = body.node.parts.find((each) => each.name === 'PropertyName' && each.text === key);
   const value = whole && siblingOf(whole)?.name === 'Equals' ? siblingOf(whole, 2) : undefined;
-  return [whole ? { whole, value: partOf(body, value), isCertain: true } : null];
+  return [whole ? { whole, value: subexpressionValueOf(body, value), isCertain: true } : null];
 };
 
 /**
  * Resolves expressions without running the code. It follows constants, members, spreads, computed keys and functions
  * with a single result.
  */
-export class Values {
-  readonly #bindings: Bindings;
-  readonly #mayChange: ReturnType<typeof createChangeTest>;
+export class StaticValueResolver {
+  readonly #bindings: NameBindings;
+  readonly #mayChange: ReturnType<typeof createMutationTest>;
   #depth = 0;
   #steps = 0;
   #nodesRead = 0;
 
-  constructor(nodes: readonly Syntax[]) {
+  constructor(nodes: readonly SyntaxTreeNode[]) {
     this.#bindings = readBindings(nodes);
-    this.#mayChange = createChangeTest(nodes, this.#bindings);
+    this.#mayChange = createMutationTest(nodes, this.#bindings);
   }
 
   /** Returns the literal, function or library call that makes a value, or null if that is unknown. */
   resolve(given: Value | null | undefined): Value | null {
     if (!given || given.callee) return given ?? null;
-    const value = { ...given, node: unwrap(given.node) };
+    const value = { ...given, node: unwrapSyntaxNode(given.node) };
     return this.#limited(null, () => {
-      if (isUse(value.node)) return this.#resolveName(value);
+      if (isVariableRead(value.node)) return this.#resolveName(value);
       if (value.node.name === 'MemberExpression') return this.#resolveMember(value);
       return value.node.name === 'CallExpression' ? this.#resolveCall(value) : value;
     });
   }
 
   /** Lists the candidates for a member of an object, an item of an array, or an operand of `and`. */
-  membersOf(given: Value | null | undefined, key: string | number): Candidates {
+  membersOf(given: Value | null | undefined, key: string | number): MemberCandidates {
     return this.#limited([null], () => {
       const value = this.resolve(given);
       if (value === null) return [null];
       if (value.callee === 'and') return this.membersOf(argumentOf(value, 0), key);
       const branches = this.#branchesOf(value);
-      if (branches) return uncertain(branches.flatMap((each) => this.membersOf(each, key)));
+      if (branches)
+        return asConditionalCandidates(branches.flatMap((each) => this.membersOf(each, key)));
       if (typeof key === 'string') return this.#propertiesOf(value, key);
       const items = this.itemsOf(value).slice(0, key + 1);
       const item = items.includes(null) ? null : items[key];
@@ -150,7 +155,7 @@ export class Values {
         return [null];
       return parts.flatMap((item, index) => {
         if (item.name === 'Spread') return [];
-        const value = partOf(list, item);
+        const value = subexpressionValueOf(list, item);
         return parts[index - 1]?.name === 'Spread' ? this.itemsOf(value) : [value];
       });
     });
@@ -166,26 +171,29 @@ export class Values {
     return result;
   }
 
-  #isReliable(literal: Syntax, key: string | null): boolean {
+  #isReliable(literal: SyntaxTreeNode, key: string | null): boolean {
     this.#nodesRead += literal.parts.length;
-    return !hasError(literal) && !this.#mayChange(literal, key);
+    return !hasParseError(literal) && !this.#mayChange(literal, key);
   }
 
   /** Lists the values that `a ? b : c` or `a && b` may have, leaving out a false one. Null for any other expression. */
   #branchesOf(value: Value): readonly (Value | null)[] | null {
     const { name, parts } = value.node;
-    if (name === 'ConditionalExpression') return [partOf(value, parts[2]), partOf(value, parts[4])];
-    if (name === 'BinaryExpression' && parts[1]?.text === '&&') return [partOf(value, parts[2])];
+    if (name === 'ConditionalExpression')
+      return [subexpressionValueOf(value, parts[2]), subexpressionValueOf(value, parts[4])];
+    if (name === 'BinaryExpression' && parts[1]?.text === '&&')
+      return [subexpressionValueOf(value, parts[2])];
     return name === 'null' ? [] : null;
   }
 
-  #propertiesOf(object: Value, key: string): Candidates {
+  #propertiesOf(object: Value, key: string): MemberCandidates {
     const { node } = object;
     if (node.name === 'EnumBody') return enumMembersOf(object, key);
     if (node.name !== 'ObjectExpression' || !this.#isReliable(node, key)) return [null];
-    return firstDefined(node.parts.toReversed(), (whole) => {
-      if (hasError(whole)) return [null];
-      if (childOf(whole, 'Spread')) return this.membersOf(partOf(object, whole.parts[1]), key);
+    return mergeMemberCandidates(node.parts.toReversed(), (whole) => {
+      if (hasParseError(whole)) return [null];
+      if (childOf(whole, 'Spread'))
+        return this.membersOf(subexpressionValueOf(object, whole.parts[1]), key);
       const name = this.#keyOf(object, whole, keyNodeOf(whole));
       if (name !== null && name !== key) return [];
       return [{ whole, value: valueOfProperty(object, whole), isCertain: name !== null }];
@@ -193,8 +201,10 @@ export class Values {
   }
 
   /** Returns the key of a property or of a member expression. */
-  #keyOf(outer: Value, owner: Syntax, key: Syntax | undefined): string | null {
-    return literalKeyOf(childOf(owner, '[') ? this.resolve(partOf(outer, key))?.node : key);
+  #keyOf(outer: Value, owner: SyntaxTreeNode, key: SyntaxTreeNode | undefined): string | null {
+    return literalKeyOf(
+      childOf(owner, '[') ? this.resolve(subexpressionValueOf(outer, key))?.node : key,
+    );
   }
 
   #resolveName(use: Value): Value | null {
@@ -203,14 +213,16 @@ export class Values {
     if (use.bound?.has(definition)) return this.resolve(use.bound.get(definition));
     if (importedNameOf(definition) !== null) return { node: definition };
     const { parent } = definition;
-    if (parent.name === 'FunctionDeclaration') return partOf(use, parent);
-    return this.resolve(partOf(use, childOf(parent, 'EnumBody') ?? initializerOf(definition)));
+    if (parent.name === 'FunctionDeclaration') return subexpressionValueOf(use, parent);
+    return this.resolve(
+      subexpressionValueOf(use, childOf(parent, 'EnumBody') ?? initializerOf(definition)),
+    );
   }
 
   #resolveMember(member: Value): Value | null {
     const [object, property] = member.node.parts;
     const key = this.#keyOf(member, member.node, property);
-    const owner = this.resolve(partOf(member, object));
+    const owner = this.resolve(subexpressionValueOf(member, object));
     if (key === null || owner === null) return null;
     const isIndex = owner.node.name === 'ArrayExpression' && /^\d+$/.test(key);
     const [found] = this.membersOf(owner, isIndex ? Number(key) : key);
@@ -219,12 +231,12 @@ export class Values {
 
   #resolveCall(call: Value): Value | null {
     const [first] = call.node.parts;
-    const target = first && unwrap(first);
+    const target = first && unwrapSyntaxNode(first);
     if (target?.name === 'MemberExpression') {
       const [object, property] = target.parts;
       if (object && target.text === 'Object.freeze' && !this.#bindings.definitionOf(object))
         return this.resolve(argumentOf(call, 0));
-      const receiver = this.resolve(partOf(call, object));
+      const receiver = this.resolve(subexpressionValueOf(call, object));
       const name = this.#keyOf(call, target, property);
       if (name && importedNameOf(receiver?.node ?? null) === '*') return { ...call, callee: name };
       if (receiver?.callee)
@@ -232,7 +244,7 @@ export class Values {
           ? this.resolve(argumentOf(call, 0))
           : { ...call, callee: `.${name}`, receiver };
     }
-    const callee = this.resolve(partOf(call, target));
+    const callee = this.resolve(subexpressionValueOf(call, target));
     const imported = importedNameOf(callee?.node ?? null);
     return imported ? { ...call, callee: imported } : callee && this.#resolveResult(callee, call);
   }
@@ -240,7 +252,8 @@ export class Values {
   #resolveResult(callee: Value, call: Value): Value | null {
     const { node } = callee;
     this.#nodesRead += node.text.length;
-    const [result, second] = isFunction(node) && !childOf(node, 'Star') ? resultsOf(node) : [];
+    const [result, second] =
+      isFunction(node) && !childOf(node, 'Star') ? returnedSyntaxNodesOf(node) : [];
     if (result === undefined || second !== undefined) return null;
     const bound = new Map(callee.bound);
     const parameters = parametersOf(node);

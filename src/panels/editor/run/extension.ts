@@ -1,19 +1,19 @@
 import type { Extension } from '@codemirror/state';
-import { runGutter } from './gutter.ts';
+import { runGutterExtension } from './gutter.ts';
 import { hangingIndent } from './hanging-indent.ts';
-import { stepMarks } from './marks.ts';
-import { pinnedLine } from './pinned-line.ts';
-import { runField } from './state.ts';
-import { stateTokens } from './tokens.ts';
-import { userActivity } from './user-activity.ts';
+import { stepMarksExtension } from './marks.ts';
+import { pinnedLineExtension } from './pinned-line.ts';
+import { runStateField } from './state.ts';
+import { stateTokensExtension } from './tokens.ts';
+import { userActivityExtension } from './user-activity.ts';
 
-/** The editor extension that draws a run on its code. Pass the run to it with `showRun`. */
-export const runView: Extension = [
-  runField,
-  stepMarks,
-  stateTokens,
-  runGutter,
-  pinnedLine,
+/** The editor extension that draws a run on its code. Pass the run to it with `showRunInEditor`. */
+export const runViewExtension: Extension = [
+  runStateField,
+  stepMarksExtension,
+  stateTokensExtension,
+  runGutterExtension,
+  pinnedLineExtension,
   hangingIndent,
-  userActivity,
+  userActivityExtension,
 ];

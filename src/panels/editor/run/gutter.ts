@@ -7,7 +7,7 @@ import { type EditorView, GutterMarker, gutter, keymap, lineNumbers } from '@cod
 import { editorShortcuts, toCodeMirrorKey } from '../../../session/commands/editor.ts';
 import { createSpan } from './create-span.ts';
 import styles from './Gutter.module.css';
-import { runField, shownRunOf } from './state.ts';
+import { runShownInEditorOf, runStateField } from './state.ts';
 
 /**
  * The signs, from lowest to highest priority. A line shows only its highest. `idle` is runnable code that did not run
@@ -16,9 +16,9 @@ import { runField, shownRunOf } from './state.ts';
 const SIGNS = ['idle', 'ran', 'ignored', 'enclosing', 'false', 'taken'] as const;
 
 /** A sign in the gutter. */
-export type Sign = (typeof SIGNS)[number];
+export type GutterSign = (typeof SIGNS)[number];
 
-const MEANINGS: Readonly<Record<Sign, string>> = {
+const MEANINGS: Readonly<Record<GutterSign, string>> = {
   idle: '',
   ran: 'This ran',
   ignored: 'This state ignored the event',
@@ -28,8 +28,8 @@ const MEANINGS: Readonly<Record<Sign, string>> = {
 };
 
 /** Returns the sign of each line that has one, by the offset of the line's start. */
-export const signsOf = (state: EditorState): ReadonlyMap<number, Sign> => {
-  const run = shownRunOf(state);
+export const gutterSignsOf = (state: EditorState): ReadonlyMap<number, GutterSign> => {
+  const run = runShownInEditorOf(state);
   const signs = [
     ...(run?.program.runnable ?? []).map(({ from }) => [from, 'idle'] as const),
     ...(run?.marks ?? []).flatMap(({ from, isExact, kind }) =>
@@ -44,16 +44,16 @@ export const signsOf = (state: EditorState): ReadonlyMap<number, Sign> => {
 };
 
 /** Draws a sign. Its shape comes from the style sheet. */
-export const drawSign = (sign: Sign): HTMLElement => {
+export const drawGutterSign = (sign: GutterSign): HTMLElement => {
   const element = createSpan(styles['sign']);
   element.dataset['sign'] = sign;
   return element;
 };
 
 class SignMarker extends GutterMarker {
-  readonly #sign: Sign;
+  readonly #sign: GutterSign;
 
-  constructor(sign: Sign) {
+  constructor(sign: GutterSign) {
     super();
     this.#sign = sign;
   }
@@ -64,7 +64,7 @@ class SignMarker extends GutterMarker {
 
   override toDOM(): HTMLElement {
     const sign = this.#sign;
-    const element = drawSign(sign);
+    const element = drawGutterSign(sign);
     const action =
       sign === 'ignored' || sign === 'enclosing' ? '' : 'Go to the next time that this line runs';
     element.dataset['tip'] = [MEANINGS[sign], action].filter(Boolean).join('. ');
@@ -79,7 +79,7 @@ class SignMarker extends GutterMarker {
 const markers = Facet.define<RangeSet<GutterMarker>>();
 
 const goToRunAt = ({ state }: EditorView, offset: number): boolean => {
-  const run = shownRunOf(state);
+  const run = runShownInEditorOf(state);
   run?.program.onLine(state.doc.lineAt(offset));
   return run !== null;
 };
@@ -91,10 +91,10 @@ const domEventHandlers = {
 };
 
 /** The extension that draws the signs and handles the gutter's clicks and its key. */
-export const runGutter: Extension = [
-  markers.compute([runField], (state) =>
+export const runGutterExtension: Extension = [
+  markers.compute([runStateField], (state) =>
     RangeSet.of(
-      [...signsOf(state)].map(([from, sign]) => new SignMarker(sign).range(from)),
+      [...gutterSignsOf(state)].map(([from, sign]) => new SignMarker(sign).range(from)),
       true,
     ),
   ),

@@ -3,7 +3,7 @@ import type { Range, Text } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 import { range } from 'es-toolkit/math';
 import styles from './StepMarks.module.css';
-import { overlaps, runField, type StepMark, shownRunOf } from './state.ts';
+import { overlaps, runShownInEditorOf, runStateField, type StepMark } from './state.ts';
 
 /**
  * These patterns match what may share a line with highlighted code (punctuation and a comment). If nothing else does,
@@ -47,8 +47,8 @@ const decorate = (
 };
 
 /** The extension that draws the marks. */
-export const stepMarks = EditorView.decorations.compute([runField], (state) => {
-  const marks = shownRunOf(state)?.marks ?? [];
+export const stepMarksExtension = EditorView.decorations.compute([runStateField], (state) => {
+  const marks = runShownInEditorOf(state)?.marks ?? [];
   const branches = marks.filter(({ kind }) => kind === 'branch');
   return Decoration.set(
     marks.flatMap((mark) => decorate(state.doc, mark, branches)),

@@ -8,19 +8,19 @@ import { EditorView, type PluginValue, ViewPlugin, type ViewUpdate } from '@code
 import { uniqBy } from 'es-toolkit/array';
 import { isEqual } from 'es-toolkit/predicate';
 import { createSpan } from './create-span.ts';
-import { drawSign } from './gutter.ts';
+import { drawGutterSign } from './gutter.ts';
 import styles from './PinnedLine.module.css';
-import { reveal, topMarginOf } from './reveal.ts';
+import { scrollRangesIntoView, topMarginOf } from './reveal.ts';
 import marks from './StepMarks.module.css';
 import {
   occupiedStates,
   type Program,
   type RunShownInEditor,
+  runShownInEditorOf,
   type SourceRange,
   type StateRange,
-  shownRunOf,
 } from './state.ts';
-import { assignTokenSlots, drawTokenSlots, type Seating } from './tokens.ts';
+import { assignTokenSlots, drawTokenSlots, type TokenSlotsOnLine } from './tokens.ts';
 
 /** The content of the pinned line. */
 interface Pinned {
@@ -29,13 +29,13 @@ interface Pinned {
   readonly text: string;
   /** Where the state's name lies in `text`, if that state ignored the event. */
   readonly ignored: { readonly from: number; readonly to: number } | null;
-  readonly seating: Seating;
+  readonly seating: TokenSlotsOnLine;
 }
 
 /** The pinned line with the editor's measurements, in pixels. */
 interface Layout {
   /** A state's line, or else the tokens of every occupied state. */
-  readonly content: Pinned | Seating[];
+  readonly content: Pinned | TokenSlotsOnLine[];
   readonly gutterWidth: number;
   readonly width: number;
 }
@@ -77,7 +77,7 @@ const pinnedOf = (
 const summaryOf = (
   { program, tokens }: RunShownInEditor,
   visible: SourceRange,
-): Seating[] | null => {
+): TokenSlotsOnLine[] | null => {
   const occupied = uniqBy(occupiedStates(program, tokens), ({ name }) => name);
   const showsState = program.states.some(({ from }) => visible.from <= from && from <= visible.to);
   if (showsState || occupied.length === 0) return null;
@@ -89,7 +89,7 @@ const summaryOf = (
 
 const measure = (view: EditorView): Layout | null => {
   const { contentDOM, documentPadding, scrollDOM, state } = view;
-  const run = shownRunOf(state);
+  const run = runShownInEditorOf(state);
   const top = scrollDOM.scrollTop - documentPadding.top;
   // Nothing is pinned at the top of the file, where the pinned line would cover the first line and no scrolling could
   // uncover it.
@@ -123,10 +123,10 @@ const drawContent = (
 ): readonly HTMLElement[] => {
   if (Array.isArray(content)) return content.map((each) => drawTokenSlots(view, each, true));
   const gutter = createSpan(styles['number'], String(content.number));
-  gutter.append(content.ignored ? drawSign('ignored') : createSpan());
+  gutter.append(content.ignored ? drawGutterSign('ignored') : createSpan());
   gutter.style.width = `${gutterWidth}px`;
   const text = drawText(content);
-  text.onclick = () => reveal(view, [{ from: content.from, to: content.from }]);
+  text.onclick = () => scrollRangesIntoView(view, [{ from: content.from, to: content.from }]);
   return [gutter, text, drawTokenSlots(view, content.seating, false)];
 };
 
@@ -158,9 +158,14 @@ class PinnedLine implements PluginValue {
   }
 
   update({ focusChanged, geometryChanged, selectionSet, startState, state }: ViewUpdate): void {
-    const run = shownRunOf(state);
+    const run = runShownInEditorOf(state);
     if (run === null) this.#draw(null);
-    else if (run !== shownRunOf(startState) || focusChanged || geometryChanged || selectionSet)
+    else if (
+      run !== runShownInEditorOf(startState) ||
+      focusChanged ||
+      geometryChanged ||
+      selectionSet
+    )
       this.requestMeasure();
   }
 
@@ -184,7 +189,7 @@ class PinnedLine implements PluginValue {
 }
 
 /** The extension that draws the pinned line. CodeMirror keeps the cursor below it. */
-export const pinnedLine: Extension = [
+export const pinnedLineExtension: Extension = [
   ViewPlugin.fromClass(PinnedLine, {
     eventObservers: {
       scroll() {

@@ -4,7 +4,7 @@ import { prefersReducedMotion } from '../../../session/page/reduced-motion.ts';
 import type { SourceRange } from './state.ts';
 
 /** A vertical part of the scrolled content, in pixels. */
-export interface Extent {
+export interface VerticalExtent {
   readonly top: number;
   readonly bottom: number;
 }
@@ -19,7 +19,10 @@ export const topMarginOf = (view: EditorView): number => PINNED_LINES * view.def
  * Returns how far to scroll down so that as many extents as fit are centred in `visible`, or 0 if they are in it already.
  * Earlier extents have priority. If the first is too tall, its beginning is shown.
  */
-export const scrollDistance = ([first, ...others]: readonly Extent[], visible: Extent): number => {
+export const scrollDistance = (
+  [first, ...others]: readonly VerticalExtent[],
+  visible: VerticalExtent,
+): number => {
   if (first === undefined) return 0;
   const room = visible.bottom - visible.top;
   const { bottom, top } = others.reduce(
@@ -70,5 +73,5 @@ const requestScroll = (
   });
 
 /** Scrolls as many of the ranges into view as fit, the earlier ones first. It does nothing if they are in view. */
-export const reveal = (view: EditorView, ranges: readonly SourceRange[]): void =>
+export const scrollRangesIntoView = (view: EditorView, ranges: readonly SourceRange[]): void =>
   requestScroll(view, ranges, false);

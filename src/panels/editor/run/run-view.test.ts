@@ -5,12 +5,12 @@ import { runScopeHandlers } from '@codemirror/view';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { stopClock } from '../../../runtime/testing/test-clock.ts';
 import { createCodeEditor } from '../editor.ts';
-import { runView } from './extension.ts';
-import { signsOf } from './gutter.ts';
+import { runViewExtension } from './extension.ts';
+import { gutterSignsOf } from './gutter.ts';
 import { findEnclosingState } from './pinned-line.ts';
-import { showRun } from './state.ts';
-import { assignTokenSlots, describeSeating } from './tokens.ts';
-import { isInUse } from './user-activity.ts';
+import { showRunInEditor } from './state.ts';
+import { assignTokenSlots, describeTokensInState } from './tokens.ts';
+import { isUserActiveInEditor } from './user-activity.ts';
 
 const SOURCE = `states: {
   idle: {
@@ -48,7 +48,10 @@ const tokenOf = (server: string, ...states: string[]) => ({
 });
 
 const openEditor = (marks = [], tokens = []) => {
-  const view = createCodeEditor(document.body, SOURCE, runView, { onChange() {}, onSubmit() {} });
+  const view = createCodeEditor(document.body, SOURCE, runViewExtension, {
+    onChange() {},
+    onSubmit() {},
+  });
   onTestFinished(() => view.destroy());
   const program = {
     source: SOURCE,
@@ -57,7 +60,7 @@ const openEditor = (marks = [], tokens = []) => {
     onLine: vi.fn(),
     onServer: vi.fn(),
   };
-  showRun(view, { program, marks, tokens });
+  showRunInEditor(view, { program, marks, tokens });
   const all = (selector: string) => [...view.contentDOM.querySelectorAll(selector)];
   return {
     view,
@@ -67,7 +70,10 @@ const openEditor = (marks = [], tokens = []) => {
       all('[data-mark]').map((each) => `${each.dataset.mark}: ${each.textContent.trim()}`),
     signs: () =>
       Object.fromEntries(
-        [...signsOf(view.state)].map(([from, sign]) => [view.state.doc.lineAt(from).number, sign]),
+        [...gutterSignsOf(view.state)].map(([from, sign]) => [
+          view.state.doc.lineAt(from).number,
+          sign,
+        ]),
       ),
   };
 };
@@ -135,14 +141,18 @@ describe('marks', () => {
   it('are not drawn for other code', () => {
     const { marked, program, view } = openEditor();
     const marks = [{ from: 0, to: 9_000, kind: 'taken', isExact: true }];
-    showRun(view, { program: { ...program, source: 'other' }, marks, tokens: [] });
+    showRunInEditor(view, { program: { ...program, source: 'other' }, marks, tokens: [] });
     expect(marked()).toEqual([]);
   });
 
   it('cost no transaction when they are shown again', () => {
     const { program, view } = openEditor([markOf('ignored', 'idle')], [tokenOf('n1', 'idle')]);
     const { state } = view;
-    showRun(view, { program, marks: [markOf('ignored', 'idle')], tokens: [tokenOf('n1', 'idle')] });
+    showRunInEditor(view, {
+      program,
+      marks: [markOf('ignored', 'idle')],
+      tokens: [tokenOf('n1', 'idle')],
+    });
     expect(view.state).toBe(state);
   });
 });
@@ -183,7 +193,7 @@ describe('tokens', () => {
         }));
         const seating = assignTokenSlots('a', cluster);
         expect(seating.seats.length + Math.sign(seating.unseated.length)).toBe(Math.min(size, 9));
-        expect(describeSeating(seating).match(/n\d+/g) ?? []).toHaveLength(count);
+        expect(describeTokensInState(seating).match(/n\d+/g) ?? []).toHaveLength(count);
         expect(seating.seats.some((each) => each?.isActing)).toBe(count > 0);
       }
   });
@@ -229,7 +239,10 @@ it('wraps each line to the right of its own indentation', () => {
 it('is in use for 5 s after a touch, except for a step that the user then asks for elsewhere', () => {
   const { view } = openEditor();
   stopClock(0);
-  const inUse = () => ({ play: isInUse(view, false), next: isInUse(view, true) });
+  const inUse = () => ({
+    play: isUserActiveInEditor(view, false),
+    next: isUserActiveInEditor(view, true),
+  });
   expect(inUse()).toEqual({ play: false, next: false });
   view.scrollDOM.dispatchEvent(new Event('wheel'));
   expect(inUse()).toEqual({ play: true, next: true });

@@ -66,7 +66,7 @@ export interface RunShownInEditor {
 const setRun = StateEffect.define<RunShownInEditor | null>();
 
 /** Holds the latest run, and whether the document is still the code that it runs. */
-export const runField = StateField.define<{
+export const runStateField = StateField.define<{
   readonly run: RunShownInEditor | null;
   readonly isCurrent: boolean;
 }>({
@@ -84,14 +84,15 @@ export const runField = StateField.define<{
 });
 
 /** Returns the run to draw. It is null while the document differs from the code that runs, so no mark is ever stale. */
-export const shownRunOf = (state: EditorState): RunShownInEditor | null => {
-  const { isCurrent, run } = state.field(runField);
+export const runShownInEditorOf = (state: EditorState): RunShownInEditor | null => {
+  const { isCurrent, run } = state.field(runStateField);
   return isCurrent ? run : null;
 };
 
 /** Draws a run in the editor, or removes it. It dispatches nothing if the editor has equal data already. */
-export const showRun = (view: EditorView, run: RunShownInEditor | null): void => {
-  if (!isEqual(run, view.state.field(runField).run)) view.dispatch({ effects: setRun.of(run) });
+export const showRunInEditor = (view: EditorView, run: RunShownInEditor | null): void => {
+  if (!isEqual(run, view.state.field(runStateField).run))
+    view.dispatch({ effects: setRun.of(run) });
 };
 
 /** Returns whether two ranges have a character in common. An empty line counts as inside a range that surrounds it. */

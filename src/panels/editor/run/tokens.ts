@@ -7,7 +7,7 @@ import { countBy } from 'es-toolkit/array';
 import { isEqual } from 'es-toolkit/predicate';
 import { formatList } from '../../../kit/presentation/words.ts';
 import { createSpan } from './create-span.ts';
-import { type EditorServerToken, runField, shownRunOf } from './state.ts';
+import { type EditorServerToken, runShownInEditorOf, runStateField } from './state.ts';
 import styles from './Token.module.css';
 
 /**
@@ -20,7 +20,7 @@ const MAX_SEATS = 9;
  * The token slots on one state's line. Every state has the same number of slots, so no line rewraps when a server
  * changes state.
  */
-export interface Seating {
+export interface TokenSlotsOnLine {
   readonly state: string;
   /** The token in each slot, or null if the slot is empty. */
   readonly seats: readonly (EditorServerToken | null)[];
@@ -34,7 +34,10 @@ export interface Seating {
  * Assigns a slot to each server that is in a state. In a cluster of up to nine, each server has the same slot in every
  * state.
  */
-export const assignTokenSlots = (state: string, tokens: readonly EditorServerToken[]): Seating => {
+export const assignTokenSlots = (
+  state: string,
+  tokens: readonly EditorServerToken[],
+): TokenSlotsOnLine => {
   const isInside = (token: EditorServerToken): boolean => token.states.includes(state);
   const hasLongNames = tokens.some(({ server }) => server.length > 2);
   if (tokens.length <= MAX_SEATS) {
@@ -54,7 +57,7 @@ export const assignTokenSlots = (state: string, tokens: readonly EditorServerTok
 };
 
 /** Returns the text of a state's tokens for a screen reader, such as `n1 and n3 are in candidate`, or '' if it has none. */
-export const describeSeating = ({ seats, state, unseated }: Seating): string => {
+export const describeTokensInState = ({ seats, state, unseated }: TokenSlotsOnLine): string => {
   const servers = [...seats.flatMap((each) => each?.server ?? []), ...unseated];
   if (servers.length === 0) return '';
   return `${formatList(servers)} ${servers.length === 1 ? 'is' : 'are'} in ${state}`;
@@ -70,7 +73,7 @@ const drawToken = (
   token.toggleAttribute('data-acting', isActing);
   token.dataset['token'] = server;
   token.dataset['tip'] = `Follow ${server}`;
-  token.onclick = () => shownRunOf(view.state)?.program.onServer(server);
+  token.onclick = () => runShownInEditorOf(view.state)?.program.onServer(server);
   // A press would otherwise focus the editor, which opens a phone's keyboard and stops the scrolling.
   token.onmousedown = (event) => event.preventDefault();
   return token;
@@ -82,12 +85,12 @@ const drawToken = (
  */
 export const drawTokenSlots = (
   view: EditorView,
-  seating: Seating,
+  seating: TokenSlotsOnLine,
   hasLabel: boolean,
 ): HTMLElement => {
   const { hasLongNames, seats, state, unseated } = seating;
   const row = createSpan(styles['seats']);
-  const description = describeSeating(seating);
+  const description = describeTokensInState(seating);
   row.toggleAttribute('data-long-names', hasLongNames);
   row.role = 'img';
   if (description === '') row.setAttribute('aria-hidden', 'true');
@@ -103,10 +106,10 @@ export const drawTokenSlots = (
 };
 
 class SeatsWidget extends WidgetType {
-  readonly #seating: Seating;
+  readonly #seating: TokenSlotsOnLine;
   readonly #hasLabel: boolean;
 
-  constructor(seating: Seating, hasLabel: boolean) {
+  constructor(seating: TokenSlotsOnLine, hasLabel: boolean) {
     super();
     this.#seating = seating;
     this.#hasLabel = hasLabel;
@@ -122,8 +125,8 @@ class SeatsWidget extends WidgetType {
 }
 
 /** The extension that draws the tokens. Only innermost states get them, so that a server appears once in each region. */
-export const stateTokens = EditorView.decorations.compute([runField], (state) => {
-  const run = shownRunOf(state);
+export const stateTokensExtension = EditorView.decorations.compute([runStateField], (state) => {
+  const run = runShownInEditorOf(state);
   if (run === null) return Decoration.none;
   const { states } = run.program;
   const lineEndOf = ({ from }: { readonly from: number }): number => state.doc.lineAt(from).to;

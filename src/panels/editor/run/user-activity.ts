@@ -7,7 +7,7 @@ const HANDS_OFF_MILLIS = 5_000;
 const INPUT_EVENTS = ['wheel', 'touchmove', 'pointerdown', 'keydown'] as const;
 
 /** The extension that records when the editor was last touched, and whether the user has pressed anything else since. */
-export const userActivity = ViewPlugin.define((view) => {
+export const userActivityExtension = ViewPlugin.define((view) => {
   const listening = new AbortController();
   const activity = {
     touchedAtMillis: Number.NEGATIVE_INFINITY,
@@ -36,8 +36,8 @@ export const userActivity = ViewPlugin.define((view) => {
  * last 5 s. `isRequested` is true for a step that the user asked for. If the user did that outside the editor, as with
  * the Next button, the 5 s do not apply.
  */
-export const isInUse = (view: EditorView, isRequested: boolean): boolean => {
-  const activity = view.plugin(userActivity);
+export const isUserActiveInEditor = (view: EditorView, isRequested: boolean): boolean => {
+  const activity = view.plugin(userActivityExtension);
   if (view.hasFocus) return true;
   if (activity === null || (isRequested && activity.hasMovedOn)) return false;
   return readClock() - activity.touchedAtMillis < HANDS_OFF_MILLIS;

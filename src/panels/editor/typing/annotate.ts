@@ -1,9 +1,16 @@
 /* Adds types to the copy of a protocol file that the type checker reads. The user never sees that copy. */
 import { sumBy } from 'es-toolkit/math';
 import ts from 'typescript-5';
-import { inferMessages } from './infer-messages.ts';
-import { inferState } from './infer-state.ts';
-import { descendantsOf, isCallOf, keysOf, type Nodes, resultsOf, valueAt } from './syntax.ts';
+import { inferMessageTypes } from './infer-messages.ts';
+import { inferStateType } from './infer-state.ts';
+import {
+  descendantsOf,
+  isCallOf,
+  objectLiteralKeysOf,
+  objectLiteralValueAt,
+  returnedExpressionsOf,
+  type SyntaxNodes,
+} from './syntax.ts';
 
 /** Text that goes before the character at a position of the source. */
 interface Insertion {
@@ -18,7 +25,7 @@ interface Inference {
 }
 
 /** The text that the type checker reads, and how its positions relate to those of the source. */
-export interface Annotated {
+export interface AnnotatedSource {
   readonly text: string;
   /** Whether the file declares no types for its servers, so that they were inferred. */
   readonly isInferred: boolean;
@@ -27,9 +34,9 @@ export interface Annotated {
 }
 
 /** Every added name begins with this, so that completion can leave it out. */
-export const ADDED_PREFIX = '$quorate';
+export const ADDED_NAME_PREFIX = '$quorate';
 
-const TYPES = `${ADDED_PREFIX}Types`;
+const TYPES = `${ADDED_NAME_PREFIX}Types`;
 const MACHINE_TYPES = `import('quorate').MachineTypes<${TYPES}>`;
 const MACHINE = `import('xstate').StateMachine<${MACHINE_TYPES}['context']${', any'.repeat(13)}>`;
 
@@ -68,7 +75,7 @@ const surround = (node: ts.Node, before: string, after: string): readonly Insert
 const checkAssignedKeys = (call: ts.CallExpression): readonly Insertion[] =>
   call.arguments
     .filter(ts.isFunctionLike)
-    .flatMap(resultsOf)
+    .flatMap(returnedExpressionsOf)
     .filter(ts.isObjectLiteralExpression)
     .filter(({ parent }) => !ts.isAsExpression(parent))
     .flatMap((literal) => surround(literal, '$quorateExact(', ')'));
@@ -106,17 +113,17 @@ const checkString = ({ left, operatorToken, right }: ts.BinaryExpression): reado
     : [];
 };
 
-const inferHandlers = (nodes: Nodes, protocol: ts.CallExpression): Inference => {
+const inferHandlers = (nodes: SyntaxNodes, protocol: ts.CallExpression): Inference => {
   const [definition] = protocol.arguments;
-  const roles = valueAt(definition, 'states');
+  const roles = objectLiteralValueAt(definition, 'states');
   const tables = [
-    valueAt(definition, 'inEveryState'),
-    ...(roles && ts.isObjectLiteralExpression(roles) ? keysOf(roles) : []).map((role) =>
-      valueAt(roles, role),
+    objectLiteralValueAt(definition, 'inEveryState'),
+    ...(roles && ts.isObjectLiteralExpression(roles) ? objectLiteralKeysOf(roles) : []).map(
+      (role) => objectLiteralValueAt(roles, role),
     ),
   ];
-  const { fields, type } = inferState(nodes, valueAt(definition, 'initialState'));
-  const { message, timer } = inferMessages(nodes, tables, fields);
+  const { fields, type } = inferStateType(nodes, objectLiteralValueAt(definition, 'initialState'));
+  const { message, timer } = inferMessageTypes(nodes, tables, fields);
   return {
     types: `{ state: ${type}; message: ${message}; timer: ${timer} }`,
     insertions: typeProtocol(protocol, TYPES),
@@ -124,7 +131,7 @@ const inferHandlers = (nodes: Nodes, protocol: ts.CallExpression): Inference => 
 };
 
 const inferMachine = (
-  nodes: Nodes,
+  nodes: SyntaxNodes,
   protocol: ts.CallExpression | undefined,
   machines: readonly ts.CallExpression[],
 ): Inference => {
@@ -132,13 +139,13 @@ const inferMachine = (
   // The configuration may be in a variable.
   const config = literals.find(
     (each) =>
-      valueAt(each, 'context') &&
-      (valueAt(each, 'states') || isCallOf(each.parent, 'createMachine')),
+      objectLiteralValueAt(each, 'context') &&
+      (objectLiteralValueAt(each, 'states') || isCallOf(each.parent, 'createMachine')),
   );
-  const { fields, type } = inferState(nodes, valueAt(config, 'context'));
-  const { message, timer } = inferMessages(
+  const { fields, type } = inferStateType(nodes, objectLiteralValueAt(config, 'context'));
+  const { message, timer } = inferMessageTypes(
     nodes,
-    literals.map((each) => valueAt(each, 'on')),
+    literals.map((each) => objectLiteralValueAt(each, 'on')),
     fields,
   );
   return {
@@ -148,11 +155,14 @@ const inferMachine = (
 };
 
 /** Returns the types that a file has left out, or null if it declares them or defines no server. */
-const inferTypes = (nodes: Nodes, protocol: ts.CallExpression | undefined): Inference | null => {
-  if (protocol && valueAt(protocol.arguments[0], 'initialState'))
+const inferTypes = (
+  nodes: SyntaxNodes,
+  protocol: ts.CallExpression | undefined,
+): Inference | null => {
+  if (protocol && objectLiteralValueAt(protocol.arguments[0], 'initialState'))
     return protocol.typeArguments ? null : inferHandlers(nodes, protocol);
   const machines = nodes.filter((node) => isCallOf(node, 'setup', 'createMachine'));
-  const isTyped = machines.some((call) => valueAt(call.arguments[0], 'types'));
+  const isTyped = machines.some((call) => objectLiteralValueAt(call.arguments[0], 'types'));
   return isTyped || machines.length === 0 ? null : inferMachine(nodes, protocol, machines);
 };
 
@@ -161,7 +171,7 @@ const inferTypes = (nodes: Nodes, protocol: ts.CallExpression | undefined): Infe
  * it has inferred that type.
  */
 const nameMachine = (protocol: ts.CallExpression | undefined): readonly Insertion[] => {
-  const machine = valueAt(protocol?.arguments[0], 'machine');
+  const machine = objectLiteralValueAt(protocol?.arguments[0], 'machine');
   return machine && ts.isIdentifier(machine)
     ? typeProtocol(protocol, `typeof ${machine.text}`)
     : [];
@@ -171,7 +181,7 @@ const insert = (
   source: string,
   insertions: readonly Insertion[],
   isInferred: boolean,
-): Annotated => {
+): AnnotatedSource => {
   const sorted = insertions.toSorted((one, other) => one.position - other.position);
   const pieces = sorted.map(
     ({ position, text }, index) => source.slice(sorted[index - 1]?.position ?? 0, position) + text,
@@ -191,10 +201,10 @@ const insert = (
 };
 
 /** Returns a file as it is. */
-export const leaveAsWritten = (source: string): Annotated => insert(source, [], false);
+export const unannotatedSource = (source: string): AnnotatedSource => insert(source, [], false);
 
 /** Returns a protocol file with the types that let the type checker find a misspelt name in it. */
-export const annotate = (source: string): Annotated => {
+export const addTypeAnnotations = (source: string): AnnotatedSource => {
   const file = ts.createSourceFile('code.ts', source, ts.ScriptTarget.Latest, true);
   const nodes = descendantsOf(file);
   const protocol = nodes.find((node) => isCallOf(node, 'defineProtocol'));
@@ -203,7 +213,7 @@ export const annotate = (source: string): Annotated => {
   const position = file.statements[0]?.getStart() ?? 0;
   const insertions = [
     { position, text: `${DECLARATIONS}type ${TYPES} = ${inference?.types ?? 'never'};` },
-    ...(protocol && valueAt(protocol.arguments[0], 'machine')
+    ...(protocol && objectLiteralValueAt(protocol.arguments[0], 'machine')
       ? surround(protocol.expression, '(', ` as ${DEFINE_MACHINE})`)
       : []),
     ...(inference?.insertions ?? nameMachine(protocol)),

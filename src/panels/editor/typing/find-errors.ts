@@ -1,8 +1,13 @@
 import { uniqBy } from 'es-toolkit/array';
 import ts from 'typescript-5';
 import type { CodeProblem } from '../../../session/user-protocol/code-problem.ts';
-import type { Annotated } from './annotate.ts';
-import { descendantsOf, nodeAt, resultsOf, valueAt } from './syntax.ts';
+import type { AnnotatedSource } from './annotate.ts';
+import {
+  descendantsOf,
+  objectLiteralValueAt,
+  returnedExpressionsOf,
+  syntaxNodeAt,
+} from './syntax.ts';
 import { findUnknownNames } from './unknown-names.ts';
 
 /** A type error, with a short sentence for a list and the full message for its range of the source. */
@@ -52,18 +57,18 @@ const summarise = ({ code, messageText }: ts.Diagnostic): string => {
  */
 const findEmptyGuard = (key: ts.Node): ts.Node | undefined =>
   descendantsOf(ts.isPropertyAssignment(key.parent ?? key) ? key.parent : key)
-    .flatMap((node) => valueAt(node, 'guard') ?? [])
-    .find((guard) => ts.isFunctionLike(guard) && resultsOf(guard).length === 0);
+    .flatMap((node) => objectLiteralValueAt(node, 'guard') ?? [])
+    .find((guard) => ts.isFunctionLike(guard) && returnedExpressionsOf(guard).length === 0);
 
 /**
  * Lists the errors in a file, in source order. If its types were inferred, they are reliable only for names, so other
  * errors that depend on those types are left out.
  */
-export const findErrors = (
+export const findTypeErrors = (
   service: ts.LanguageService,
   fileName: string,
   source: string,
-  { isInferred, toSource }: Annotated,
+  { isInferred, toSource }: AnnotatedSource,
 ): readonly TypeProblem[] => {
   const problemAt = (start: number, end: number, sentence: string) => {
     const [from, to] = [toSource(start), toSource(end)];
@@ -89,7 +94,7 @@ export const findErrors = (
   const problems = service.getSemanticDiagnostics(fileName).flatMap((diagnostic) => {
     const { code, file, length = 0, messageText, start = 0 } = diagnostic;
     if (file === undefined) return [];
-    const node = nodeAt(file, start, start + length);
+    const node = syntaxNodeAt(file, start, start + length);
     const names = findUnknownNames(checker, code, node);
     if (names.length > 0) return names.map((name) => nameNode(name.node, name.sentence, true));
     if (NO_RETURN.test(causeOf(messageText)))

@@ -2,16 +2,16 @@
 import { difference, intersection, uniq } from 'es-toolkit/array';
 import { isNotNil } from 'es-toolkit/predicate';
 import ts from 'typescript-5';
-import { respell, withoutRelatives } from './spelling.ts';
+import { correctSpelling, withoutLongerOrShorterNames } from './spelling.ts';
 import {
-  hasHiddenKeys,
+  hasSpreadOrComputedKey,
   isCallOf,
-  keysOf,
   listReadFields,
-  type Nodes,
   nameOf,
-  unwrap,
-  valueAt,
+  objectLiteralKeysOf,
+  objectLiteralValueAt,
+  type SyntaxNodes,
+  unwrapExpression,
 } from './syntax.ts';
 
 const ANY_FIELD = '[field: string]: any';
@@ -28,15 +28,18 @@ const isMessage = (literal: ts.ObjectLiteralExpression): boolean => {
     : literal.parent;
   const key = ts.isPropertyAssignment(owner) ? nameOf(owner.name) : undefined;
   const isStateNode =
-    valueAt(literal, 'states') !== undefined ||
-    (key !== undefined && ['final', 'history'].includes(nameOf(valueAt(literal, 'type')) ?? ''));
+    objectLiteralValueAt(literal, 'states') !== undefined ||
+    (key !== undefined &&
+      ['final', 'history'].includes(nameOf(objectLiteralValueAt(literal, 'type')) ?? ''));
   return (
-    valueAt(literal, 'type') !== undefined && !isStateNode && !REFERENCE_KEYS.includes(key ?? '')
+    objectLiteralValueAt(literal, 'type') !== undefined &&
+    !isStateNode &&
+    !REFERENCE_KEYS.includes(key ?? '')
   );
 };
 
 /** Returns the text of a string, or of a constant that holds one. */
-const textOf = (nodes: Nodes, value: ts.Node | undefined): string | undefined => {
+const textOf = (nodes: SyntaxNodes, value: ts.Node | undefined): string | undefined => {
   if (value === undefined || ts.isStringLiteralLike(value)) return value?.text;
   const [only, other] = nodes.filter(
     (node) =>
@@ -45,18 +48,21 @@ const textOf = (nodes: Nodes, value: ts.Node | undefined): string | undefined =>
   );
   const isConstant =
     only && !other && ts.isVariableDeclaration(only) && only.parent.flags & ts.NodeFlags.Const;
-  const text = isConstant && only.initializer && unwrap(only.initializer);
+  const text = isConstant && only.initializer && unwrapExpression(only.initializer);
   return text && ts.isStringLiteralLike(text) ? text.text : undefined;
 };
 
 /** Returns whether a message may have fields that its literal does not show. */
 const mayGrow = (literal: ts.ObjectLiteralExpression): boolean =>
-  hasHiddenKeys(literal) ||
+  hasSpreadOrComputedKey(literal) ||
   isCallOf(literal.parent, 'assign') ||
   ts.isVariableDeclaration(literal.parent);
 
 /** Lists the events that some tables of transitions or handlers accept, apart from wildcards. */
-const listHandled = (nodes: Nodes, tables: readonly (ts.Node | undefined)[]): readonly string[] =>
+const listHandled = (
+  nodes: SyntaxNodes,
+  tables: readonly (ts.Node | undefined)[],
+): readonly string[] =>
   tables
     .flatMap((table) => (table && ts.isObjectLiteralExpression(table) ? table.properties : []))
     .flatMap(
@@ -74,13 +80,17 @@ const listHandled = (nodes: Nodes, tables: readonly (ts.Node | undefined)[]): re
 const matchEvents = (sent: readonly string[], handled: readonly string[]): readonly string[] => {
   const matched = sent.filter((type) => handled.includes(type));
   const unhandled = difference(sent, handled).map((type) =>
-    respell(type, withoutRelatives(type, matched)),
+    correctSpelling(type, withoutLongerOrShorterNames(type, matched)),
   );
   // A name in capitals is not corrected to the built-in `request`, because an application's machine often has a
   // `REQUEST` of its own.
   const builtIn = (type: string) => (type === type.toUpperCase() ? [] : ['request']);
   const unsent = difference(handled, sent).map((type) =>
-    respell(type, [...unhandled, ...builtIn(type), ...withoutRelatives(type, matched)]),
+    correctSpelling(type, [
+      ...unhandled,
+      ...builtIn(type),
+      ...withoutLongerOrShorterNames(type, matched),
+    ]),
   );
   return difference(uniq([...matched, ...unhandled, ...unsent]), BUILT_IN_EVENTS);
 };
@@ -91,14 +101,14 @@ const unionOf = (members: readonly string[]): string => members.join(' | ') || '
  * Returns the types of the messages and of the timers' names.
  * @param tables the objects whose keys are events: each `on` of a machine, or the handlers of each role
  */
-export const inferMessages = (
-  nodes: Nodes,
+export const inferMessageTypes = (
+  nodes: SyntaxNodes,
   tables: readonly (ts.Node | undefined)[],
   stateFields: readonly string[],
 ): { readonly message: string; readonly timer: string } => {
   const literals = nodes.filter(ts.isObjectLiteralExpression);
   const messages = literals.filter(isMessage);
-  const typeOf = (message: ts.Node) => textOf(nodes, valueAt(message, 'type'));
+  const typeOf = (message: ts.Node) => textOf(nodes, objectLiteralValueAt(message, 'type'));
   const sent = messages.map(typeOf);
   if (!sent.every(isNotNil)) return { message: `{ type: string; ${ANY_FIELD} }`, timer: 'string' };
   const timers = nodes.flatMap((node) =>
@@ -107,17 +117,19 @@ export const inferMessages = (
   const events = matchEvents([...sent, ...timers.filter(isNotNil)], listHandled(nodes, tables));
   // A forwarded copy, such as `{ ...message, hops: 1 }`, can be of any type.
   const forwarded = literals.filter(
-    (each) => hasHiddenKeys(each) && !isMessage(each) && ts.isCallExpression(each.parent),
+    (each) => hasSpreadOrComputedKey(each) && !isMessage(each) && ts.isCallExpression(each.parent),
   );
   const read = listReadFields(nodes);
-  const known = intersection([...stateFields, ...messages.flatMap(keysOf)], read);
+  const known = intersection([...stateFields, ...messages.flatMap(objectLiteralKeysOf)], read);
   const declare = (type: string): string => {
     const own = messages.filter((each) => typeOf(each) === type);
-    const keys = [...own, ...forwarded].flatMap(keysOf).filter((name) => name !== 'type');
+    const keys = [...own, ...forwarded]
+      .flatMap(objectLiteralKeysOf)
+      .filter((name) => name !== 'type');
     const fields = keys.map((name) =>
       read.includes(name) || stateFields.includes(name)
         ? name
-        : respell(name, withoutRelatives(name, known)),
+        : correctSpelling(name, withoutLongerOrShorterNames(name, known)),
     );
     // An event that no server sends may come from outside, with any fields.
     const rest = own.length === 0 || own.some(mayGrow) ? ANY_FIELD : '';

@@ -1,18 +1,18 @@
 /* Infers the fields of a server's context. Where the source may not show every field, the type accepts any. */
 import { difference, uniq } from 'es-toolkit/array';
 import ts from 'typescript-5';
-import { respell } from './spelling.ts';
+import { correctSpelling } from './spelling.ts';
 import {
-  assignedIn,
-  hasHiddenKeys,
+  assignmentTargetsIn,
+  hasSpreadOrComputedKey,
   isCallOf,
-  keysOf,
   listReadFields,
-  type Nodes,
   nameOf,
-  resultsOf,
-  unwrap,
-  valueAt,
+  objectLiteralKeysOf,
+  objectLiteralValueAt,
+  returnedExpressionsOf,
+  type SyntaxNodes,
+  unwrapExpression,
 } from './syntax.ts';
 
 /** The usual names of a server's variables. The kit's examples call them `my` in `update`. */
@@ -25,15 +25,16 @@ const hidesUpdate = ({ properties }: ts.ObjectLiteralExpression): boolean =>
   );
 
 /** Lists the keys of the objects in variables and in the results of functions, any of which may be an update. */
-const listHelperKeys = (nodes: Nodes): readonly string[] =>
+const listHelperKeys = (nodes: SyntaxNodes): readonly string[] =>
   nodes
     .flatMap((node) => {
-      if (ts.isVariableDeclaration(node)) return node.initializer ? unwrap(node.initializer) : [];
-      return ts.isFunctionLike(node) ? resultsOf(node) : [];
+      if (ts.isVariableDeclaration(node))
+        return node.initializer ? unwrapExpression(node.initializer) : [];
+      return ts.isFunctionLike(node) ? returnedExpressionsOf(node) : [];
     })
     .filter(ts.isObjectLiteralExpression)
-    .filter((literal) => valueAt(literal, 'type') === undefined)
-    .flatMap(keysOf);
+    .filter((literal) => objectLiteralValueAt(literal, 'type') === undefined)
+    .flatMap(objectLiteralKeysOf);
 
 /**
  * Returns the type for a value that is an array, Set or Map, which have members of their own such as `length`. Returns
@@ -50,21 +51,23 @@ const collectionOf = (value: ts.Node | undefined): string | undefined => {
 };
 
 /** Returns the type of the context and its fields: those that it begins with, and those that a step may add. */
-export const inferState = (
-  nodes: Nodes,
+export const inferStateType = (
+  nodes: SyntaxNodes,
   initial: ts.Node | undefined,
 ): { readonly fields: readonly string[]; readonly type: string } => {
-  const results = initial ? resultsOf(initial) : [];
+  const results = initial ? returnedExpressionsOf(initial) : [];
   const starts = results.filter(ts.isObjectLiteralExpression);
   const updates = nodes
-    .flatMap((node) => (isCallOf(node, 'assign') ? node.arguments.flatMap(resultsOf) : []))
+    .flatMap((node) =>
+      isCallOf(node, 'assign') ? node.arguments.flatMap(returnedExpressionsOf) : [],
+    )
     .filter(ts.isObjectLiteralExpression);
-  const assigned = assignedIn(nodes);
+  const assigned = assignmentTargetsIn(nodes);
   const read = listReadFields(nodes);
-  const first = starts.flatMap(keysOf);
+  const first = starts.flatMap(objectLiteralKeysOf);
   const later = difference(
     [
-      ...updates.flatMap(keysOf),
+      ...updates.flatMap(objectLiteralKeysOf),
       ...assigned.filter(ts.isPropertyAccessExpression).map(({ name }) => name.text),
       ...listHelperKeys(nodes).filter((key) => read.includes(key)),
     ],
@@ -76,23 +79,23 @@ export const inferState = (
     ...first.map((name) =>
       read.includes(name)
         ? name
-        : respell(
+        : correctSpelling(
             name,
             later.filter((each) => read.includes(each)),
           ),
     ),
-    ...later.map((name) => (read.includes(name) ? name : respell(name, first))),
+    ...later.map((name) => (read.includes(name) ? name : correctSpelling(name, first))),
   ]).filter((name) => name !== 'node');
   const members = fields.map((name) => {
     const [type = 'any', ...others] = [starts[0], ...updates].map((each) =>
-      collectionOf(valueAt(each, name)),
+      collectionOf(objectLiteralValueAt(each, name)),
     );
     const isKept = others.every((each) => each === undefined || each === type);
     return `${JSON.stringify(name)}: ${isKept ? type : 'any'};`;
   });
   const isOpen =
     starts.length < results.length ||
-    starts.some(hasHiddenKeys) ||
+    starts.some(hasSpreadOrComputedKey) ||
     updates.some(hidesUpdate) ||
     assigned.some((each) => ts.isElementAccessExpression(each) && isState(each.expression));
   return { fields, type: `{ ${members.join(' ')} ${isOpen ? '[field: string]: any' : ''} }` };

@@ -4,7 +4,7 @@ import { draw, pick, randomBelow, shuffled, streamKey } from '../../../sim/data/
 import { descendantsOf, nameOf } from './syntax.ts';
 
 /** A file with one changed token. */
-export interface Slip {
+export interface FileWithTypo {
   readonly source: string;
   readonly line: number;
   readonly change: string;
@@ -70,7 +70,7 @@ const slipsOf = (node: ts.Node, key: number): readonly (readonly [number, string
 };
 
 /** Lists one slip for each field, key, one-word string, `return` and `===` of a file, in a seeded order. */
-export const makeSlips = (source: string, seed: number): readonly Slip[] => {
+export const listFilesWithTypos = (source: string, seed: number): readonly FileWithTypo[] => {
   const file = ts.createSourceFile('code.ts', source, ts.ScriptTarget.Latest, true);
   const key = streamKey(seed, source);
   const slips = descendantsOf(file, (node) => !ts.isTypeNode(node) && !ts.isImportDeclaration(node))

@@ -20,14 +20,17 @@ const differsBySlip = (one: string, other: string): boolean => {
 };
 
 /** Returns the entry of `names` of which `name` looks like a typo, or else `name` itself. */
-export const respell = (name: string, names: readonly string[]): string =>
+export const correctSpelling = (name: string, names: readonly string[]): string =>
   names.find((other) => differsBySlip(name, other)) ?? name;
 
 /**
  * Filters out the names that contain `name` or are contained in it, as `nack` and `acks` contain `ack`. These are
  * related names rather than typos.
  */
-export const withoutRelatives = (name: string, names: readonly string[]): readonly string[] => {
+export const withoutLongerOrShorterNames = (
+  name: string,
+  names: readonly string[],
+): readonly string[] => {
   const folded = name.toLowerCase();
   return names.filter((other) => {
     const each = other.toLowerCase();

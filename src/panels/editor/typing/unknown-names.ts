@@ -5,7 +5,15 @@
 import { uniq, uniqBy } from 'es-toolkit/array';
 import ts from 'typescript-5';
 import { closestName, excerpt } from '../../../story/names.ts';
-import { assignedIn, descendantsOf, keysOf, nameOf, resultsOf, unwrap, valueAt } from './syntax.ts';
+import {
+  assignmentTargetsIn,
+  descendantsOf,
+  nameOf,
+  objectLiteralKeysOf,
+  objectLiteralValueAt,
+  returnedExpressionsOf,
+  unwrapExpression,
+} from './syntax.ts';
 
 /** A name that its type lacks, and a sentence that says so. */
 export interface UnknownName {
@@ -60,8 +68,10 @@ const isFromValue = (type: ts.Type): boolean =>
 const isWritten = (name: string, file: ts.SourceFile): boolean => {
   const nodes = descendantsOf(file);
   return (
-    assignedIn(nodes).some((each) => nameOf(each) === name) ||
-    nodes.filter(ts.isObjectLiteralExpression).some((each) => keysOf(each).includes(name))
+    assignmentTargetsIn(nodes).some((each) => nameOf(each) === name) ||
+    nodes
+      .filter(ts.isObjectLiteralExpression)
+      .some((each) => objectLiteralKeysOf(each).includes(name))
   );
 };
 
@@ -127,8 +137,8 @@ const checkComparison = (checker: ts.TypeChecker, node: ts.Node): readonly Unkno
     : ts.isBinaryExpression(node)
       ? [node.left, node.right]
       : [];
-  const literal = sides.map(unwrap).find(ts.isStringLiteralLike);
-  const other = sides.map(unwrap).find((each) => each !== literal);
+  const literal = sides.map(unwrapExpression).find(ts.isStringLiteralLike);
+  const other = sides.map(unwrapExpression).find((each) => each !== literal);
   const types = other
     ? uniqBy(declaredMembersOf(checker, other), (type) => checker.typeToString(type))
     : [];
@@ -142,8 +152,13 @@ const checkValue = (checker: ts.TypeChecker, node: ts.Node): readonly UnknownNam
   const isKey = ts.isObjectLiteralElement(node.parent) && node.parent.name === node;
   // An error in what a function returns is reported at the function, or at its key.
   const values = isKey
-    ? [node.parent.parent, ...resultsOf(valueAt(node.parent.parent, nameOf(node) ?? '') ?? node)]
-    : resultsOf(node);
+    ? [
+        node.parent.parent,
+        ...returnedExpressionsOf(
+          objectLiteralValueAt(node.parent.parent, nameOf(node) ?? '') ?? node,
+        ),
+      ]
+    : returnedExpressionsOf(node);
   const enters = (each: ts.Node): boolean => !ts.isFunctionLike(each) && !ts.isCallExpression(each);
   return values
     .flatMap((value) => descendantsOf(value, enters))

@@ -15,12 +15,12 @@ import { isChanged } from '../../../sim/changes/changes.ts';
 import type { DecidingStep } from '../../../sim/changes/deciding-step.ts';
 import { tipAttributes } from '../../../ui/Button.tsx';
 import { Switch } from '../../../ui/Switch.tsx';
-import { Prose } from '../../common/Prose.tsx';
+import { SentenceWithValues } from '../../common/SentenceWithValues.tsx';
 import styles from './AlgorithmView.module.css';
-import { Code, Comment, indentBy } from './Code.tsx';
-import { EditableCode } from './EditableCode.tsx';
-import { RuleReasons } from './RuleReasons.tsx';
-import type { ListingContext } from './use-algorithm.ts';
+import { EditablePseudocodeLine } from './EditablePseudocodeLine.tsx';
+import { indentStyle, PseudocodeComment, PseudocodeLineText } from './PseudocodeLineText.tsx';
+import { RuleExplanations } from './RuleExplanations.tsx';
+import type { PseudocodeViewContext } from './use-algorithm-view-state.ts';
 
 /**
  * Shows a switch for each protocol rule on a pseudocode line, and a Reason button. The rules' reasons appear when that
@@ -31,7 +31,7 @@ const LineRules = ({
   context,
 }: {
   readonly line: PseudocodeLine;
-  readonly context: ListingContext;
+  readonly context: PseudocodeViewContext;
 }) => {
   const isNeeded =
     (line === context.chosen && !hasEditableFormula(line, Object.keys(context.changes))) ||
@@ -60,14 +60,14 @@ const LineRules = ({
           />
         </span>
       ))}
-      {isOpen && <RuleReasons rules={rules} />}
+      {isOpen && <RuleExplanations rules={rules} />}
     </>
   );
 };
 
 const decidingStepAt = (
   line: PseudocodeLine,
-  { decidingSteps }: ListingContext,
+  { decidingSteps }: PseudocodeViewContext,
 ): DecidingStep | undefined => decidingSteps.find(({ blank }) => hasEditableFormula(line, [blank]));
 
 /**
@@ -87,7 +87,7 @@ const Values = ({ context, line }: Pick<LineProps, 'context' | 'line'>) => {
   const text = note?.values || (note?.text && `${step?.record.node} ${note.text}`);
   return text ? (
     <span className={styles['values']}>
-      <Prose text={text} />
+      <SentenceWithValues text={text} />
     </span>
   ) : null;
 };
@@ -102,7 +102,7 @@ interface LineProps {
    * the line belongs to the block itself.
    */
   readonly part: string | undefined;
-  readonly context: ListingContext;
+  readonly context: PseudocodeViewContext;
 }
 
 const AlgorithmLine = ({ canRun, context, line, number, part, state }: LineProps) => {
@@ -114,10 +114,10 @@ const AlgorithmLine = ({ canRun, context, line, number, part, state }: LineProps
     (!canRun || state === 'ran' || line === context.chosen) &&
     !hasEditableFormula(line, Object.keys(context.changes));
   const layOut = (code: ReactNode) => (
-    <span style={indentBy(line.depth - 1)} className={styles['code']}>
+    <span style={indentStyle(line.depth - 1)} className={styles['code']}>
       {part !== undefined && <span className={styles['tag']}>{part}</span>}
       <Text>{code}</Text>
-      {hasComment && <Comment line={line} />}
+      {hasComment && <PseudocodeComment line={line} />}
       <Values line={line} context={context} />
     </span>
   );
@@ -143,17 +143,17 @@ const AlgorithmLine = ({ canRun, context, line, number, part, state }: LineProps
         <span className={styles['number']}>{number}</span>
       )}
       {line.slots && (
-        <EditableCode line={line} context={context}>
+        <EditablePseudocodeLine line={line} context={context}>
           {layOut}
-        </EditableCode>
+        </EditablePseudocodeLine>
       )}
       {!line.slots &&
         (canRun ? (
           <button type="button" className={styles['go']} onClick={() => context.onChoose(line)}>
-            {layOut(<Code line={line} />)}
+            {layOut(<PseudocodeLineText line={line} />)}
           </button>
         ) : (
-          layOut(<Code line={line} />)
+          layOut(<PseudocodeLineText line={line} />)
         ))}
       <LineRules line={line} context={context} />
     </li>
@@ -164,7 +164,7 @@ interface BlockProps {
   readonly block: PseudocodeBlock;
   readonly isOpen: boolean;
   readonly onToggle: () => void;
-  readonly context: ListingContext;
+  readonly context: PseudocodeViewContext;
 }
 
 /** One block of pseudocode, which opens to show its lines. */
@@ -188,9 +188,9 @@ export const AlgorithmBlock = ({ block, context, isOpen, onToggle }: BlockProps)
         >
           <span className={styles['code']}>
             <Text>
-              <Code line={heading} />
+              <PseudocodeLineText line={heading} />
             </Text>
-            {isOpen && <Comment line={heading} />}
+            {isOpen && <PseudocodeComment line={heading} />}
             <Values line={heading} context={context} />
           </span>
         </button>

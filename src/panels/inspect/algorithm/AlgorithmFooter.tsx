@@ -9,9 +9,9 @@ import { copyText } from '../../../session/page/copy-text.ts';
 import { pageSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Status } from '../../../ui/Status.tsx';
-import { useAction } from '../../common/use-async.ts';
+import { useAsyncAction } from '../../common/use-async.ts';
 import styles from './AlgorithmView.module.css';
-import type { AlgorithmState } from './use-algorithm.ts';
+import type { AlgorithmViewState } from './use-algorithm-view-state.ts';
 
 const CopyButton = ({
   label,
@@ -21,7 +21,7 @@ const CopyButton = ({
   readonly text: () => string | Promise<string>;
 }) => {
   const [result, setResult] = useState<string | null>(null);
-  const { run, error } = useAction();
+  const { run, error } = useAsyncAction();
   const copy = (): void =>
     run(
       async () => copyText(await text()),
@@ -38,7 +38,7 @@ const CopyButton = ({
  * The footer of the Algorithm tab. It shows a status message about the chosen pseudocode line, and buttons to follow
  * the run, expand the listing and copy it.
  */
-export const AlgorithmFooter = ({ algorithm }: { readonly algorithm: AlgorithmState }) => {
+export const AlgorithmFooter = ({ algorithm }: { readonly algorithm: AlgorithmViewState }) => {
   const { elsewhere, lineId, message } = useChosenPseudocodeLine();
   const { changes, chosen, rulesOff, step, unfolded } = algorithm.context;
   const shown = changedListingOf(coreOf(algorithm.variant, unfolded), changes);

@@ -1,5 +1,5 @@
 /** Scrolls the listing as little as possible to show an element, or its start. Returns whether it was out of view. */
-export const revealLine = (line: Element | null | undefined): boolean => {
+export const scrollLineIntoView = (line: Element | null | undefined): boolean => {
   const box = line?.closest('[data-listing]');
   if (!line || !box) return false;
   const [inner, outer] = [line.getBoundingClientRect(), box.getBoundingClientRect()];
@@ -10,8 +10,8 @@ export const revealLine = (line: Element | null | undefined): boolean => {
 };
 
 /** Shows a line that is out of view, with as many of the lines that led to it as fit. */
-export const revealInBlock = (line: Element | null | undefined): void => {
-  if (!revealLine(line)) return;
-  revealLine(line?.closest('[data-block]'));
-  revealLine(line);
+export const scrollToLineInBlock = (line: Element | null | undefined): void => {
+  if (!scrollLineIntoView(line)) return;
+  scrollLineIntoView(line?.closest('[data-block]'));
+  scrollLineIntoView(line);
 };

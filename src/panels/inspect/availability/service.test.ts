@@ -7,7 +7,7 @@ import { AvailabilityEventIndex } from '../../../session/history/service-history
 import { feedEvents } from '../../../session/testing/records.ts';
 import { replicaHistoryOf } from '../../../session/verdicts/replicas-of.ts';
 import { Run } from '../../../sim/run/run.ts';
-import { runningStates } from '../../common/running-states.ts';
+import { statesOfRunningServers } from '../../common/running-states.ts';
 import { partitionPeriods, type Service } from './service.ts';
 
 const wrongSide = (): Run => {
@@ -25,7 +25,7 @@ const spellsOf = (run: Run) =>
     replicaHistoryOf(run).partitions,
     run.operations,
     run.eventCount,
-    (servers) => runningStates(run.world, servers),
+    (servers) => statesOfRunningServers(run.world, servers),
   );
 
 it('reports each side’s availability and the operations it served during a partition', () => {

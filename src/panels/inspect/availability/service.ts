@@ -7,7 +7,7 @@ import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { NodeState } from '../../../sim/run/record.ts';
 
 /** The capability of one side of a partition and the operations it served. */
-export interface SideService {
+export interface PartitionSideService {
   readonly servers: readonly NodeId[];
   /** A summary, such as `2 of 5: cannot elect or commit`. */
   readonly text: string;
@@ -22,7 +22,7 @@ export interface PartitionPeriod {
   readonly fromMicros: Micros;
   /** Null while it lasts. */
   readonly untilMicros: Micros | null;
-  readonly sides: readonly SideService[];
+  readonly sides: readonly PartitionSideService[];
 }
 
 /**
@@ -50,7 +50,7 @@ export const partitionPeriods = (
     const isWhole = parts.length === 1 && parts.every(({ able }) => able === true);
     const isStarting = partition.fromMicros === 0 && next?.fromMicros === 0;
     if (isWhole || isStarting) return [];
-    const sides = parts.map(({ servers, live, text, able }): SideService => {
+    const sides = parts.map(({ servers, live, text, able }): PartitionSideService => {
       const answered = operations.filter(
         ({ outcome, answeredBy, completedByEvent }) =>
           outcome === 'ok' &&

@@ -1,9 +1,9 @@
 import { useShownRun } from '../../common/use-shown-run.ts';
-import { type AxisProps, Diagram } from '../diagram/SpaceTimeDiagram.tsx';
+import { SpaceTimeDiagram, type TimeAxisProps } from '../diagram/SpaceTimeDiagram.tsx';
 import { DivergenceStrip } from '../divergence/DivergenceStrip.tsx';
 import { ClientsStrip } from './ClientsStrip.tsx';
 
-const strips = (axis: AxisProps) => (
+const strips = (axis: TimeAxisProps) => (
   <>
     {axis.run.scenario.clients.length > 0 && <ClientsStrip {...axis} />}
     <DivergenceStrip {...axis} />
@@ -13,11 +13,11 @@ const strips = (axis: AxisProps) => (
 /** The space-time diagram, above the clients' operations and the number of states among the replicas. */
 export const SpaceTimePanel = () => {
   const run = useShownRun();
-  return run && <Diagram run={run} strips={strips} />;
+  return run && <SpaceTimeDiagram run={run} strips={strips} />;
 };
 
 /** The same strips on a time axis, without the lifelines. */
 export const ClientsPanel = () => {
   const run = useShownRun();
-  return run && <Diagram run={run} strips={strips} isBare />;
+  return run && <SpaceTimeDiagram run={run} strips={strips} isBare />;
 };

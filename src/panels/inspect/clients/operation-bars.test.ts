@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { HistoryCheckReply } from '../../../session/verdicts/messages.ts';
 import type { OperationRecord } from '../../../sim/clients/operation.ts';
-import { barText, effectOf, operationBars, shownViolation } from './operation-bars.ts';
+import {
+  linearizationPointOf,
+  operationBarLabel,
+  operationBars,
+  shownViolation,
+} from './operation-bars.ts';
 
 const operation = (id: string, more: Partial<OperationRecord>): OperationRecord => ({
   id,
@@ -70,7 +75,7 @@ describe('the bars of operations', () => {
       ],
       all,
       null,
-    ).map(({ record }) => barText(record));
+    ).map(({ record }) => operationBarLabel(record));
     expect(texts).toEqual(['get x → 7', 'put x=7 ✗', 'put x=7 ?']);
   });
 
@@ -79,7 +84,7 @@ describe('the bars of operations', () => {
       effectPlaces: Uint32Array.of(1, 4, 5, 9),
       effectMicros: Float64Array.of(150.5, 160, 170, 180),
     };
-    expect([0, 1, 2, 4, 5, 8, 9, 10].map((place) => effectOf(known, place))).toEqual([
+    expect([0, 1, 2, 4, 5, 8, 9, 10].map((place) => linearizationPointOf(known, place))).toEqual([
       null,
       150.5,
       null,
@@ -89,7 +94,7 @@ describe('the bars of operations', () => {
       180,
       null,
     ]);
-    expect(effectOf(null, 1)).toBeNull();
+    expect(linearizationPointOf(null, 1)).toBeNull();
   });
 });
 

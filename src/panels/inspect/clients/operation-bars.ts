@@ -5,7 +5,7 @@ import { countBelow } from '../../../sim/data/bisect.ts';
 import type { NodeId, OperationId } from '../../../sim/data/identifiers.ts';
 
 /** One operation as a bar from its invocation to its response. */
-export interface RunBar {
+export interface ClientOperationBar {
   readonly id: OperationId;
   /** Its index among the run's operations. */
   readonly place: number;
@@ -42,7 +42,7 @@ export const shownViolation = (
 };
 
 /** Returns an operation's linearization point by its index, or null if unknown. */
-export const effectOf = (
+export const linearizationPointOf = (
   judged: Pick<HistoryCheckReply, 'effectPlaces' | 'effectMicros'> | null,
   place: number,
 ): number | null => {
@@ -57,8 +57,8 @@ export const operationBars = (
   operations: readonly OperationRecord[],
   { startMicros, endMicros, knownUntilMicros }: Stretch,
   violation: ShownViolation | null,
-): readonly RunBar[] => {
-  const bars: RunBar[] = [];
+): readonly ClientOperationBar[] => {
+  const bars: ClientOperationBar[] = [];
   const violating = new Set(violation?.operations);
   for (const [place, record] of operations.entries()) {
     const { id, client, invokedAtMicros, completedAtMicros, outcome } = record;
@@ -88,7 +88,7 @@ interface Stretch {
 }
 
 /** Formats a bar's label: `put x=7`, `get x → 7`. */
-export const barText = ({ operation, outcome, result }: OperationRecord): string => {
+export const operationBarLabel = ({ operation, outcome, result }: OperationRecord): string => {
   const asked = operationText(operation);
   if (outcome === 'fail') return `${asked} ✗`;
   if (outcome === 'unknown') return `${asked} ?`;

@@ -4,18 +4,18 @@ import { pageLayoutActions } from '../../../session/page/layout.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import styles from './DiagramTools.module.css';
-import type { DiagramView, Tracking } from './diagram-view.ts';
+import type { AutoScrollMode, DiagramController } from './diagram-view.ts';
 import { ExportButton } from './ExportButton.tsx';
-import { MessageCursor } from './MessageCursor.tsx';
+import { MessageKeyboardSelector } from './MessageKeyboardSelector.tsx';
 
 interface DiagramToolsProps {
   readonly run: Run;
-  readonly view: RefObject<DiagramView | null>;
-  readonly tracking: Tracking;
+  readonly view: RefObject<DiagramController | null>;
+  readonly tracking: AutoScrollMode;
   readonly showsClients: boolean;
   /** Null where there are no lifelines. */
   readonly showsTimestamps: boolean | null;
-  readonly onTrack: (tracking: Tracking) => void;
+  readonly onTrack: (tracking: AutoScrollMode) => void;
   readonly onZoom: (factor: number) => void;
   /** Null where the cluster has no client. */
   readonly onShowClients: ((shows: boolean) => void) | null;
@@ -37,7 +37,7 @@ export const DiagramTools = memo(
   }: DiagramToolsProps) => (
     <div className={styles['tools']} role="group" aria-label="Diagram">
       <ExportButton run={run} view={view} />
-      <MessageCursor run={run} view={view} />
+      <MessageKeyboardSelector run={run} view={view} />
       {showsTimestamps !== null && (
         <IconButton
           className={styles['tool']}

@@ -5,7 +5,7 @@ import { IconButton } from '../../../ui/IconButton.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { useRegisterSavablePicture } from '../../common/shown-pictures.ts';
 import styles from './DiagramTools.module.css';
-import type { DiagramView } from './diagram-view.ts';
+import type { DiagramController } from './diagram-view.ts';
 import type { saveDiagramPicture } from './export/save-picture.ts';
 
 const ExportPopover = lazyComponent(
@@ -17,7 +17,7 @@ const download: typeof saveDiagramPicture = async (...request) =>
 
 interface ExportButtonProps {
   readonly run: Run;
-  readonly view: RefObject<DiagramView | null>;
+  readonly view: RefObject<DiagramController | null>;
 }
 
 /** Opens the menu of data files, and lists the diagram among Share's pictures. */

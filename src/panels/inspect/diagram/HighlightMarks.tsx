@@ -1,7 +1,7 @@
 import { memo } from 'react';
 import { nodeColour } from '../../../ui/epoch.ts';
-import styles from './Highlights.module.css';
 import type { HighlightMark } from './highlight-marks.ts';
+import styles from './SelectionHighlights.module.css';
 
 interface HighlightMarksProps {
   readonly marks: readonly HighlightMark[];

@@ -12,11 +12,11 @@ import type { MonitorFinding } from '../../../sim/run/run.ts';
 import { effectOf } from '../../../sim/scenario/degradation.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { interventionLabel } from '../../run/interventions/labels.ts';
-import { type Flag, momentLabel } from './flags.ts';
+import { type EventFlag, shortEventLabel } from './flags.ts';
 import type { DiagramTimeWindow } from './time-scale.ts';
 
 /** The run data from which flags (the labels of events on the space-time diagram) are built. */
-export interface FlagSource {
+export interface RunDataForFlags {
   readonly protocol: Protocol;
   readonly scenario: Scenario;
   readonly records: Records;
@@ -31,9 +31,9 @@ const MAX_MOMENTS = 240;
 
 /** Collects flags for the violations, interventions and key events in a time window. */
 export const collectFlags = (
-  { protocol, scenario, records, broken, violations, history }: FlagSource,
+  { protocol, scenario, records, broken, violations, history }: RunDataForFlags,
   { startMicros, spanMicros }: DiagramTimeWindow,
-): readonly Flag[] => {
+): readonly EventFlag[] => {
   const isBefore = (micros: number) => (moment: NotableHistoryEvent) => moment.atMicros < micros;
   const first = bisectLast(history.keyMoments, isBefore(startMicros)) + 1;
   const last = bisectLast(history.keyMoments, isBefore(startMicros + spanMicros)) + 1;
@@ -72,7 +72,7 @@ export const collectFlags = (
 const brokenFlag = (
   { monitor, atEvent, atMicros, violation }: MonitorFinding,
   { isExpected, isMild = false }: Pick<NarrationStop, 'isExpected' | 'isMild'> = {},
-): Flag => ({
+): EventFlag => ({
   event: atEvent,
   atMicros,
   tone: 'broken',
@@ -89,7 +89,7 @@ const momentFlag = (
   { lifelines, momentRecords }: RunHistory,
   moment: NotableHistoryEvent,
   writes: readonly Written[],
-): Flag | null => {
+): EventFlag | null => {
   const { event, atMicros, node, epoch } = moment;
   const text =
     momentRecords.sentenceOf(event) ??
@@ -119,7 +119,7 @@ const momentFlag = (
     atMicros,
     epoch,
     tone: comesToLead ? 'elected' : 'moment',
-    label: momentLabel(node, text, writes),
+    label: shortEventLabel(node, text, writes),
     sentence: `${node ?? ''} ${text}`.trim(),
     entries: [],
   };

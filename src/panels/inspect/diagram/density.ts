@@ -6,7 +6,7 @@ import type { NodeId } from '../../../sim/data/identifiers.ts';
  * lanes. Both arrays are in column-major order. `epochs` holds the epoch of the last message in
  * each cell, or NaN.
  */
-export interface Density {
+export interface MessageDensityGrid {
   readonly columns: number;
   readonly spaces: number;
   readonly counts: Float32Array;
@@ -28,7 +28,7 @@ export const messageDensity = (
   fromMicros: number,
   toMicros: number,
   columns: number,
-): Density => {
+): MessageDensityGrid => {
   const spaces = Math.max(0, laneCount - 1);
   const counts = new Float32Array(columns * spaces);
   const epochs = new Float64Array(columns * spaces).fill(Number.NaN);

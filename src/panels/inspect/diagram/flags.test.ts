@@ -1,8 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Flag, type FlagTone, hiddenText, momentLabel, placeFlags } from './flags.ts';
+import {
+  type EventFlag,
+  type FlagTone,
+  mergedFlagsText,
+  placeFlags,
+  shortEventLabel,
+} from './flags.ts';
 
-const flag = (atMicros: number, label: string, tone: FlagTone = 'moment'): Flag => ({
+const flag = (atMicros: number, label: string, tone: FlagTone = 'moment'): EventFlag => ({
   event: atMicros,
   atMicros,
   label,
@@ -43,8 +49,8 @@ describe('flags', () => {
       widthOf,
     );
     expect(placed?.hidden.map(({ label }) => label)).toEqual(['kill n4', 'delay n1>n2#3']);
-    expect(hiddenText(placed?.hidden ?? [])).toBe('kill n4, delay n1>n2#3');
-    expect(hiddenText(['a', 'b', 'c', 'd', 'e', 'f'].map((label) => flag(0, label)))).toBe(
+    expect(mergedFlagsText(placed?.hidden ?? [])).toBe('kill n4, delay n1>n2#3');
+    expect(mergedFlagsText(['a', 'b', 'c', 'd', 'e', 'f'].map((label) => flag(0, label)))).toBe(
       'a, b, c, d and 2 more',
     );
   });
@@ -97,13 +103,15 @@ describe('flags', () => {
   });
 
   it('leave out the details of a sentence', () => {
-    expect(momentLabel('n1', 'wins term 3 with votes from n2, n3')).toBe('n1 wins term 3');
-    expect(momentLabel('n1', 'does something that takes a great many words to tell')).toBe(
+    expect(shortEventLabel('n1', 'wins term 3 with votes from n2, n3')).toBe('n1 wins term 3');
+    expect(shortEventLabel('n1', 'does something that takes a great many words to tell')).toBe(
       'n1 does something that takes a …',
     );
     expect(
-      momentLabel('n1', 'commits x=salt and oil, at last', [{ key: 'x', value: 'salt and oil' }]),
+      shortEventLabel('n1', 'commits x=salt and oil, at last', [
+        { key: 'x', value: 'salt and oil' },
+      ]),
     ).toBe('n1 commits x=salt and oil');
-    expect(momentLabel(null, 'everything stands still')).toBe('everything stands still');
+    expect(shortEventLabel(null, 'everything stands still')).toBe('everything stands still');
   });
 });

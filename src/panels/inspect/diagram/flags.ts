@@ -7,7 +7,7 @@ import { textBefore } from '../../../text/prose.ts';
 export type FlagTone = 'harm' | 'repair' | 'other' | 'elected' | 'moment' | 'broken';
 
 /** A marker above the lifelines at a key event. */
-export interface Flag {
+export interface EventFlag {
   readonly event: number;
   readonly atMicros: number;
   readonly tone: FlagTone;
@@ -24,12 +24,12 @@ export interface Flag {
 
 /** A positioned flag. `labelX` is the centre of its label, if the label fits. */
 export interface PlacedFlag {
-  readonly flag: Flag;
+  readonly flag: EventFlag;
   readonly x: number;
   readonly labelX: number;
   readonly labelled: boolean;
   /** The flags merged into this one for lack of room, in time order. */
-  readonly hidden: readonly Flag[];
+  readonly hidden: readonly EventFlag[];
 }
 
 const importance: Readonly<Record<FlagTone, number>> = {
@@ -49,7 +49,7 @@ const GAP_BETWEEN = 4;
  * become small markers, and overlapping markers merge. `widthOf` measures a padded label in pixels.
  */
 export const placeFlags = (
-  flags: readonly Flag[],
+  flags: readonly EventFlag[],
   xOf: (micros: number) => number,
   widthOf: (label: string) => number,
   leftEdge = Number.NEGATIVE_INFINITY,
@@ -92,7 +92,7 @@ export const placeFlags = (
 const MAX_HIDDEN_DESCRIBED = 4;
 
 /** Lists the labels of merged flags: `put x=7 and 3 more`. Empty if there are none. */
-export const hiddenText = (hidden: readonly Flag[]): string => {
+export const mergedFlagsText = (hidden: readonly EventFlag[]): string => {
   const told = hidden.slice(0, MAX_HIDDEN_DESCRIBED).map(({ label }) => label);
   const more = hidden.length - told.length;
   return `${told.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
@@ -105,7 +105,7 @@ interface Extent {
 
 /** A positioned flag and its extent. */
 interface Taken extends PlacedFlag, Extent {
-  readonly hidden: Flag[];
+  readonly hidden: EventFlag[];
 }
 
 const around = (x: number, width: number): Extent => ({
@@ -119,7 +119,7 @@ const overlap = (one: Extent, other: Extent): boolean =>
 const LONGEST_LABEL = 32;
 
 /** Shortens an event's narration to its first clause. */
-export const momentLabel = (
+export const shortEventLabel = (
   node: NodeId | null,
   sentence: string,
   writes: readonly Written[] = [],

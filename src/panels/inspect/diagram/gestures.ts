@@ -2,9 +2,9 @@ import { visibleHistoryOf } from '../../../session/history/recent-history.ts';
 import { pageSession, type StageSelection } from '../../../session/store.ts';
 import { messageIdOf } from '../../../sim/run/record.ts';
 import { eventAt } from './annotations/marks.ts';
-import { AXIS_HEIGHT, type DiagramView, FLAGS_HEIGHT } from './diagram-view.ts';
+import { AXIS_HEIGHT, type DiagramController, FLAGS_HEIGHT } from './diagram-view.ts';
 import { messageAt, nodeAt } from './picking.ts';
-import { xOf } from './time-scale.ts';
+import { microsToX } from './time-scale.ts';
 
 /** The pointer movement, in pixels, that turns a press into a drag. */
 const SLACK = 4;
@@ -30,7 +30,7 @@ type Gesture =
   | { readonly kind: 'pinch' };
 
 /** Attaches pan, scrub, zoom and selection gestures to the diagram. Returns a cleanup function. */
-export const attachGestures = (plot: HTMLElement, view: DiagramView): (() => void) => {
+export const attachGestures = (plot: HTMLElement, view: DiagramController): (() => void) => {
   const pointers = new Map<number, Held>();
   let gesture: Gesture = { kind: 'none' };
   let scrubX = 0;
@@ -57,7 +57,7 @@ export const attachGestures = (plot: HTMLElement, view: DiagramView): (() => voi
     const { sheet, moment } = view;
     if (sheet === null || moment === null) return null;
     const history = visibleHistoryOf(moment.run, sheet.window.startMicros);
-    const sheetX = x - xOf(view.window, view.width, sheet.window.startMicros);
+    const sheetX = x - microsToX(view.window, view.width, sheet.window.startMicros);
     const sheetY = y - FLAGS_HEIGHT;
     const row = history.messages.row(messageAt(history, sheet, sheetX, sheetY));
     if (row) return { kind: 'message', id: messageIdOf(row.message) } as const;

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 
 /** The vertical positions of the lifelines. */
-export interface Lanes {
+export interface LifelinePositions {
   readonly ids: readonly NodeId[];
   readonly height: number;
   /** Pixels between two neighbours. */
@@ -16,7 +16,7 @@ const WIDEST_GAP = 44;
 const LABEL_HEIGHT = 15;
 
 /** Spreads the nodes over the height in pixels. */
-export const lanesFor = (ids: readonly NodeId[], height: number): Lanes => {
+export const lifelinePositionsFor = (ids: readonly NodeId[], height: number): LifelinePositions => {
   const room = Math.max(0, height - 2 * MARGIN);
   const gap = ids.length > 1 ? Math.min(WIDEST_GAP, room / (ids.length - 1)) : 0;
   const first = MARGIN + (room - gap * Math.max(0, ids.length - 1)) / 2;
@@ -31,7 +31,7 @@ export const lifelineWidths = (gap: number): { readonly lives: number; readonly 
 };
 
 /** Returns the lanes to label, skipping some when they are crowded. */
-export const labelledLanes = ({ ids, gap }: Lanes): readonly NodeId[] => {
+export const labelledLanes = ({ ids, gap }: LifelinePositions): readonly NodeId[] => {
   const every = gap === 0 ? 1 : Math.ceil(LABEL_HEIGHT / gap);
   return ids.filter((_, place) => place % every === 0);
 };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cutLabelEnd } from './painter.ts';
+import { clippedLabelRightEdge } from './painter.ts';
 
 describe('a label clipped by the window’s left edge', () => {
   const labels = [
@@ -8,13 +8,13 @@ describe('a label clipped by the window’s left edge', () => {
   ];
 
   it('is hidden as far as it reaches into the window', () => {
-    expect(cutLabelEnd(labels, -20)).toBe(30);
-    expect(cutLabelEnd(labels, -129)).toBe(1);
+    expect(clippedLabelRightEdge(labels, -20)).toBe(30);
+    expect(clippedLabelRightEdge(labels, -129)).toBe(1);
   });
 
   it('does not exist if every label is fully visible or fully hidden', () => {
-    expect(cutLabelEnd(labels, -10)).toBe(0);
-    expect(cutLabelEnd(labels, -60)).toBe(0);
-    expect(cutLabelEnd(labels, 0)).toBe(0);
+    expect(clippedLabelRightEdge(labels, -10)).toBe(0);
+    expect(clippedLabelRightEdge(labels, -60)).toBe(0);
+    expect(clippedLabelRightEdge(labels, 0)).toBe(0);
   });
 });

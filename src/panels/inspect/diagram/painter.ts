@@ -1,48 +1,51 @@
 import type { RunHistory } from '../../../session/history/run-history.ts';
-import type { Lanes } from './lanes.ts';
+import type { LifelinePositions } from './lanes.ts';
 import type { CanvasPalette } from './palette.ts';
 import {
-  cross,
   densityGrid,
   isDense,
+  laneBackgroundLines,
   lifelineLines,
+  lostMessageCross,
   type MessageEndMark,
   messageShapes,
   type SpaceTimePlot,
   type StrokedLine,
   type StrokeStyle,
-  trackLines,
 } from './shapes.ts';
 import { axisTicks } from './ticks.ts';
-import { type DiagramTimeWindow, xOf } from './time-scale.ts';
+import { type DiagramTimeWindow, microsToX } from './time-scale.ts';
 
 /** A time range painted on a canvas wider than the viewport, so that scrolling needs no repaint. */
 export interface PaintedCanvasRange {
   readonly window: DiagramTimeWindow;
   /** In CSS pixels. */
   readonly width: number;
-  readonly lanes: Lanes;
+  readonly lanes: LifelinePositions;
   /** Height of the axis below the lanes. */
   readonly axisHeight: number;
 }
 
 /** Painting progress, for incremental updates. */
-export interface Painted {
+export interface PaintProgress {
   readonly rows: number;
   readonly lateLosses: number;
   readonly untilMicros: number;
   readonly asDensity: boolean;
   /** The positions of the axis labels on the sheet, in pixels. */
-  readonly labels: readonly LabelPlace[];
+  readonly labels: readonly LabelExtent[];
 }
 
-export interface LabelPlace {
+export interface LabelExtent {
   readonly left: number;
   readonly right: number;
 }
 
 /** Returns the right edge of the label clipped by the window's left edge, or 0. */
-export const cutLabelEnd = (labels: readonly LabelPlace[], sheetLeft: number): number => {
+export const clippedLabelRightEdge = (
+  labels: readonly LabelExtent[],
+  sheetLeft: number,
+): number => {
   const cut = labels.find(({ left, right }) => sheetLeft + left < 0 && sheetLeft + right > 0);
   return cut === undefined ? 0 : sheetLeft + cut.right;
 };
@@ -51,19 +54,19 @@ export const cutLabelEnd = (labels: readonly LabelPlace[], sheetLeft: number): n
 const DENSITY_COLUMN = 2;
 
 /** Repaints a whole sheet up to `untilMicros`. The context is scaled to CSS pixels. */
-export const paintSheet = (
+export const repaintCanvas = (
   context: CanvasRenderingContext2D,
   sheet: PaintedCanvasRange,
   history: RunHistory,
   palette: CanvasPalette,
   untilMicros: number,
-): Painted => {
+): PaintProgress => {
   const { lanes, width, window } = sheet;
   context.clearRect(0, 0, width, lanes.height + sheet.axisHeight);
   const asDensity = isDense(history, sheet);
   const plot = { ...sheet, history, colours: palette };
   if (asDensity) paintDensity(context, plot, palette);
-  paintAlongLanes(context, trackLines(plot));
+  paintAlongLanes(context, laneBackgroundLines(plot));
   paintAlongLanes(context, lifelineLines(plot, window.startMicros, untilMicros));
   if (!asDensity) paintMessages(context, plot, 0);
   const labels = paintAxis(context, sheet, palette);
@@ -77,14 +80,14 @@ export const paintSheet = (
 };
 
 /** Paints the lines added since the last call. Density plots need a full repaint instead. */
-export const paintMore = (
+export const paintNewLines = (
   context: CanvasRenderingContext2D,
   sheet: PaintedCanvasRange,
   history: RunHistory,
   palette: CanvasPalette,
-  before: Painted,
+  before: PaintProgress,
   untilMicros: number,
-): Painted => {
+): PaintProgress => {
   const rows = history.messages.length;
   const plot = { ...sheet, history, colours: palette };
   if (untilMicros > before.untilMicros) {
@@ -163,7 +166,7 @@ const paintLateLoss = (
   const row = history.messages.row(index);
   const y = row && lanes.yOf(row.message.to);
   if (!row || y === null || lanes.yOf(row.message.from) === null) return;
-  paintMark(context, cross(xOf(window, width, row.endMicros), y, colours));
+  paintMark(context, lostMessageCross(microsToX(window, width, row.endMicros), y, colours));
 };
 
 const paintDensity = (
@@ -197,12 +200,12 @@ const paintAxis = (
   context: CanvasRenderingContext2D,
   { window, width, lanes, axisHeight }: PaintedCanvasRange,
   palette: CanvasPalette,
-): readonly LabelPlace[] => {
-  const labels: LabelPlace[] = [];
+): readonly LabelExtent[] => {
+  const labels: LabelExtent[] = [];
   context.font = palette.axisFont;
   context.textBaseline = 'middle';
   for (const { atMicros, label } of axisTicks(window, width, 84)) {
-    const x = Math.round(xOf(window, width, atMicros)) + 0.5;
+    const x = Math.round(microsToX(window, width, atMicros)) + 0.5;
     context.fillStyle = palette.track;
     context.fillRect(x - 0.5, lanes.height, 1, label === null ? TICK_HEIGHT / 2 : TICK_HEIGHT);
     if (label === null) continue;

@@ -11,7 +11,7 @@ export interface CanvasPalette extends PlotColours {
 }
 
 /** Reads the colours of the current theme from an element's custom properties. */
-export const readPalette = (element: Element): CanvasPalette => {
+export const readCanvasPalette = (element: Element): CanvasPalette => {
   const style = getComputedStyle(element);
   const property = (name: string): string => style.getPropertyValue(name).trim();
   const tokens = new Map<string, string>();

@@ -7,7 +7,7 @@ import {
   minimalTestProtocol,
 } from '../../../session/testing/records.ts';
 import { ListedRecords } from '../../../sim/testing/listed-records.ts';
-import { lanesFor } from './lanes.ts';
+import { lifelinePositionsFor } from './lanes.ts';
 import type { PaintedCanvasRange } from './painter.ts';
 import { messageAt, nodeAt } from './picking.ts';
 
@@ -15,7 +15,7 @@ import { messageAt, nodeAt } from './picking.ts';
 const sheet: PaintedCanvasRange = {
   window: { startMicros: 0, spanMicros: 100_000 },
   width: 1_000,
-  lanes: lanesFor(['n1', 'n2', 'n3'], 100),
+  lanes: lifelinePositionsFor(['n1', 'n2', 'n3'], 100),
   axisHeight: 20,
 };
 

@@ -1,7 +1,7 @@
 import type { RunHistory } from '../../../session/history/run-history.ts';
 import { distanceTo, messageLine } from './message-line.ts';
 import type { PaintedCanvasRange } from './painter.ts';
-import { microsAt, xOf } from './time-scale.ts';
+import { microsToX, xToMicros } from './time-scale.ts';
 
 /** The maximum distance from the pointer to a line, in pixels. */
 const REACH = 6;
@@ -15,12 +15,12 @@ export const messageAt = (
 ): number => {
   const { window, width, lanes } = sheet;
   const heights = history.messages.nodes.map(lanes.yOf);
-  const toX = (micros: number) => xOf(window, width, micros);
+  const toX = (micros: number) => microsToX(window, width, micros);
   let nearest = -1;
   let distance = REACH;
   history.messages.visit(
-    microsAt(window, width, x - REACH),
-    microsAt(window, width, x + REACH),
+    xToMicros(window, width, x - REACH),
+    xToMicros(window, width, x + REACH),
     (row, from, to, sent, end, arrives) => {
       const fromY = heights[from] ?? null;
       const toY = heights[to] ?? null;

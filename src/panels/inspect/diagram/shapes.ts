@@ -6,10 +6,10 @@ import {
 import type { RunHistory } from '../../../session/history/run-history.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
 import { densityOpacity, messageDensity } from './density.ts';
-import { type Lanes, lifelineWidths } from './lanes.ts';
+import { type LifelinePositions, lifelineWidths } from './lanes.ts';
 import { lifelinePieces } from './lifeline-pieces.ts';
 import { messageLine, type PixelLine } from './message-line.ts';
-import { type DiagramTimeWindow, xOf } from './time-scale.ts';
+import { type DiagramTimeWindow, microsToX } from './time-scale.ts';
 
 /*
  * The shapes of a space-time diagram, in pixels. `painter.ts` paints them on the page's canvas,
@@ -34,7 +34,7 @@ export interface SpaceTimePlot {
   readonly window: DiagramTimeWindow;
   /** In pixels, without the nodes' names. */
   readonly width: number;
-  readonly lanes: Lanes;
+  readonly lanes: LifelinePositions;
   readonly history: RunHistory;
   readonly colours: PlotColours;
 }
@@ -57,7 +57,7 @@ export interface MessageEndMark {
 }
 
 /** The line styles that the legend explains. */
-export const STYLES = {
+export const LINE_STYLES = {
   paused: { dashes: [4, 4] },
   down: { width: 1.5, dashes: [1.5, 6] },
   duplicate: { width: 1.25, dashes: [5, 3] },
@@ -69,15 +69,22 @@ const mark = (x: number, y: number, outline: string, colour: string): MessageEnd
 });
 
 /** Returns the cross that marks a lost message. */
-export const cross = (x: number, y: number, { bad }: PlotColours): MessageEndMark =>
+export const lostMessageCross = (x: number, y: number, { bad }: PlotColours): MessageEndMark =>
   mark(x, y, 'm-3 -3l6 6m0 -6l-6 6', bad);
 
 /** Returns the ring that marks a rescheduled arrival. */
-export const ring = (x: number, y: number, { ink }: PlotColours): MessageEndMark =>
-  mark(x, y, 'm4 0a4 4 0 0 0 -8 0a4 4 0 0 0 8 0', ink);
+export const rescheduledArrivalRing = (
+  x: number,
+  y: number,
+  { ink }: PlotColours,
+): MessageEndMark => mark(x, y, 'm4 0a4 4 0 0 0 -8 0a4 4 0 0 0 8 0', ink);
 
 /** Returns the faint line along each lane, which its lifeline covers as time passes. */
-export const trackLines = ({ colours, lanes, width }: SpaceTimePlot): readonly StrokedLine[] =>
+export const laneBackgroundLines = ({
+  colours,
+  lanes,
+  width,
+}: SpaceTimePlot): readonly StrokedLine[] =>
   lanes.ids.flatMap((id) => {
     const y = lanes.yOf(id);
     const stroke = { colour: colours.track, width: 2 };
@@ -108,11 +115,11 @@ export const lifelineLines = (
       };
       const strokes = {
         up: [{ ...solid, opacity: isServer ? 1 : clientOpacity }],
-        paused: [hideTrack, { ...solid, ...STYLES.paused }],
-        down: [hideTrack, { colour: colours.soft, ...STYLES.down }],
+        paused: [hideTrack, { ...solid, ...LINE_STYLES.paused }],
+        down: [hideTrack, { colour: colours.soft, ...LINE_STYLES.down }],
         removed: [hideTrack],
       }[segment.status];
-      const [x1, x2] = [xOf(window, width, from), xOf(window, width, to)];
+      const [x1, x2] = [microsToX(window, width, from), microsToX(window, width, to)];
       return strokes.map((stroke) => ({ x1, y1: y, x2, y2: y, stroke }));
     });
   });
@@ -127,7 +134,7 @@ export const messageShapes = (
   firstRow = 0,
 ): { readonly lines: readonly StrokedLine[]; readonly marks: readonly MessageEndMark[] } => {
   const heights = history.messages.nodes.map(lanes.yOf);
-  const toX = (micros: number) => xOf(window, width, micros);
+  const toX = (micros: number) => microsToX(window, width, micros);
   const strokes = new Map<
     number,
     { readonly original: StrokeStyle; readonly duplicate: StrokeStyle }
@@ -135,7 +142,7 @@ export const messageShapes = (
   const strokesOf = (epoch: number) => {
     const colour = colours.epoch(Number.isNaN(epoch) ? null : epoch);
     const original = { colour, width: 1.25, opacity: 0.85 };
-    const both = { original, duplicate: { ...original, ...STYLES.duplicate } };
+    const both = { original, duplicate: { ...original, ...LINE_STYLES.duplicate } };
     strokes.set(epoch, both);
     return both;
   };
@@ -157,8 +164,9 @@ export const messageShapes = (
         y2,
         stroke: (flags & DUPLICATE_ROW_FLAG) === 0 ? original : duplicate,
       });
-      if (lost) marks.push(cross(x2, y2, colours));
-      else if ((flags & RESCHEDULED_ROW_FLAG) !== 0) marks.push(ring(x2, y2, colours));
+      if (lost) marks.push(lostMessageCross(x2, y2, colours));
+      else if ((flags & RESCHEDULED_ROW_FLAG) !== 0)
+        marks.push(rescheduledArrivalRing(x2, y2, colours));
     },
     { firstRow },
   );

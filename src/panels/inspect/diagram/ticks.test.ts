@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { axisTicks, tickLabel, tickStepMicros } from './ticks.ts';
-import { xOf } from './time-scale.ts';
+import { microsToX } from './time-scale.ts';
 
 const windows = fc.record({
   startMicros: fc.double({ min: -1e5, max: 3.6e9, noNaN: true }),
@@ -37,7 +37,8 @@ describe('the time axis', () => {
         for (const [place, tick] of labelled.entries()) {
           const next = labelled[place + 1];
           if (!next) continue;
-          const gap = xOf(window, width, next.atMicros) - xOf(window, width, tick.atMicros);
+          const gap =
+            microsToX(window, width, next.atMicros) - microsToX(window, width, tick.atMicros);
           expect(gap).toBeGreaterThanOrEqual(71.99);
           expect(next.label).not.toBe(tick.label);
         }

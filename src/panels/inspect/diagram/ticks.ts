@@ -1,7 +1,7 @@
 import type { DiagramTimeWindow } from './time-scale.ts';
 
 /** One mark on the time axis; only labelled ones carry text. */
-export interface Tick {
+export interface AxisTick {
   readonly atMicros: number;
   readonly label: string | null;
 }
@@ -32,12 +32,12 @@ export const axisTicks = (
   window: DiagramTimeWindow,
   width: number,
   spacing = 72,
-): readonly Tick[] => {
+): readonly AxisTick[] => {
   const step = tickStepMicros(window, width, spacing);
   const minor = step / (step.toString().startsWith('2') ? 4 : 5);
   const from = Math.max(0, Math.ceil(window.startMicros / minor));
   const to = Math.floor((window.startMicros + window.spanMicros) / minor);
-  const ticks: Tick[] = [];
+  const ticks: AxisTick[] = [];
   for (let count = from; count <= to; count++) {
     const atMicros = count * minor;
     const labelled = Math.abs(atMicros / step - Math.round(atMicros / step)) < 1e-6;

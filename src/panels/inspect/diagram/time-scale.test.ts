@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  FOLLOW_SHARE,
+  clampWindowToRun,
+  FOLLOW_PLAYHEAD_FRACTION,
   fitWindow,
   followPlayhead,
   followSpanMicros,
   MINIMUM_SPAN_MICROS,
-  microsAt,
+  microsToX,
   panWindow,
-  withinRun,
-  xOf,
+  xToMicros,
   zoomWindow,
 } from './time-scale.ts';
 
@@ -22,7 +22,7 @@ describe('the time scale', () => {
   it('converts between time and position', () => {
     fc.assert(
       fc.property(windows, fc.double({ min: -2000, max: 4000, noNaN: true }), (window, x) => {
-        expect(xOf(window, 900, microsAt(window, 900, x))).toBeCloseTo(x, 3);
+        expect(microsToX(window, 900, xToMicros(window, 900, x))).toBeCloseTo(x, 3);
       }),
     );
   });
@@ -36,7 +36,7 @@ describe('the time scale', () => {
         (window, factor, share) => {
           const moment = window.startMicros + share * window.spanMicros;
           const after = zoomWindow(window, factor, share);
-          expect(xOf(after, 1, moment)).toBeCloseTo(share, 6);
+          expect(microsToX(after, 1, moment)).toBeCloseTo(share, 6);
         },
       ),
     );
@@ -53,8 +53,8 @@ describe('the time scale', () => {
 
   it('cannot be panned away from the run', () => {
     const lost = { startMicros: 9e9, spanMicros: 1_000_000 };
-    expect(withinRun(lost, 10_000_000).startMicros).toBe(9_100_000);
-    expect(withinRun({ ...lost, startMicros: -9e9 }, 10_000_000).startMicros).toBe(-100_000);
+    expect(clampWindowToRun(lost, 10_000_000).startMicros).toBe(9_100_000);
+    expect(clampWindowToRun({ ...lost, startMicros: -9e9 }, 10_000_000).startMicros).toBe(-100_000);
   });
 });
 
@@ -68,12 +68,12 @@ describe('the following window', () => {
 
   it('scrolls when the playhead nears its right edge', () => {
     const moved = followPlayhead(window, 5_000_000);
-    expect(xOf(moved, 1, 5_000_000)).toBeCloseTo(FOLLOW_SHARE, 9);
+    expect(microsToX(moved, 1, 5_000_000)).toBeCloseTo(FOLLOW_PLAYHEAD_FRACTION, 9);
     expect(followPlayhead(moved, 5_000_000)).toBe(moved);
   });
 
   it('jumps to a playhead that has moved back past its left edge', () => {
-    const share = xOf(followPlayhead(window, 900_000), 1, 900_000);
+    const share = microsToX(followPlayhead(window, 900_000), 1, 900_000);
     expect(share).toBeGreaterThan(0.1);
     expect(share).toBeLessThan(0.5);
     expect(followPlayhead(window, 0).startMicros).toBeCloseTo(-18_000, 6);
@@ -89,8 +89,8 @@ describe('the following window', () => {
 describe('the fitting window', () => {
   it('contains the whole known run, with a margin at both ends', () => {
     const window = fitWindow(2_000_000);
-    expect(xOf(window, 1, 0)).toBeGreaterThan(0);
-    expect(xOf(window, 1, 2_000_000)).toBeLessThan(1);
+    expect(microsToX(window, 1, 0)).toBeGreaterThan(0);
+    expect(microsToX(window, 1, 2_000_000)).toBeLessThan(1);
   });
 
   it('has a span even when nothing is known', () => {

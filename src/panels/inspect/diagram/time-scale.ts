@@ -12,18 +12,18 @@ export const MINIMUM_SPAN_MICROS = 1_000;
 export const MAXIMUM_SPAN_MICROS = 4_000_000_000;
 
 /** The playhead's position while following, as a fraction of the window's width. */
-export const FOLLOW_SHARE = 0.86;
+export const FOLLOW_PLAYHEAD_FRACTION = 0.86;
 /** The playhead's position after stepping back past the window's left edge. */
 const RETURN_SHARE = 0.3;
 /** The margin before the start of the run, as a fraction of the width. */
 const START_MARGIN = 0.03;
 
 /** Converts a time to an x position in a window `width` pixels wide. */
-export const xOf = (window: DiagramTimeWindow, width: number, micros: number): number =>
+export const microsToX = (window: DiagramTimeWindow, width: number, micros: number): number =>
   ((micros - window.startMicros) / window.spanMicros) * width;
 
 /** Converts an x position in pixels to a time. */
-export const microsAt = (window: DiagramTimeWindow, width: number, x: number): number =>
+export const xToMicros = (window: DiagramTimeWindow, width: number, x: number): number =>
   window.startMicros + (x / width) * window.spanMicros;
 
 /** Pans a window by pixels; positive values show later times. */
@@ -50,19 +50,25 @@ export const zoomWindow = (
 };
 
 /** Keeps a window within the run, with a margin of a tenth on either side. */
-export const withinRun = (window: DiagramTimeWindow, untilMicros: Micros): DiagramTimeWindow => {
+export const clampWindowToRun = (
+  window: DiagramTimeWindow,
+  untilMicros: Micros,
+): DiagramTimeWindow => {
   const margin = window.spanMicros / 10;
   const latest = Math.max(-margin, untilMicros + margin - window.spanMicros);
   return { ...window, startMicros: clamp(window.startMicros, -margin, latest) };
 };
 
-/** Scrolls the window when the playhead passes `FOLLOW_SHARE` of its width or leaves by the left edge. */
+/** Scrolls the window when the playhead passes `FOLLOW_PLAYHEAD_FRACTION` of its width or leaves by the left edge. */
 export const followPlayhead = (window: DiagramTimeWindow, nowMicros: number): DiagramTimeWindow => {
   const { startMicros, spanMicros } = window;
   const share = (nowMicros - startMicros) / spanMicros;
   const earliest = -START_MARGIN * spanMicros;
-  if (share > FOLLOW_SHARE) {
-    return { spanMicros, startMicros: Math.max(earliest, nowMicros - FOLLOW_SHARE * spanMicros) };
+  if (share > FOLLOW_PLAYHEAD_FRACTION) {
+    return {
+      spanMicros,
+      startMicros: Math.max(earliest, nowMicros - FOLLOW_PLAYHEAD_FRACTION * spanMicros),
+    };
   }
   if (share < 0) {
     return { spanMicros, startMicros: Math.max(earliest, nowMicros - RETURN_SHARE * spanMicros) };

@@ -4,17 +4,17 @@ import { indexEventsWithinFrame } from '../../../session/history/recent-history.
 import { replicaHistoryOf } from '../../../session/verdicts/replicas-of.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { tipAttributes } from '../../../ui/Button.tsx';
-import type { DiagramView } from '../diagram/diagram-view.ts';
+import type { DiagramController } from '../diagram/diagram-view.ts';
 import type { PaintedCanvasRange } from '../diagram/painter.ts';
-import { Strip } from '../diagram/Strip.tsx';
-import { xOf } from '../diagram/time-scale.ts';
+import { TimeAlignedStrip } from '../diagram/TimeAlignedStrip.tsx';
+import { microsToX } from '../diagram/time-scale.ts';
 import styles from './DivergenceStrip.module.css';
-import { divergenceSteps, statesText } from './steps.ts';
+import { divergenceColumns, divergenceText } from './steps.ts';
 
 interface DivergenceStripProps {
   readonly run: Run;
   readonly sheet: PaintedCanvasRange;
-  readonly view: RefObject<DiagramView | null>;
+  readonly view: RefObject<DiagramController | null>;
 }
 
 const HEIGHT = 22;
@@ -27,15 +27,15 @@ export const DivergenceStrip = ({ run, sheet, view }: DivergenceStripProps) => {
   indexEventsWithinFrame(run);
   const { divergences } = history;
   const now = divergences[bisectLast(divergences, ({ fromEvent }) => fromEvent < run.eventCount)];
-  const text = statesText(now ?? { states: 0, live: 0 });
+  const text = divergenceText(now ?? { states: 0, live: 0 });
   const { window, width } = sheet;
   const end = Math.min(run.knownUntilMicros, window.startMicros + window.spanMicros);
   const { eventCount: known, version } = history;
   const steps = useMemo(() => {
     // The history grows in place, so these values signal that it has changed.
     void [known, version];
-    const toX = (micros: number) => xOf(window, width, micros);
-    return divergenceSteps(divergences, toX, width, toX(end));
+    const toX = (micros: number) => microsToX(window, width, micros);
+    return divergenceColumns(divergences, toX, width, toX(end));
   }, [divergences, known, version, window, width, end]);
   // In Dynamo, for example, each server holds other keys, so there are no whole replicas to compare.
   if (divergences.every(({ states }) => states === 0)) return null;
@@ -45,7 +45,7 @@ export const DivergenceStrip = ({ run, sheet, view }: DivergenceStripProps) => {
   const path = ({ fromX, toX: until, states }: (typeof steps)[number]) =>
     `M${fromX} ${HEIGHT - 2}v${-heightOf(states).toFixed(1)}h${until - fromX}V${HEIGHT - 2}z`;
   return (
-    <Strip
+    <TimeAlignedStrip
       label="Divergence"
       height={HEIGHT}
       sheet={sheet}
@@ -76,6 +76,6 @@ export const DivergenceStrip = ({ run, sheet, view }: DivergenceStripProps) => {
             .join('')}
         />
       </svg>
-    </Strip>
+    </TimeAlignedStrip>
   );
 };

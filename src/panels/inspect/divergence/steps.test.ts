@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { divergenceSteps, statesText } from './steps.ts';
+import { divergenceColumns, divergenceText } from './steps.ts';
 
 const divergence = (fromMicros: number, states: number) => ({
   fromEvent: fromMicros,
@@ -12,7 +12,7 @@ const toX = (micros: number) => micros / 10;
 
 describe('the chart of divergence', () => {
   it('steps where the number of states changes, and ends with the known run', () => {
-    const steps = divergenceSteps(
+    const steps = divergenceColumns(
       [divergence(0, 1), divergence(100, 2), divergence(300, 1)],
       toX,
       200,
@@ -26,7 +26,7 @@ describe('the chart of divergence', () => {
   });
 
   it('keeps a divergence narrower than a pixel visible', () => {
-    const steps = divergenceSteps(
+    const steps = divergenceColumns(
       [divergence(0, 1), divergence(100, 3), divergence(101, 1)],
       toX,
       200,
@@ -51,7 +51,7 @@ describe('the chart of divergence', () => {
           micros += span;
           return made;
         });
-        const steps = divergenceSteps(divergences, toX, 10_000, toX(micros) + 1);
+        const steps = divergenceColumns(divergences, toX, 10_000, toX(micros) + 1);
         steps.forEach((step, place) => {
           expect(step.toX).toBeGreaterThan(step.fromX);
           expect(step.fromX).toBe(place === 0 ? 0 : steps[place - 1]?.toX);
@@ -64,10 +64,10 @@ describe('the chart of divergence', () => {
 });
 
 it('describes the number of states in words', () => {
-  expect(statesText({ states: 1, live: 5 })).toBe(
+  expect(divergenceText({ states: 1, live: 5 })).toBe(
     'All 5 live servers have applied the same values.',
   );
-  expect(statesText({ states: 2, live: 5 })).toBe('5 live servers hold 2 different states.');
-  expect(statesText({ states: 1, live: 1 })).toBe('One server is running.');
-  expect(statesText({ states: 0, live: 0 })).toBe('No server is running.');
+  expect(divergenceText({ states: 2, live: 5 })).toBe('5 live servers hold 2 different states.');
+  expect(divergenceText({ states: 1, live: 1 })).toBe('One server is running.');
+  expect(divergenceText({ states: 0, live: 0 })).toBe('No server is running.');
 });

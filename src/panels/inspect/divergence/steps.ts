@@ -2,7 +2,7 @@ import type { Divergence } from '../../../check/replicas/replica-history.ts';
 import { bisectLast } from '../../../session/history/lifelines.ts';
 
 /** A column of the chart: a pixel range and the maximum number of states in it. */
-export interface ComparedStep {
+export interface DivergenceColumn {
   readonly fromX: number;
   readonly toX: number;
   readonly states: number;
@@ -12,14 +12,14 @@ export interface ComparedStep {
  * Computes the chart's columns up to `endX`. Each pixel shows its maximum, so that brief divergence stays
  * visible.
  */
-export const divergenceSteps = (
+export const divergenceColumns = (
   divergences: readonly Divergence[],
   toX: (micros: number) => number,
   width: number,
   endX: number,
-): readonly ComparedStep[] => {
+): readonly DivergenceColumn[] => {
   const end = Math.min(width, endX);
-  const steps: ComparedStep[] = [];
+  const steps: DivergenceColumn[] = [];
   // Start with the last period that begins at or before the left edge. Earlier ones have ended.
   const first = bisectLast(divergences, ({ fromMicros }) => toX(fromMicros) <= 0);
   for (let place = Math.max(0, first); place < divergences.length; place++) {
@@ -46,7 +46,7 @@ export const divergenceSteps = (
 };
 
 /** Describes the current divergence. */
-export const statesText = ({ states, live }: Pick<Divergence, 'states' | 'live'>): string => {
+export const divergenceText = ({ states, live }: Pick<Divergence, 'states' | 'live'>): string => {
   if (live === 0) return 'No server is running.';
   if (states === 1)
     return live === 1

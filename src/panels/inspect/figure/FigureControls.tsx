@@ -3,7 +3,7 @@ import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { NumberField } from '../../../ui/NumberField.tsx';
 import styles from './SideView.module.css';
-import { showContrast } from './show-contrast.ts';
+import { openSideBySideRuns } from './show-contrast.ts';
 
 interface FigureControlsProps {
   readonly figure: Figure;
@@ -25,7 +25,7 @@ export const FigureControls = ({
       </div>
     ))}
     {comparison !== undefined && (
-      <Button onClick={() => showContrast(protocol, comparison.contrast)}>
+      <Button onClick={() => openSideBySideRuns(protocol, comparison.contrast)}>
         {comparison.label}
       </Button>
     )}

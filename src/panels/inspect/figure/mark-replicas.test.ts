@@ -6,7 +6,7 @@ import { narratedOutcomesOf } from '../../../narration/outcomes/run-outcomes.ts'
 import { loadProtocol } from '../../../protocols/index.ts';
 import { performExperiment } from '../../../session/testing/standard-experiments.ts';
 import { walkExperiment } from '../../../session/testing/walks.ts';
-import { markReplicas, replicaMarksOf } from './mark-replicas.ts';
+import { markReplicaDifferences, replicaMarksOf } from './mark-replicas.ts';
 
 /** Returns the text of a protocol's marked figures at an outcome of the partition experiment. */
 const figuresAt = async (id: string) => {
@@ -19,7 +19,7 @@ const figuresAt = async (id: string) => {
     const input = figureInput(run);
     const marks = replicaMarksOf(run, input.nodes);
     return figures(input)
-      .flatMap((figure) => describeFigure(markReplicas(figure, marks)))
+      .flatMap((figure) => describeFigure(markReplicaDifferences(figure, marks)))
       .join('\n');
   };
 };

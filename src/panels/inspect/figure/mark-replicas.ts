@@ -16,7 +16,7 @@ import type { FigureInput } from '../../../sim/protocol/parts/presentation.ts';
 import type { Run } from '../../../sim/run/run.ts';
 
 /** How the replicas compare at the moment shown, and the writes that they have just discarded. */
-export interface ReplicaMarks {
+export interface ReplicaDifferenceMarks {
   readonly comparison: ReplicaComparison | null;
   readonly discard: DiscardedWritesAtServers | null;
 }
@@ -49,7 +49,7 @@ export const replicaMarksOf = (
   run: Run,
   nodes: FigureInput['nodes'],
   isPlaying = false,
-): ReplicaMarks => {
+): ReplicaDifferenceMarks => {
   const last = narratedOutcomesOf(run).findLast(
     (each) =>
       ['discarded', 'fault', 'repair', 'request'].includes(each.kind) && hasHappened(each, run),
@@ -103,7 +103,7 @@ const isRival = (
  * Returns the first conflict in the log that a grid shows, with its column index, or null if there is none. The column
  * is -1 if the conflict is outside the visible columns.
  */
-export const conflictIn = (grid: GridDiagram, comparison: ReplicaComparison | null) => {
+export const logConflictInGrid = (grid: GridDiagram, comparison: ReplicaComparison | null) => {
   const conflict = comparison?.conflicts.find(
     ({ position }) => position.kind !== 'versions' && position.name === grid.log,
   );
@@ -114,7 +114,7 @@ export const conflictIn = (grid: GridDiagram, comparison: ReplicaComparison | nu
 
 const withStatuses = (grid: GridDiagram, comparison: ReplicaComparison): GridDiagram => {
   const { statuses } = comparison;
-  const column = conflictIn(grid, comparison)?.column;
+  const column = logConflictInGrid(grid, comparison)?.column;
   return {
     ...grid,
     columns: grid.columns.map((each, index) =>
@@ -158,7 +158,10 @@ const withDiscard = (
   };
 };
 
-const markGraph = (graph: GraphDiagram, { comparison, discard }: ReplicaMarks): GraphDiagram => {
+const markGraph = (
+  graph: GraphDiagram,
+  { comparison, discard }: ReplicaDifferenceMarks,
+): GraphDiagram => {
   const conflicts = comparison?.conflicts ?? [];
   const vertices = graph.vertices.map((vertex) => {
     const isDiscarded = discard?.writes.some(({ entryId, label }) =>
@@ -195,10 +198,10 @@ const discardRow = ({ nodes, writes }: DiscardedWritesAtServers): GridDiagram =>
 });
 
 /** Marks in a figure which replicas are behind, where a conflict starts, and what has been discarded. */
-export const markReplicas = (figure: Figure, marks: ReplicaMarks): Figure => {
+export const markReplicaDifferences = (figure: Figure, marks: ReplicaDifferenceMarks): Figure => {
   const { comparison, discard } = marks;
   const unseen = figure.diagrams.flatMap((diagram) => {
-    const found = diagram.kind === 'grid' ? conflictIn(diagram, comparison) : null;
+    const found = diagram.kind === 'grid' ? logConflictInGrid(diagram, comparison) : null;
     return found?.column === -1
       ? `The first conflict is at ${formatLogPosition(found.conflict.position)}.`
       : [];

@@ -4,7 +4,7 @@ import { storedCopiesAt } from '../../../narration/cluster.ts';
 import { randomRun } from '../../../protocols/testing/every-folder/folders.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
 import { isSameValue } from '../../../sim/data/same-value.ts';
-import { matchCopies } from './match-copies.ts';
+import { colourCopiesLikeStage } from './match-copies.ts';
 
 /** The cells of these figures can read like a stored value, but are something else. */
 const NOT_COPIES = {
@@ -53,7 +53,7 @@ export const tests: SharedTests = async (protocol, runs) => {
         const servers = input.nodes.map(({ id }) => ({ id, holdings: storedCopiesAt(run, id) }));
         for (const figure of own?.figures(input) ?? []) {
           if (NOT_COPIES[protocol.id]?.[figure.id]) continue;
-          for (const box of matchCopies(figure, servers).diagrams.flatMap(boxesOf)) {
+          for (const box of colourCopiesLikeStage(figure, servers).diagrams.flatMap(boxesOf)) {
             const held = servers.find(({ id }) => id === box.node)?.holdings.copies ?? [];
             const copies = held.filter((copy) => isShownIn(box, copy));
             const agrees = ({ colour, state }) =>

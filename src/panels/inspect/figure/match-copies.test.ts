@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { plainHoldings } from '../../../kit/copies/common-holdings.ts';
 import { indexPlace, keyCopy } from '../../../kit/copies/copy.ts';
-import { matchCopies } from './match-copies.ts';
+import { colourCopiesLikeStage } from './match-copies.ts';
 
 const stylesOf = (cells, copies, log) => {
   const columns = cells.map((_, index) => ({ label: `${index + 1}` }));
   const grid = { kind: 'grid', log, columns, rows: [{ node: 'n1', cells }] };
   const servers = [{ id: 'n1', holdings: plainHoldings(...copies) }];
-  return matchCopies({ diagrams: [grid] }, servers).diagrams[0].rows[0].cells.map(
+  return colourCopiesLikeStage({ diagrams: [grid] }, servers).diagrams[0].rows[0].cells.map(
     ({ style }) => style,
   );
 };

@@ -61,7 +61,10 @@ const matchGrid = (grid: GridDiagram, servers: readonly ServerStoredData[]): Gri
 });
 
 /** Gives the copies in a figure the colour and fill of their chips on the stage. */
-export const matchCopies = (figure: Figure, servers: readonly ServerStoredData[]): Figure => ({
+export const colourCopiesLikeStage = (
+  figure: Figure,
+  servers: readonly ServerStoredData[],
+): Figure => ({
   ...figure,
   diagrams: figure.diagrams.map((each) => (each.kind === 'grid' ? matchGrid(each, servers) : each)),
 });

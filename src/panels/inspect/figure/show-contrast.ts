@@ -3,7 +3,7 @@ import type { Contrast } from '../../../sim/protocol/figure.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 
 /** Opens two runs of a protocol side by side. */
-export const showContrast = (
+export const openSideBySideRuns = (
   protocol: Protocol,
   { title, about, sides: [left, right] }: Contrast,
 ): void => {

@@ -6,8 +6,8 @@ import { randomRun } from '../../../protocols/testing/every-folder/folders.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
 import { clusterSummaryOf } from '../../../session/view/cluster-summary.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
-import { markReplicas, replicaMarksOf } from './mark-replicas.ts';
-import { matchCopies } from './match-copies.ts';
+import { markReplicaDifferences, replicaMarksOf } from './mark-replicas.ts';
+import { colourCopiesLikeStage } from './match-copies.ts';
 
 /** Present with and without a question, a laptop above What happened, a phone and an embed. */
 const SPACES = [
@@ -67,7 +67,10 @@ export const tests: SharedTests = (protocol, runs) => {
         const summary = clusterSummaryOf({ run, revision: micros, subject: NO_SUBJECT });
         for (const plain of logs) {
           const marks = replicaMarksOf(run, input.nodes);
-          const figure = markReplicas(matchCopies(plain, summary?.servers ?? []), marks);
+          const figure = markReplicaDifferences(
+            colourCopiesLikeStage(plain, summary?.servers ?? []),
+            marks,
+          );
           for (const { isPresented, ...space } of SPACES)
             for (const page of isPresented ? paginateFigure(figure, space) : [figure])
               entries.push(...listEntries(fitFigure(page, space, isPresented).layout));

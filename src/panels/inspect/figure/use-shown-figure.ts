@@ -8,9 +8,9 @@ import type { Figure } from '../../../sim/protocol/figure.ts';
 import type { FigureInput } from '../../../sim/protocol/parts/presentation.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { useRegisterSavablePicture } from '../../common/shown-pictures.ts';
-import { paletteOf } from '../../run/caption/mention-colours.ts';
-import { markReplicas, replicaMarksOf } from './mark-replicas.ts';
-import { matchCopies } from './match-copies.ts';
+import { valueColoursOf } from '../../run/caption/mention-colours.ts';
+import { markReplicaDifferences, replicaMarksOf } from './mark-replicas.ts';
+import { colourCopiesLikeStage } from './match-copies.ts';
 
 const download = async (
   figure: Figure,
@@ -37,17 +37,18 @@ export const useShownFigure = (
   const isOnTheWay = useSession(
     ({ mode, pendingSeek }) => pendingSeek !== null && mode !== 'scrubbing',
   );
-  const plain = built && matchCopies(built, summary?.servers ?? []);
+  const plain = built && colourCopiesLikeStage(built, summary?.servers ?? []);
   // Like the notes below, the marks could give away an answer. They would also slow a long seek down.
   const marks =
     plain && !isAsking && !isOnTheWay && !isSeekingFar(run)
       ? replicaMarksOf(run, nodes, isPlaying)
       : null;
-  const drawn = plain && marks ? markReplicas(plain, marks) : plain;
+  const drawn = plain && marks ? markReplicaDifferences(plain, marks) : plain;
   const showsLogs = plain?.diagrams.some((each) => each.kind === 'grid' && each.log !== undefined);
   const difference =
     showsLogs && marks?.comparison ? summariseReplicas(marks.comparison) : undefined;
-  const complete = drawn && recolourFigure(drawn, paletteOf({ ...session.store.getState(), run }));
+  const complete =
+    drawn && recolourFigure(drawn, valueColoursOf({ ...session.store.getState(), run }));
   // Notes state conclusions, which could give away the answer to a question.
   const figure =
     isAsking && complete !== null && complete.diagrams.length > 0

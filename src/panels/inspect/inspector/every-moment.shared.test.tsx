@@ -8,7 +8,7 @@ import type { SharedTests } from '../../../protocols/testing/every-folder/shared
 import { tryEveryIntervention } from '../../../protocols/testing/every-intervention.ts';
 import { loadVariableReader } from '../../../session/variables/load-reader.ts';
 import { ClientPanel } from './client/ClientPanel.tsx';
-import { Overview } from './cluster/Overview.tsx';
+import { ClusterStatisticsOverview } from './cluster/ClusterStatisticsOverview.tsx';
 import { EventPanel } from './messages/EventPanel.tsx';
 import { ServerPanel } from './server/ServerPanel.tsx';
 
@@ -35,7 +35,9 @@ export const tests: SharedTests = (protocol) => {
           const nodes = run.world.nodeIds.map((id) => run.world.node(id));
           const servers = nodes.filter(({ kind }) => kind === 'server');
           const members = servers.filter(({ status }) => status !== 'removed');
-          expect(renderToString(<Overview run={run} />)).toContain(`${members.length} server`);
+          expect(renderToString(<ClusterStatisticsOverview run={run} />)).toContain(
+            `${members.length} server`,
+          );
           const node = servers.at(-1)!;
           expect(renderToString(<ServerPanel {...loaded} run={run} node={node} />)).toContain(
             `Inside ${node.id}`,

@@ -4,7 +4,7 @@ import type { NodeView } from '../../../sim/protocol/world-view.ts';
 import type { Run } from '../../../sim/run/run.ts';
 
 /** The run, and the parts of its protocol that load with the panel. */
-export interface PanelProps {
+export interface InspectorPanelProps {
   readonly run: Run;
   readonly reader: VariableReader;
   readonly listing: Listing;
@@ -13,6 +13,6 @@ export interface PanelProps {
 }
 
 /** The props of the panel of a server or a client. */
-export interface NodePanelProps extends PanelProps {
+export interface NodePanelProps extends InspectorPanelProps {
   readonly node: NodeView;
 }

@@ -30,7 +30,7 @@ export const usePanelFocus = (panel: RefObject<HTMLElement | null>): void =>
  * Moves the focus to the panel's container when another selection replaces this frame. It would otherwise land on
  * the new frame's first button, Crash, and Space would crash a server instead of playing the run.
  */
-export const useFrameFocus = (frame: RefObject<HTMLElement | null>): void =>
+export const useFocusOnSelectionChange = (frame: RefObject<HTMLElement | null>): void =>
   useLayoutEffect(() => {
     const { current } = frame;
     return () => {

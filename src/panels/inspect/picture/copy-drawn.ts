@@ -1,5 +1,5 @@
 import { colourSampler } from '../diagram/palette.ts';
-import { fontOf, type PictureFormat } from './picture-font.ts';
+import { type PictureFormat, pictureFontsOf } from './picture-font.ts';
 
 /*
  * A saved SVG file is opened by programs that know less than a browser. As seen in librsvg 2.54 and
@@ -59,7 +59,7 @@ const copyPaint = (copy: Element, style: CSSStyleDeclaration, name: string, { sa
 const measureText = (element: Element, copier: Copier): number => {
   const { canvas, format } = copier;
   const style = getComputedStyle(element);
-  const font = `${style.fontStyle} ${readStyle(style, 'font-weight', copier)} ${style.fontSize} ${fontOf(format)}`;
+  const font = `${style.fontStyle} ${readStyle(style, 'font-weight', copier)} ${style.fontSize} ${pictureFontsOf(format)}`;
   let width = 0;
   for (const child of element.childNodes) {
     if (child instanceof Element) width += measureText(child, copier);
@@ -156,7 +156,10 @@ const copyElement = (
 };
 
 /** Copies what is visible of a drawing, without its buttons and with its computed style as attributes. */
-export const copyDrawn = (source: Element, format: PictureFormat): Element | undefined => {
+export const cloneVisibleDrawing = (
+  source: Element,
+  format: PictureFormat,
+): Element | undefined => {
   const canvas = document.createElement('canvas').getContext('2d');
   return copyElement(source, null, { format, canvas, sample: colourSampler() })[0];
 };

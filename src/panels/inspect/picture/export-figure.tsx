@@ -10,7 +10,7 @@ import { fileNameOf, saveFile } from '../../../ui/save-file.ts';
 import { pngOf } from '../diagram/export/png.ts';
 import { colourSampler } from '../diagram/palette.ts';
 import { loadFontStyles } from './page-styles.ts';
-import { fontOf, type PictureFormat } from './picture-font.ts';
+import { type PictureFormat, pictureFontsOf } from './picture-font.ts';
 
 /** An export has the proportions of a slide, whatever the size of the window. */
 const SPACE = { width: 840, height: 440 } as const;
@@ -65,7 +65,7 @@ export const exportPicture = async (
         width={width}
         height={height}
         viewBox={`0 0 ${width} ${height}`}
-        fontFamily={fontOf(format)}
+        fontFamily={pictureFontsOf(format)}
       >
         <title>{title}</title>
         <desc>{description.join('\n')}</desc>

@@ -1,12 +1,12 @@
 import { Sections } from '../../../figures/Sections.tsx';
 import { UNTRANSLATED } from '../../../ui/translation/untranslated.ts';
-import type { RunDrawing } from './drawing.ts';
+import type { RunDiagramDrawing } from './drawing.ts';
 
 /** Leaves room for strokes at the edges. */
 const MARGIN = 4;
 
 interface RunDiagramViewProps {
-  readonly drawing: RunDrawing;
+  readonly drawing: RunDiagramDrawing;
   readonly className?: string | undefined;
 }
 

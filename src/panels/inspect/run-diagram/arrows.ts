@@ -7,7 +7,7 @@ import {
   type Shape,
 } from '../../../figures/shapes.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
-import type { ArrowMark } from './model.ts';
+import type { ArrowEndpoint } from './model.ts';
 import type { PlacedColumn } from './strip.ts';
 
 /** The part of the distance between two lifelines by which a message that has not arrived stops short. */
@@ -17,14 +17,14 @@ const MAX_BOLD_ARROWS = 8;
 const STROKE_WIDTHS = { thin: 0.9, bold: 1.4 } as const;
 
 /** A message's line in the strip. `y` counts lifelines from 0. */
-export interface MessageArrow extends Pick<ArrowMark, 'colour' | 'isRefusal' | 'kind'> {
+export interface MessageArrow extends Pick<ArrowEndpoint, 'colour' | 'isRefusal' | 'kind'> {
   readonly from: FigurePoint;
   readonly to: FigurePoint;
   readonly strokeWidth: number;
 }
 
 /** Joins the end of each message to its start. */
-export const listFlights = (
+export const listMessageArrows = (
   columns: readonly PlacedColumn[],
   laneOf: (node: NodeId) => number,
 ): readonly MessageArrow[] => {
@@ -67,7 +67,7 @@ const hollowArrow = (
 };
 
 /** Draws a message along its route. One that continues in the next row has no head, cross or ring. */
-export const drawFlight = (
+export const drawMessageArrow = (
   route: readonly FigurePoint[],
   { isRefusal, kind, strokeWidth }: MessageArrow,
   colour: string,

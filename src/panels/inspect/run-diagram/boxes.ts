@@ -83,7 +83,7 @@ const describeServerStep = ({ protocol }: Run, event: EventRecord): LifelineBoxC
 };
 
 /** Lists the boxes that an event could have on its node's lifeline. */
-export const listBoxes = (run: Run, event: EventRecord): readonly LifelineBoxContent[] => {
+export const listLifelineBoxes = (run: Run, event: EventRecord): readonly LifelineBoxContent[] => {
   if (event.node === null) return [];
   return (isServerId(event.node) ? describeServerStep : describeClientStep)(run, event);
 };

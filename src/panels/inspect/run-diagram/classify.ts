@@ -3,7 +3,7 @@ import { isSameValue } from '../../../sim/data/same-value.ts';
 import type { MessageTrace, TracedMessage } from './trace.ts';
 
 /** The messages that are not routine. */
-export interface Classes {
+export interface NonRoutineMessages {
   /** Those that say something new. */
   readonly originals: ReadonlySet<TracedMessage>;
   /** Maps each of the others to the original that it repeats. */
@@ -11,7 +11,7 @@ export interface Classes {
 }
 
 /** Returns whether a message is a reliable channel's receipt, which is no part of the protocol. */
-export const isReceipt = ({ isRoutine, sent }: TracedMessage): boolean =>
+export const isChannelAcknowledgement = ({ isRoutine, sent }: TracedMessage): boolean =>
   isRoutine === true && sent.message.type === 'received';
 
 const isPeriodic = ({ family, isRoutine }: TracedMessage): boolean =>
@@ -48,7 +48,10 @@ const asRequest = (
 };
 
 /** Returns whether a server sends a message again while its first copy is still in flight. */
-export const isRedundant = ({ sent, step }: TracedMessage, original: TracedMessage): boolean =>
+export const isRedundantRetransmission = (
+  { sent, step }: TracedMessage,
+  original: TracedMessage,
+): boolean =>
   isServerId(sent.to) &&
   original.endEvent > step.event.index &&
   isSameValue(original.sent.message, sent.message);
@@ -57,7 +60,7 @@ export const isRedundant = ({ sent, step }: TracedMessage, original: TracedMessa
 export const classifyMessages = (
   { firstEvent, steps }: MessageTrace,
   keptType?: string,
-): Classes => {
+): NonRoutineMessages => {
   const originals = new Set<TracedMessage>();
   const repeats = new Map<TracedMessage, TracedMessage>();
   const byKey = new Map<string, TracedMessage>();
@@ -82,10 +85,10 @@ export const classifyMessages = (
           : isPeriodic(described) &&
             !isRequested &&
             !(message.sent.message.type === keptType && event.index >= firstEvent);
-      if (isRoutine || isReceipt(message) || message.endEvent < firstEvent) continue;
+      if (isRoutine || isChannelAcknowledgement(message) || message.endEvent < firstEvent) continue;
       const key = retryKeyOf(described);
       const original = byKey.get(key);
-      if (original && (!hasNewCause || isRedundant(message, original)))
+      if (original && (!hasNewCause || isRedundantRetransmission(message, original)))
         repeats.set(message, original);
       else {
         byKey.set(key, message);

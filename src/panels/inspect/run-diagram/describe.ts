@@ -2,7 +2,7 @@ import { endsOfMessage } from '../../../sim/data/identifiers.ts';
 import type { LifelineMark, RunDiagram } from './model.ts';
 
 /** Returns the footer, which explains the symbols in use and says what is not drawn. */
-export const footerOf = ({ columns, cutOff, folds, omissions }: RunDiagram): string => {
+export const diagramFooterOf = ({ columns, cutOff, folds, omissions }: RunDiagram): string => {
   const marks = columns.flatMap((column) => column.marks);
   const has = (kind: LifelineMark['kind']): boolean => marks.some((mark) => mark.kind === kind);
   const isAllowed = marks.some((mark) => mark.kind === 'harm' && mark.colour !== 'bad');
@@ -41,6 +41,6 @@ export const describeRunDiagram = (diagram: RunDiagram): readonly string[] => {
       ({ heading, marks }) =>
         `${[...heading.map(({ text }) => text), ...marks.flatMap(describeMark)].join('; ')}.`,
     ),
-    footerOf(diagram),
+    diagramFooterOf(diagram),
   ];
 };

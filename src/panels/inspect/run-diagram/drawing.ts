@@ -2,16 +2,16 @@ import type { FigureLayout } from '../../../figures/layout.ts';
 import { runToCompletion } from '../../../narration/index.ts';
 import { isStory } from '../../../session/story/story-state.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import { buildInSteps, buildRunDiagram } from './build.ts';
+import { buildDiagramIncrementally, buildRunDiagram } from './build.ts';
 import { describeRunDiagram } from './describe.ts';
 import type { DiagramSizeLimits } from './extent.ts';
-import { buildLatestActions } from './latest.ts';
-import { isLegible, layoutRunDiagram } from './layout.ts';
+import { buildDiagramOfLatestActions } from './latest.ts';
+import { isLegibleOnSlide, layoutRunDiagram } from './layout.ts';
 import type { RunDiagram } from './model.ts';
-import { readMoment } from './moment.ts';
+import { readRunPositionFacts } from './moment.ts';
 
 /** A run's message diagram, ready to show or save. It is plain data. */
-export interface RunDrawing {
+export interface RunDiagramDrawing {
   readonly layout: FigureLayout;
   /** The diagram as text, one line for each column. */
   readonly description: readonly string[];
@@ -22,24 +22,25 @@ export interface RunDrawing {
 /** A story is drawn to its end even if that takes more than a slide. */
 const STORY_LIMITS: DiagramSizeLimits = { columns: 400, arrows: 3_000, events: 30_000 };
 
-const draw = (run: Run, diagram: RunDiagram): RunDrawing | null => {
+const draw = (run: Run, diagram: RunDiagram): RunDiagramDrawing | null => {
   if (diagram.columns.length === 0) return null;
   const layout = layoutRunDiagram(diagram);
   return {
     layout,
     description: describeRunDiagram(diagram),
-    fitsSlide: diagram.endEvent >= run.eventCount && isLegible(layout),
+    fitsSlide: diagram.endEvent >= run.eventCount && isLegibleOnSlide(layout),
   };
 };
 
 /** Draws a run from its beginning to its current moment. Returns null if there is nothing to draw. */
-export const drawRun = (run: Run): RunDrawing | null => draw(run, buildRunDiagram(run));
+export const drawRunDiagram = (run: Run): RunDiagramDrawing | null =>
+  draw(run, buildRunDiagram(run));
 
-/** Like `drawRun`, for a picture of its own: a story may be larger, and any other long run keeps its latest actions. */
-export const drawSharedRun = (run: Run): RunDrawing | null => {
-  const moment = readMoment(run);
+/** Like `drawRunDiagram`, for a picture of its own: a story may be larger, and any other long run keeps its latest actions. */
+export const drawRunDiagramForExport = (run: Run): RunDiagramDrawing | null => {
+  const moment = readRunPositionFacts(run);
   const build = isStory(run.scenario)
-    ? buildInSteps(moment, moment.startEvent, STORY_LIMITS)
-    : buildLatestActions(moment);
+    ? buildDiagramIncrementally(moment, moment.startEvent, STORY_LIMITS)
+    : buildDiagramOfLatestActions(moment);
   return draw(run, runToCompletion(build));
 };

@@ -1,13 +1,13 @@
 import { listModifications } from '../../../session/text/disabled-rules.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { exportPicture } from '../picture/export-figure.tsx';
-import type { RunDrawing } from './drawing.ts';
+import type { RunDiagramDrawing } from './drawing.ts';
 
 /** Downloads a run's message diagram, and returns the file's name. */
 export const exportRunDiagram = async (
   run: Run,
   format: 'svg' | 'png',
-  drawing: RunDrawing,
+  drawing: RunDiagramDrawing,
 ): Promise<string> => {
   const { protocol, scenario } = run;
   return exportPicture(

@@ -8,7 +8,11 @@ export interface DiagramSizeLimits {
   readonly events: number;
 }
 
-export const USUAL_LIMITS: DiagramSizeLimits = { columns: 48, arrows: 600, events: 10_000 };
+export const DEFAULT_DIAGRAM_SIZE_LIMITS: DiagramSizeLimits = {
+  columns: 48,
+  arrows: 600,
+  events: 10_000,
+};
 
 /** Lists the events of the actions up to the moment shown. In free play, an action at time 0 is part of the setup. */
 export const listActionEvents = ({ eventCount, interventions, scenario }: Run): readonly number[] =>
@@ -17,7 +21,7 @@ export const listActionEvents = ({ eventCount, interventions, scenario }: Run): 
     .map(({ index }) => index);
 
 /** Returns where the diagram of a whole run begins: at its first action, unless a story explains earlier steps. */
-export const findFirstEvent = (run: Run): number => {
+export const findFirstDiagramEvent = (run: Run): number => {
   const { captions = [], freePlay, story } = run.scenario;
   const [action = run.firstEventCount] = listActionEvents(run);
   const actionMicros = run.events.atMicrosOf(action) ?? 0;

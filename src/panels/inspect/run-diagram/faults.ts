@@ -4,13 +4,13 @@ import type { WorldView } from '../../../sim/protocol/world-view.ts';
 import type { EventRecord } from '../../../sim/run/record.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import type { InterventionKind } from '../../../sim/scenario/intervention.ts';
-import type { CutOff } from './model.ts';
+import type { CutOffGroups } from './model.ts';
 
 /** Arrows and boxes already show these actions, and those on one message. */
 const UNNAMED: readonly InterventionKind[] = ['operation', 'hold', 'release'];
 
 /** Returns the groups of servers that cannot reach the largest, each with the clients that reach no other. */
-export const findCutOff = (world: WorldView): CutOff => {
+export const findCutOffGroups = (world: WorldView): CutOffGroups => {
   const members = clusterMembersOf(world);
   return connectedComponents(members, cutLinksOf(world, members))
     .toSorted((a, b) => b.servers.length - a.servers.length)
@@ -19,11 +19,11 @@ export const findCutOff = (world: WorldView): CutOff => {
 };
 
 /** Returns whether an event is a fault or a repair that gets a column. */
-export const isNamedFault = (run: Run, event: EventRecord): boolean => {
+export const isFaultWithColumn = (run: Run, event: EventRecord): boolean => {
   if (event.kind !== 'intervention' || event.skipped !== undefined) return false;
   const action = event.entry.intervention;
   if (action.kind !== 'partition') return !('message' in action || UNNAMED.includes(action.kind));
   // The page repeats a partition to put a new client on the larger side.
-  const before = findCutOff(run.fork(event.index));
-  return before.length === 0 || !isSameValue(before, findCutOff(run.fork(event.index + 1)));
+  const before = findCutOffGroups(run.fork(event.index));
+  return before.length === 0 || !isSameValue(before, findCutOffGroups(run.fork(event.index + 1)));
 };

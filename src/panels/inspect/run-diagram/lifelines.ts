@@ -6,8 +6,8 @@ import type { FigureHeading } from '../../../sim/protocol/figure.ts';
 import type { WorldView } from '../../../sim/protocol/world-view.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { regionNameOf } from '../../../sim/scenario/regions.ts';
-import { findCutOff } from './faults.ts';
-import type { RunColumn } from './model.ts';
+import { findCutOffGroups } from './faults.ts';
+import type { RunDiagramColumn } from './model.ts';
 
 /** A larger cluster shows only the servers that take part. */
 const MAX_IDLE_CLUSTER = 7;
@@ -34,12 +34,12 @@ const describeLifeline = (run: Run, start: WorldView, id: NodeId): FigureHeading
 export const listLifelines = (
   run: Run,
   start: WorldView,
-  columns: readonly RunColumn[],
+  columns: readonly RunDiagramColumn[],
 ): readonly FigureHeading[] => {
   const { servers } = clusterMembersOf(start);
   const active = columns.flatMap(({ marks }) => marks.map(({ node }) => node));
   const idle = servers.length > MAX_IDLE_CLUSTER && active.length > 0 ? [] : servers;
-  const cutOff = [findCutOff(start), ...columns.map((each) => each.cutOff)]
+  const cutOff = [findCutOffGroups(start), ...columns.map((each) => each.cutOff)]
     .find((groups) => groups?.length)
     ?.flat();
   const rank = (id: NodeId): number =>

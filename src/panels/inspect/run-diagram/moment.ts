@@ -1,7 +1,7 @@
 import { type MarkedViolation, violationToMarkAt } from '../../../narration/violations.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import { findFirstEvent, findLastKeyEvent, listActionEvents } from './extent.ts';
+import { findFirstDiagramEvent, findLastKeyEvent, listActionEvents } from './extent.ts';
 
 /** The facts about a run's position that a diagram needs. They are read first, because the run plays on during a build. */
 export interface RunPositionFacts extends Pick<Run, 'eventCount' | 'nowMicros'> {
@@ -15,13 +15,13 @@ export interface RunPositionFacts extends Pick<Run, 'eventCount' | 'nowMicros'> 
 }
 
 /** Reads the moment that a run shows. */
-export const readMoment = (run: Run): RunPositionFacts => ({
+export const readRunPositionFacts = (run: Run): RunPositionFacts => ({
   run,
   eventCount: run.eventCount,
   nowMicros: run.nowMicros,
   harm: violationToMarkAt(run),
   crashed: run.world.nodeIds.filter((id) => run.world.node(id).status === 'down'),
-  startEvent: findFirstEvent(run),
+  startEvent: findFirstDiagramEvent(run),
   actionEvents: listActionEvents(run),
   lastKeyEvent: findLastKeyEvent(run),
 });

@@ -5,7 +5,7 @@ import type { LifelineNote } from './model.ts';
 import type { MessageTrace } from './trace.ts';
 
 /** The text boxes of a message diagram, keyed by event index. */
-export type Notes = ReadonlyMap<number, readonly LifelineNote[]>;
+export type LifelineNotesByEvent = ReadonlyMap<number, readonly LifelineNote[]>;
 
 /**
  * Returns the box that marks a violation on the diagram, or undefined if the violation lies outside the trace.
@@ -38,7 +38,7 @@ const locateHarm = (
  * Returns the diagram's text boxes, from the first action on. If a server would repeat its previous box, the repeat is
  * omitted unless an action or a request came in between.
  */
-export const listNotes = (trace: MessageTrace): Notes => {
+export const listLifelineNotes = (trace: MessageTrace): LifelineNotesByEvent => {
   const { harm, messages, steps } = trace;
   // If messages are coloured by value, draw boxes in a neutral colour. A box's own colour represents an epoch (term,
   // view or ballot), and would be misread as a value.

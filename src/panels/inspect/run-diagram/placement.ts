@@ -9,12 +9,18 @@ import {
 } from '../../../sim/run/record.ts';
 import type { InterventionKind } from '../../../sim/scenario/intervention.ts';
 import type { DiagramSizeLimits } from './extent.ts';
-import type { ArrowMark, LifelineMark, LifelineNote, RunColumn, StatusMark } from './model.ts';
-import type { Notes } from './notes.ts';
+import type {
+  ArrowEndpoint,
+  LifelineMark,
+  LifelineNote,
+  RunDiagramColumn,
+  ServerUpDownMark,
+} from './model.ts';
+import type { LifelineNotesByEvent } from './notes.ts';
 import type { MessagesToDraw } from './select.ts';
 import type { MessageTrace, TracedEvent, TracedMessage } from './trace.ts';
 
-const STATUS_MARKS: Partial<Record<InterventionKind, StatusMark['kind']>> = {
+const STATUS_MARKS: Partial<Record<InterventionKind, ServerUpDownMark['kind']>> = {
   kill: 'crash',
   removeNode: 'crash',
   pause: 'pause',
@@ -24,7 +30,7 @@ const STATUS_MARKS: Partial<Record<InterventionKind, StatusMark['kind']>> = {
 };
 
 /** A repeated message that is not drawn itself, but is counted in the heading of the drawn message `into`. */
-export interface Retry {
+export interface FoldedRetry {
   readonly message: TracedMessage;
   readonly into: TracedMessage;
   readonly isLater: boolean;
@@ -32,20 +38,20 @@ export interface Retry {
 
 /** The events and messages in one column of the message diagram, before its heading is written. */
 export interface ColumnContents {
-  readonly kind: RunColumn['kind'];
+  readonly kind: RunDiagramColumn['kind'];
   /** The event that started the column. */
   readonly event: EventRecord;
   readonly marks: LifelineMark[];
   readonly faults: InterventionRecord[];
   readonly messages: TracedMessage[];
-  readonly retries: Retry[];
+  readonly retries: FoldedRetry[];
 }
 
 /**
  * Returns a message's colour, from its value or else its epoch (term, view or ballot). Unlike on the stage, a refusal
  * is not red, because the diagram reserves red for violations and other damage.
  */
-export const colourOf = ({ epoch, value }: TracedMessage): FigureColour =>
+export const messageColourOf = ({ epoch, value }: TracedMessage): FigureColour =>
   value === undefined ? { epoch } : { value };
 
 const isReplaced = (
@@ -63,7 +69,7 @@ const isReplaced = (
  * Assigns a trace's selected messages, text boxes and faults to the diagram's columns, until the limit on columns or
  * arrows is reached.
  */
-export class Placement {
+export class ColumnBuilder {
   readonly columns: ColumnContents[] = [];
   /** The index of the first event that was not placed in a column. */
   readonly endEvent: number;
@@ -75,7 +81,7 @@ export class Placement {
 
   constructor(
     { find, firstEvent, steps }: MessageTrace,
-    notes: Notes,
+    notes: LifelineNotesByEvent,
     { drawn, folded }: MessagesToDraw,
     limits: DiagramSizeLimits,
   ) {
@@ -103,7 +109,7 @@ export class Placement {
         this.#addArrowMark(column, 'in flight', message, this.endEvent);
   }
 
-  #columnAt(index: number, kind: RunColumn['kind'], event: EventRecord): ColumnContents {
+  #columnAt(index: number, kind: RunDiagramColumn['kind'], event: EventRecord): ColumnContents {
     const column = this.columns[index] ?? {
       kind,
       event,
@@ -116,9 +122,14 @@ export class Placement {
     return column;
   }
 
-  #addArrowMark(column: number, kind: ArrowMark['kind'], message: TracedMessage, event: number) {
+  #addArrowMark(
+    column: number,
+    kind: ArrowEndpoint['kind'],
+    message: TracedMessage,
+    event: number,
+  ) {
     const node = kind === 'send' ? message.sent.from : message.sent.to;
-    const colour = colourOf(message);
+    const colour = messageColourOf(message);
     const isRefusal = message.family === 'refusal';
     this.columns[column]?.marks.push({ kind, event, node, message: message.id, colour, isRefusal });
   }

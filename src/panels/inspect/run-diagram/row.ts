@@ -17,13 +17,13 @@ import { clamp } from '../../../sim/data/arithmetic.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { BoxStyle } from '../../../sim/protocol/figure.ts';
 import { cssColour, type ValueHues } from '../../../ui/epoch.ts';
-import { drawFlight, type MessageArrow } from './arrows.ts';
+import { drawMessageArrow, type MessageArrow } from './arrows.ts';
 import type { LifelineNote, RunDiagram } from './model.ts';
 import { type Obstacle, routeAround } from './route.ts';
 import type { PlacedColumn, PlacedMark } from './strip.ts';
 
 /** The height of a line of a heading or of the footer. */
-export const TEXT_PITCH = 14;
+export const TEXT_LINE_HEIGHT = 14;
 const TALLEST_BOX = 4 + 2 * FONT.small;
 /** Arrows that pass the same box take turns among this many distances from it. */
 const TRACKS = 3;
@@ -58,7 +58,7 @@ interface Row extends SharedRowLayout {
 
 /** Returns the height of a row's headings. */
 export const headingsHeight = (columns: readonly PlacedColumn[]): number =>
-  2 + TEXT_PITCH * Math.max(1, ...columns.map(({ lines }) => lines.length));
+  2 + TEXT_LINE_HEIGHT * Math.max(1, ...columns.map(({ lines }) => lines.length));
 
 const drawShading = ({ cutOff, end, laneOf, pitch, strip, xOf, yOf }: Row): readonly Shape[] => {
   const changes = [{ centre: 0, cutOff }, ...strip.filter((each) => each.cutOff)];
@@ -75,7 +75,7 @@ const drawShading = ({ cutOff, end, laneOf, pitch, strip, xOf, yOf }: Row): read
 const drawHeading = (row: Row, { centre, left, lines }: PlacedColumn): readonly Shape[] => [
   path(`M${row.xOf(left)} 2V${row.yOf(row.lifelines.length - 0.5)}`, TRACK, { strokeWidth: 0.6 }),
   ...lines.map(({ colour, isDetail, text }, index) =>
-    label(text, row.xOf(centre), (index + 0.6) * TEXT_PITCH, {
+    label(text, row.xOf(centre), (index + 0.6) * TEXT_LINE_HEIGHT, {
       isBold: !isDetail,
       colour: colour === undefined ? INK : cssColour(colour, row.palette),
     }),
@@ -153,12 +153,12 @@ const drawFlights = (row: Row, boxes: readonly Obstacle[]): readonly Shape[] => 
       const clearance = MIN_CLEARANCE + ((detours + 1) % TRACKS) * trackPitch;
       const route = routeAround(a, b, from.y === to.y ? [...boxes, lifeline] : boxes, clearance);
       if (route.length > 2) detours++;
-      return drawFlight(route, flight, cssColour(colour, palette), to.x > end);
+      return drawMessageArrow(route, flight, cssColour(colour, palette), to.x > end);
     });
 };
 
 /** Draws successive columns of the strip as one row of lifelines. */
-export const drawRow = (
+export const drawDiagramRow = (
   sheet: SharedRowLayout,
   columns: readonly PlacedColumn[],
 ): LaidOutDiagram => {

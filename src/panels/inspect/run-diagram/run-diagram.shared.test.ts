@@ -11,11 +11,11 @@ import type { Run } from '../../../sim/run/run.ts';
 import { buildRunDiagram } from './build.ts';
 import { layoutRunDiagram } from './layout.ts';
 import {
-  checkAccounts,
-  checkBoxes,
-  checkLiveOrder,
-  checkOrder,
-  listQuorumGaps,
+  checkEventOrder,
+  checkEveryMessageAccountedFor,
+  checkLiveDiagramOrder,
+  checkNoArrowUnderBox,
+  listUndrawnQuorumMessages,
 } from './testing/properties.ts';
 
 export const appliesTo = isRegistered;
@@ -27,16 +27,16 @@ export const tests: SharedTests = async (protocol, runs) => {
     const input = figureInput(run);
     const diagrams = (own?.figures(input) ?? []).flatMap((figure) => figure.diagrams);
     for (const diagram of [sequenceDiagram(input), ...diagrams])
-      if (diagram.kind === 'sequence') expect(checkLiveOrder(run, diagram)).toEqual([]);
+      if (diagram.kind === 'sequence') expect(checkLiveDiagramOrder(run, diagram)).toEqual([]);
   };
 
   const expectTrueDiagrams = (run: Run): void => {
     const diagram = buildRunDiagram(run);
-    expect(checkOrder(run, diagram)).toEqual([]);
-    expect(checkAccounts(run, diagram)).toEqual([]);
-    expect(listQuorumGaps(run, diagram).flat()).toEqual([]);
+    expect(checkEventOrder(run, diagram)).toEqual([]);
+    expect(checkEveryMessageAccountedFor(run, diagram)).toEqual([]);
+    expect(listUndrawnQuorumMessages(run, diagram).flat()).toEqual([]);
     const layout = layoutRunDiagram(diagram);
-    expect(checkBoxes(layout)).toEqual([]);
+    expect(checkNoArrowUnderBox(layout)).toEqual([]);
     const shapes = layout.sections.flatMap((section) => section.shapes);
     expect(JSON.stringify(shapes)).not.toMatch(/NaN|Infinity|undefined|":null/);
     const harm = violationToMarkAt(run);

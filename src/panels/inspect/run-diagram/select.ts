@@ -1,7 +1,12 @@
 import { originOf } from '../../../kit/figures/columns.ts';
 import type { InterruptibleTask } from '../../../narration/index.ts';
-import { type Classes, classifyMessages, isReceipt, isRedundant } from './classify.ts';
-import type { Notes } from './notes.ts';
+import {
+  classifyMessages,
+  isChannelAcknowledgement,
+  isRedundantRetransmission,
+  type NonRoutineMessages,
+} from './classify.ts';
+import type { LifelineNotesByEvent } from './notes.ts';
 import type { MessageTrace, TracedEvent, TracedMessage } from './trace.ts';
 
 /**
@@ -14,8 +19,8 @@ export interface MessagesToDraw {
   readonly folded: ReadonlyMap<TracedMessage, TracedMessage>;
 }
 
-interface Context extends MessageTrace, Classes, Pick<MessagesToDraw, 'drawn'> {
-  readonly notes: Notes;
+interface Context extends MessageTrace, NonRoutineMessages, Pick<MessagesToDraw, 'drawn'> {
+  readonly notes: LifelineNotesByEvent;
 }
 
 /**
@@ -52,7 +57,7 @@ function* causes({ drawn, firstEvent, notes, repeats, steps }: Context) {
 }
 
 const isAnswer = (message: TracedMessage): boolean =>
-  message.sent.to === message.step.trigger?.sent.from && !isReceipt(message);
+  message.sent.to === message.step.trigger?.sent.from && !isChannelAcknowledgement(message);
 
 /**
  * If one reply to a routine broadcast is drawn, yields that whole broadcast and all its replies. A single reply would
@@ -94,7 +99,8 @@ function* campaigns({ drawn, messages, notes, repeats }: Context) {
 function* answers({ drawn, repeats }: Context) {
   for (const [message, original] of repeats) {
     const { trigger } = message.step;
-    if (trigger && drawn.has(trigger) && !isRedundant(message, original)) yield message;
+    if (trigger && drawn.has(trigger) && !isRedundantRetransmission(message, original))
+      yield message;
   }
 }
 
@@ -133,7 +139,7 @@ const foldRepeats = ({ drawn, repeats }: Context): MessagesToDraw['folded'] => {
  */
 export function* selectMessages(
   trace: MessageTrace,
-  notes: Notes,
+  notes: LifelineNotesByEvent,
 ): InterruptibleTask<MessagesToDraw> {
   const usual = classifyMessages(trace);
   const first = trace.messages.find(

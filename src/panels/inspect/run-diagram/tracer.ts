@@ -10,9 +10,9 @@ import type { MessageDescription } from '../../../sim/protocol/descriptions.ts';
 import type { WorldView } from '../../../sim/protocol/world-view.ts';
 import { type EventRecord, messageIdOf, messagesEndedBy } from '../../../sim/run/record.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import { listBoxes } from './boxes.ts';
-import { findCutOff, isNamedFault } from './faults.ts';
-import type { CutOff } from './model.ts';
+import { listLifelineBoxes } from './boxes.ts';
+import { findCutOffGroups, isFaultWithColumn } from './faults.ts';
+import type { CutOffGroups } from './model.ts';
 import type { RunPositionFacts } from './moment.ts';
 import type { MessageTrace, TracedEvent, TracedMessage } from './trace.ts';
 
@@ -32,7 +32,7 @@ const withFullLabel = (description: MessageDescription): MessageDescription => {
 };
 
 /** Links the events and messages of a run. Its trace grows with the run, so each event is read and described once. */
-export class Tracer {
+export class MessageTracer {
   readonly firstEvent: number;
   readonly #run: Run;
   readonly #steps: TracedEvent[] = [];
@@ -41,7 +41,7 @@ export class Tracer {
   /** By event, the message that it delivered. */
   readonly #delivered = new Map<number, TracedMessage | undefined>();
   readonly #deliveries = new LastDeliveryPerLink();
-  readonly #cutOffs = new Map<number, CutOff>();
+  readonly #cutOffs = new Map<number, CutOffGroups>();
   #start: WorldView | undefined;
   #endEvent: number;
   #revision: number;
@@ -71,8 +71,8 @@ export class Tracer {
   }
 
   /** Returns the groups that are cut off after an event that it has read. */
-  cutOffAfter(event: number): CutOff {
-    const cutOff = this.#cutOffs.get(event) ?? findCutOff(this.#run.fork(event + 1));
+  cutOffAfter(event: number): CutOffGroups {
+    const cutOff = this.#cutOffs.get(event) ?? findCutOffGroups(this.#run.fork(event + 1));
     this.#cutOffs.set(event, cutOff);
     return cutOff;
   }
@@ -113,11 +113,11 @@ export class Tracer {
     const sends: TracedMessage[] = [];
     const step = {
       event,
-      isFault: isShown && isNamedFault(this.#run, event),
+      isFault: isShown && isFaultWithColumn(this.#run, event),
       trigger: this.#delivered.get(originOf(event)),
       sends,
       quorum: this.#findQuorum(event),
-      boxes: isShown ? listBoxes(this.#run, event) : [],
+      boxes: isShown ? listLifelineBoxes(this.#run, event) : [],
     };
     for (const sent of event.sent.filter(({ copy }) => copy === 0)) {
       const description = withFullLabel(this.#run.protocol.describeMessage(sent.message));

@@ -10,34 +10,34 @@ import { nodeColour } from '../../../ui/epoch.ts';
 import { ChevronIcon, DotsIcon } from '../../../ui/icons.tsx';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
 import { saveFile } from '../../../ui/save-file.ts';
-import { Prose } from '../../common/Prose.tsx';
-import { useIsOnProjector } from '../../common/use-arrangement.ts';
+import { SentenceWithValues } from '../../common/SentenceWithValues.tsx';
 import { useContentSize } from '../../common/use-content-size.ts';
-import { ChartDrawing } from './ChartDrawing.tsx';
-import { ChartFooter } from './ChartFooter.tsx';
+import { useIsPresentedWide } from '../../common/use-page-arrangement.ts';
 import {
   chartGraph,
   edgeText,
-  withLabels,
-  withoutConditions,
+  withEdgeLabels,
+  withoutEdgeLabels,
   withoutEdges,
 } from './chart-graph.ts';
 import { fitChart, layoutChart } from './chart-layout.ts';
 import {
-  currentLabels,
-  describeStates,
-  findInstance,
+  currentEdgeLabels,
+  describeServersPerState,
+  findStatechartInstance,
   hiddenEdges,
-  instanceId,
-  instancesAt,
   lastEdge,
+  occupiedStatesWithoutEdges,
   type StatechartInstance,
-  strandedStates,
-  tokensOf,
+  serverTokensOf,
+  statechartInstanceId,
+  statechartInstancesAt,
 } from './chart-view.ts';
-import { lineOfEdge } from './edge-line.ts';
+import { pseudocodeLineOfEdge } from './edge-line.ts';
+import { StatechartDrawing } from './StatechartDrawing.tsx';
+import { StatechartFooter } from './StatechartFooter.tsx';
 import styles from './States.module.css';
-import { openerOf, useListing } from './use-listing.ts';
+import { showLineActionOf, usePseudocodeListing } from './use-pseudocode-listing.ts';
 import { xstateSource } from './xstate-source.ts';
 
 const PRESENTED_FONT_PIXELS = 20;
@@ -77,7 +77,7 @@ const Lines = ({ label, lines }: { readonly label: string; readonly lines: reado
   <ul aria-label={label}>
     {lines.map((line) => (
       <li key={line}>
-        <Prose text={line} />
+        <SentenceWithValues text={line} />
       </li>
     ))}
   </ul>
@@ -93,22 +93,22 @@ const InstanceView = ({
   const { chart, title } = instance;
   const [isText, setIsText] = useState(false);
   const [size, observe] = useContentSize();
-  const isOnProjector = useIsOnProjector();
+  const isOnProjector = useIsPresentedWide();
   const { servers } = clusterMembersOf(run.world);
   const hasChanges = isChanged(run.scenario);
   const declared = useMemo(() => {
     const original = chartGraph(chart.machine);
-    return hasChanges ? withoutConditions(original) : original;
+    return hasChanges ? withoutEdgeLabels(original) : original;
   }, [chart, hasChanges]);
-  const listing = useListing(run, hasAlgorithm);
-  const tokens = tokensOf(run, instance);
+  const listing = usePseudocodeListing(run, hasAlgorithm);
+  const tokens = serverTokensOf(run, instance);
   // The labels, hidden edges and stranded states become JSON strings, which `useMemo` compares by value. The chart is
   // then laid out again only when one of them changes.
-  const labels = JSON.stringify(currentLabels(declared, tokens));
-  const graph = useMemo(() => withLabels(declared, JSON.parse(labels)), [declared, labels]);
-  const states = describeStates(graph, tokens);
+  const labels = JSON.stringify(currentEdgeLabels(declared, tokens));
+  const graph = useMemo(() => withEdgeLabels(declared, JSON.parse(labels)), [declared, labels]);
+  const states = describeServersPerState(graph, tokens);
   const hidden = JSON.stringify(hiddenEdges(graph, tokens));
-  const stranded = JSON.stringify(strandedStates(graph, JSON.parse(hidden), tokens));
+  const stranded = JSON.stringify(occupiedStatesWithoutEdges(graph, JSON.parse(hidden), tokens));
   const layouts = useMemo(
     () =>
       layoutChart(withoutEdges(graph, JSON.parse(hidden), JSON.parse(stranded)), servers.length),
@@ -169,7 +169,7 @@ const InstanceView = ({
           <Lines label="Transitions" lines={graph.edges.map(edgeText)} />
         </div>
         {fitted && size && (
-          <ChartDrawing
+          <StatechartDrawing
             key={title}
             {...fitted}
             title={title}
@@ -177,11 +177,13 @@ const InstanceView = ({
             servers={servers}
             tokens={tokens}
             colourOf={(node) => tokenColour(run, node)}
-            openerOf={(edge) => openerOf(lineOfEdge(listing, edge, 'read' in chart))}
+            openerOf={(edge) =>
+              showLineActionOf(pseudocodeLineOfEdge(listing, edge, 'read' in chart))
+            }
           />
         )}
       </div>
-      <ChartFooter run={run} chart={chart} charts={charts} listing={listing} />
+      <StatechartFooter run={run} chart={chart} charts={charts} listing={listing} />
     </section>
   );
 };
@@ -193,19 +195,19 @@ const InstanceView = ({
 export const StatesView = (props: StatesViewProps) => {
   const { store } = useContextSession();
   const chosen = useSession((state) => state.chart);
-  const instances = instancesAt(props.run, props.charts);
-  const instance = findInstance(props.charts, instances, chosen);
+  const instances = statechartInstancesAt(props.run, props.charts);
+  const instance = findStatechartInstance(props.charts, instances, chosen);
   if (instance === undefined) return null;
   const itemOf = (label: string, choice: StatechartInstance | null) => ({
     label,
     detail: choice === (chosen && instance) ? '✓' : undefined,
-    onSelect: () => store.setState({ chart: choice && instanceId(props.charts, choice) }),
+    onSelect: () => store.setState({ chart: choice && statechartInstanceId(props.charts, choice) }),
   });
   return (
     <InstanceView {...props} instance={instance}>
       {instances.length === 1 ? (
         <b>
-          <Prose text={instance.title} />
+          <SentenceWithValues text={instance.title} />
         </b>
       ) : (
         <MenuButton
@@ -216,7 +218,7 @@ export const StatesView = (props: StatesViewProps) => {
             instances.map((each) => itemOf(each.title, each)),
           ]}
         >
-          <Prose text={instance.title} />
+          <SentenceWithValues text={instance.title} />
           <ChevronIcon />
         </MenuButton>
       )}

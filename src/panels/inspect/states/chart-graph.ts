@@ -55,18 +55,23 @@ export const transitionsOf = ({
 }: AnyStateNode): readonly AnyTransitionDefinition[] => [...transitions.values(), always].flat();
 
 /** Returns the delay of a transition under `after`, or undefined for any other. */
-export const delayOf = ({ eventType, source }: AnyTransitionDefinition): string | undefined =>
+export const transitionDelayOf = ({
+  eventType,
+  source,
+}: AnyTransitionDefinition): string | undefined =>
   source.after.find((each) => each.eventType === eventType)?.delay.toString();
 
 /** Whether a transition is a state's `onDone`. */
-export const isOnDone = ({ eventType, source }: AnyTransitionDefinition): boolean =>
+export const isOnDoneTransition = ({ eventType, source }: AnyTransitionDefinition): boolean =>
   eventType === `xstate.done.state.${source.id}`;
 
 const triggerText = (transition: AnyTransitionDefinition): string => {
-  const delay = delayOf(transition);
+  const delay = transitionDelayOf(transition);
   if (delay !== undefined)
     return `after ${Number.isNaN(Number(delay)) ? inWords(delay) : `${delay} ms`}`;
-  return isOnDone(transition) ? 'done' : inWords(transition.eventType).replace(/-|\.(?=\w)/g, ' ');
+  return isOnDoneTransition(transition)
+    ? 'done'
+    : inWords(transition.eventType).replace(/-|\.(?=\w)/g, ' ');
 };
 
 const guardText = (guard: unknown): string => {
@@ -114,7 +119,7 @@ const causesOf = (transition: AnyTransitionDefinition): readonly string[] => {
     actions.some((each) => raisedBy(each) === eventType),
   );
   return [
-    meta?.cause ?? delayOf(transition) ?? eventType,
+    meta?.cause ?? transitionDelayOf(transition) ?? eventType,
     ...raising.map((each) => each.eventType),
   ];
 };
@@ -172,13 +177,13 @@ export const withoutEdges = (
   const [before, kept] = [endsOf(graph.edges), [...endsOf(edges), ...occupied]];
   const children = graph.root.children.filter(
     ({ id, isInitial }) =>
-      isInitial || !before.includes(id) || kept.some((each) => isWithin(each, id)),
+      isInitial || !before.includes(id) || kept.some((each) => isStateWithin(each, id)),
   );
   return { edges, root: { ...graph.root, children } };
 };
 
 /** Returns the graph with the labels of edge `i` replaced by `labels[i]`. */
-export const withLabels = (
+export const withEdgeLabels = (
   { edges, root }: ChartGraph,
   labels: readonly (readonly string[])[],
 ): ChartGraph => ({
@@ -187,14 +192,14 @@ export const withLabels = (
 });
 
 /** Removes the edges' labels, which state conditions that may not hold in a changed algorithm. */
-export const withoutConditions = (graph: ChartGraph): ChartGraph => withLabels(graph, []);
+export const withoutEdgeLabels = (graph: ChartGraph): ChartGraph => withEdgeLabels(graph, []);
 
 /** Returns a state's descendants, each before its own substates. */
-export const statesIn = ({ children }: ChartState): readonly ChartState[] =>
-  children.flatMap((child) => [child, ...statesIn(child)]);
+export const descendantStatesOf = ({ children }: ChartState): readonly ChartState[] =>
+  children.flatMap((child) => [child, ...descendantStatesOf(child)]);
 
 /** Returns whether state `id` is state `outer` or is nested in it. */
-export const isWithin = (id: string, outer: string): boolean =>
+export const isStateWithin = (id: string, outer: string): boolean =>
   id === outer || id.startsWith(`${outer}.`);
 
 /** Returns the IDs of a state value's innermost states: one for each parallel region. */
@@ -214,8 +219,12 @@ export const edgeBetween = <Edge extends ChartEdge>(
 ): Edge | undefined =>
   edges.findLast(
     (edge) =>
-      from !== to && edge.from !== edge.to && isWithin(from, edge.from) && isWithin(to, edge.to),
-  ) ?? edges.find((edge) => from !== to && edge.from === ANY_STATE.id && isWithin(to, edge.to));
+      from !== to &&
+      edge.from !== edge.to &&
+      isStateWithin(from, edge.from) &&
+      isStateWithin(to, edge.to),
+  ) ??
+  edges.find((edge) => from !== to && edge.from === ANY_STATE.id && isStateWithin(to, edge.to));
 
 /**
  * Returns the edges of a move from one innermost state to another. That is the direct edge, if `note` is empty or is

@@ -5,23 +5,23 @@ import {
   type ChartEdge,
   type ChartGraph,
   type ChartState,
-  isWithin,
-  statesIn,
+  descendantStatesOf,
+  isStateWithin,
 } from './chart-graph.ts';
 import {
-  borderTowards,
-  enterTo,
-  LOOP_REACH,
-  loopBeside,
-  loopOn,
-  passRank,
+  bendAroundNeighbours,
+  borderPointTowards,
   type Rectangle,
-  smooth,
+  roundCorners,
+  routeIntoNestedState,
+  SELF_LOOP_REACH,
+  selfLoopOnCorner,
+  selfLoopOnSide,
 } from './edge-routes.ts';
 import { arrangeTokenSlots, type TokenSlots } from './slots.ts';
 
 /** Font sizes and spacing, in the chart's units. */
-export const CHART = {
+export const CHART_DIMENSIONS = {
   nameFont: 16,
   labelFont: 14,
   line: 15,
@@ -66,7 +66,7 @@ interface Style {
 export type ChartLayout = Drawing & Style;
 
 const nameWidth = ({ label }: ChartState): number =>
-  textWidth(label, CHART.nameFont) + 3 * CHART.padding;
+  textWidth(label, CHART_DIMENSIONS.nameFont) + 3 * CHART_DIMENSIONS.padding;
 
 /** Returns whether a state has slots for servers' tokens. Only innermost states do. */
 export const canHoldTokens = ({ type }: ChartState): boolean =>
@@ -77,11 +77,12 @@ const leafSize = (
   { root }: ChartGraph,
   { isInline, slots }: Style,
 ): FigureSize => {
-  const { count, padding, title } = CHART;
+  const { count, padding, title } = CHART_DIMENSIONS;
   if (!canHoldTokens(state)) return { width: nameWidth(state), height: title + padding / 2 };
   const heading =
-    Math.max(...(isInline ? statesIn(root).filter(canHoldTokens) : [state]).map(nameWidth)) +
-    (slots.isNamed ? 0 : count);
+    Math.max(
+      ...(isInline ? descendantStatesOf(root).filter(canHoldTokens) : [state]).map(nameWidth),
+    ) + (slots.isNamed ? 0 : count);
   return isInline
     ? { width: heading + slots.width + 2 * padding, height: slots.height + 2 * padding }
     : {
@@ -95,8 +96,8 @@ export const tokenSlotsCorner = (
   { x, y, width, height }: Rectangle,
   { isInline, slots }: Style,
 ): FigurePoint => ({
-  x: x + (isInline ? width - slots.width - CHART.padding : (width - slots.width) / 2),
-  y: y + height - slots.height - CHART.padding,
+  x: x + (isInline ? width - slots.width - CHART_DIMENSIONS.padding : (width - slots.width) / 2),
+  y: y + height - slots.height - CHART_DIMENSIONS.padding,
 });
 
 const translate = (drawing: Drawing, by: FigurePoint): Drawing => {
@@ -124,15 +125,19 @@ const cornered = <Box extends Rectangle>(centred: Box): Box => ({
 
 const labelOf = ({ labels: [first = '', ...others] }: ChartEdge, { labelWidth }: Style) => {
   const text = others.length > 1 ? `${first}, etc.` : [first, ...others].join(', or ');
-  const widthOf = (line: string): number => textWidth(line, CHART.labelFont);
+  const widthOf = (line: string): number => textWidth(line, CHART_DIMENSIONS.labelFont);
   const lines =
     labelWidth === 0
       ? []
-      : wrapText(text, CHART.labelFont, Math.max(labelWidth, ...text.split(' ').map(widthOf)) + 1);
+      : wrapText(
+          text,
+          CHART_DIMENSIONS.labelFont,
+          Math.max(labelWidth, ...text.split(' ').map(widthOf)) + 1,
+        );
   return {
     lines,
     width: Math.max(1, ...lines.map(widthOf)),
-    height: lines.length * CHART.line + 2,
+    height: lines.length * CHART_DIMENSIONS.line + 2,
   };
 };
 
@@ -151,8 +156,8 @@ const drawState = (
     inner === null
       ? leafSize(state, graph, style)
       : {
-          width: Math.max(inner.width, nameWidth(state) + CHART.gutter),
-          height: inner.height + CHART.title - CHART.padding,
+          width: Math.max(inner.width, nameWidth(state) + CHART_DIMENSIONS.gutter),
+          height: inner.height + CHART_DIMENSIONS.title - CHART_DIMENSIONS.padding,
         };
   const box = { ...state, ...size, isRegion, x: 0, y: 0 };
   const { states = [], edges = [] } =
@@ -162,11 +167,12 @@ const drawState = (
   const ownEdges = graph.edges.flatMap((edge): readonly PlacedEdge[] => {
     if (edge.from !== state.id && edge.to !== state.id) return [];
     if (isLabelledLoop(edge, style)) return [];
-    if (edge.from === edge.to) return [{ ...edge, points: smooth(loopOn(box)), label: null }];
+    if (edge.from === edge.to)
+      return [{ ...edge, points: roundCorners(selfLoopOnCorner(box)), label: null }];
     const nested = states.find(({ id }) => id === edge.from || id === edge.to);
     if (nested === undefined) return [];
     const border = { x: size.width, y: nested.y + nested.height / 2 };
-    const points = [border, borderTowards(nested, border)];
+    const points = [border, borderPointTowards(nested, border)];
     return [{ ...edge, points: edge.to === state.id ? points.reverse() : points, label: null }];
   });
   return { ...size, states: [box, ...states], edges: [...edges, ...ownEdges] };
@@ -178,14 +184,14 @@ const drawState = (
  */
 const placeLoop = (edge: ChartEdge, box: Rectangle, style: Style): PlacedEdge => {
   const label = labelOf(edge, style);
-  const gap = LOOP_REACH + CHART.padding;
+  const gap = SELF_LOOP_REACH + CHART_DIMENSIONS.padding;
   const corner =
     style.direction === 'TB'
       ? { x: box.x + box.width + gap, y: box.y + (box.height - label.height) / 2 }
       : { x: box.x + (box.width - label.width) / 2, y: box.y + box.height + gap };
   return {
     ...edge,
-    points: smooth(loopBeside(box, style.direction)),
+    points: roundCorners(selfLoopOnSide(box, style.direction)),
     label: { ...label, ...corner },
   };
 };
@@ -209,7 +215,7 @@ const drawChildren = (parent: ChartState, graph: ChartGraph, style: Style): Draw
     level.setNode(`${index}`, { width, height });
   const links = graph.edges.flatMap((edge, index) => {
     const [from = -1, to = -1] = [edge.from, edge.to].map((end) =>
-      children.findIndex(({ id }) => isWithin(end, id)),
+      children.findIndex(({ id }) => isStateWithin(end, id)),
     );
     const isOwnLoop = children[from]?.id === edge.from && isLabelledLoop(edge, style);
     if (from < 0 || to < 0 || (from === to && !isOwnLoop)) return [];
@@ -228,7 +234,7 @@ const drawChildren = (parent: ChartState, graph: ChartGraph, style: Style): Draw
   for (const { edge, from, key, to } of links.toSorted((a, b) => offsetOf(b) - offsetOf(a))) {
     const label = labelOf(edge, style);
     const across = direction === 'TB' ? 'width' : 'height';
-    const room = label[across] + (from === to ? LOOP_REACH / 2 : 0);
+    const room = label[across] + (from === to ? SELF_LOOP_REACH / 2 : 0);
     level.setEdge(key, { ...label, [across]: room, labelpos: 'c' });
   }
   layout(level);
@@ -240,13 +246,13 @@ const drawChildren = (parent: ChartState, graph: ChartGraph, style: Style): Draw
     const { points, ...label } = level.edge(key);
     const middle: readonly FigurePoint[] = points.slice(1, -1);
     const bends = [
-      ...passRank(boxes, from, middle[0] ?? label, direction),
+      ...bendAroundNeighbours(boxes, from, middle[0] ?? label, direction),
       ...middle,
-      ...passRank(boxes, to, middle.at(-1) ?? label, direction).toReversed(),
+      ...bendAroundNeighbours(boxes, to, middle.at(-1) ?? label, direction).toReversed(),
     ];
     const enter = (id: string, index: number, outside: FigurePoint): readonly FigurePoint[] => {
       const { edges = [], states = [] } = placed[index] ?? {};
-      return enterTo(
+      return routeIntoNestedState(
         id,
         states,
         outside,
@@ -260,7 +266,7 @@ const drawChildren = (parent: ChartState, graph: ChartGraph, style: Style): Draw
     ];
     return {
       ...edge,
-      points: smooth(route),
+      points: roundCorners(route),
       label: style.labelWidth === 0 ? null : cornered(label),
     };
   });
@@ -276,11 +282,14 @@ const drawChildren = (parent: ChartState, graph: ChartGraph, style: Style): Draw
     ...routed.flatMap(({ points }) => points),
   ];
   const [xs, ys] = [extremes.map(({ x }) => x), extremes.map(({ y }) => y)];
-  const shift = { x: CHART.gutter - Math.min(...xs), y: CHART.gutter - Math.min(...ys) };
+  const shift = {
+    x: CHART_DIMENSIONS.gutter - Math.min(...xs),
+    y: CHART_DIMENSIONS.gutter - Math.min(...ys),
+  };
   return translate(
     {
-      width: Math.max(...xs) + shift.x + CHART.gutter,
-      height: Math.max(...ys) + shift.y + CHART.gutter,
+      width: Math.max(...xs) + shift.x + CHART_DIMENSIONS.gutter,
+      height: Math.max(...ys) + shift.y + CHART_DIMENSIONS.gutter,
       states,
       edges: [...placed.flatMap((part) => part.edges), ...routed],
     },
@@ -338,7 +347,7 @@ export const fitChart = (
   scrollsForLabels = true,
   minFontPixels = MIN_FONT_PIXELS,
 ) => {
-  const wanted = fontPixels / CHART.labelFont;
+  const wanted = fontPixels / CHART_DIMENSIONS.labelFont;
   const largest = (some: readonly ChartLayout[]) =>
     some
       .map((each) => ({
@@ -353,7 +362,7 @@ export const fitChart = (
         each.scale > best.scale * (best.scale < wanted ? 1 : WORTHWHILE) ? each : best,
       );
   const labelled = largest(layouts.filter(({ labelWidth }) => labelWidth > 0));
-  const least = minFontPixels / CHART.labelFont;
+  const least = minFontPixels / CHART_DIMENSIONS.labelFont;
   const plain = largest(layouts);
   const best =
     labelled.scale >= Math.max(least, Math.min(wanted * MIN_LABEL_SHARE, plain.scale / WORTHWHILE))

@@ -1,12 +1,12 @@
 import { expect } from 'vitest';
 import { type AnyStateMachine, and, not, or, raise, setup } from 'xstate';
-import { type ChartGraph, isWithin } from './chart-graph.ts';
+import { type ChartGraph, isStateWithin } from './chart-graph.ts';
 import { layoutChart } from './chart-layout.ts';
 import type { Rectangle } from './edge-routes.ts';
 import { xstateSource } from './xstate-source.ts';
 
 /** Evaluates the source that Copy as XState gives, with nothing in scope but its import. */
-export const copyOf = (machine: AnyStateMachine): AnyStateMachine =>
+export const evaluateCopiedXstateSource = (machine: AnyStateMachine): AnyStateMachine =>
   new Function(
     'xstate',
     xstateSource(machine)
@@ -18,7 +18,7 @@ const overlap = (a: Rectangle, b: Rectangle): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 /** Checks that every layout draws each edge between its states, and that no state or label covers another. */
-export const expectSoundLayouts = (graph: ChartGraph, servers: number): void => {
+export const expectValidChartLayouts = (graph: ChartGraph, servers: number): void => {
   for (const { edges, states } of layoutChart(graph, servers)) {
     expect(edges).toHaveLength(graph.edges.length);
     const touches = (id: string, { x, y } = { x: Number.NaN, y: Number.NaN }): boolean =>
@@ -33,7 +33,8 @@ export const expectSoundLayouts = (graph: ChartGraph, servers: number): void => 
     const isMisplaced = (one: (typeof states)[number]): boolean =>
       states.some(
         (other) =>
-          overlap(one, other) !== (isWithin(one.id, other.id) || isWithin(other.id, one.id)),
+          overlap(one, other) !==
+          (isStateWithin(one.id, other.id) || isStateWithin(other.id, one.id)),
       );
     expect(states.filter(isMisplaced)).toEqual([]);
     const boxes = [

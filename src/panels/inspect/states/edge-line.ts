@@ -4,7 +4,7 @@ import type { EventRecord } from '../../../sim/run/record.ts';
 import type { ChartEdge } from './chart-graph.ts';
 
 /** Returns the line of the algorithm that emits one of an edge's notes, or else the handler of one of its events. */
-export const lineOfEdge = (
+export const pseudocodeLineOfEdge = (
   listing: Listing,
   { events, from }: ChartEdge,
   areNotes: boolean,
@@ -23,7 +23,10 @@ export const lineOfEdge = (
   )[0];
 
 /** Returns the last line that a step has marked, or else the heading of its handler. */
-export const lineOfStep = (listing: Listing, record: EventRecord): PseudocodeLine | undefined => {
+export const pseudocodeLineOfStep = (
+  listing: Listing,
+  record: EventRecord,
+): PseudocodeLine | undefined => {
   const execution = executionOf(listing, record);
   return execution?.lines.at(-1)?.line ?? execution?.blocks[0]?.heading;
 };

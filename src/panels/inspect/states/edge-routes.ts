@@ -1,6 +1,6 @@
 import type { FigurePoint, FigureSize } from '../../../figures/shapes.ts';
 import { clamp } from '../../../sim/data/arithmetic.ts';
-import { isWithin } from './chart-graph.ts';
+import { isStateWithin } from './chart-graph.ts';
 
 /** A box, by its upper left corner. */
 export type Rectangle = FigurePoint & FigureSize;
@@ -27,7 +27,7 @@ const crossesAny = (from: FigurePoint, to: FigurePoint, boxes: readonly Rectangl
  * Returns the point on a box's border that faces `point`, away from the corners. Different points map to different
  * border points, so that edges do not share an end.
  */
-export const borderTowards = (
+export const borderPointTowards = (
   { x, y, width, height }: Rectangle,
   point: FigurePoint,
 ): FigurePoint => {
@@ -48,7 +48,7 @@ export const borderTowards = (
  * Returns a route from `from`, a point outside `states[0]`, to the state `id`, which is that state or one nested in it.
  * The route avoids the other substates, and also the `labels` if it can.
  */
-export const enterTo = (
+export const routeIntoNestedState = (
   id: string,
   states: readonly (Rectangle & { readonly id: string })[],
   from: FigurePoint,
@@ -56,7 +56,9 @@ export const enterTo = (
 ): readonly FigurePoint[] => {
   const [outer, goal] = [states[0], states.find((each) => each.id === id)];
   if (outer === undefined || goal === undefined) return [];
-  const obstacles = states.filter((each) => !isWithin(id, each.id) && !isWithin(each.id, id));
+  const obstacles = states.filter(
+    (each) => !isStateWithin(id, each.id) && !isStateWithin(each.id, id),
+  );
   const avoids =
     (boxes: readonly Rectangle[]) =>
     (way: readonly FigurePoint[]): boolean =>
@@ -78,7 +80,7 @@ export const enterTo = (
       { x: clamp(from.x, left, right), y },
       { x: goal.x + goal.width / 2, y },
     ]),
-  ].map((bends) => [...bends, borderTowards(goal, bends.at(-1) ?? from)]);
+  ].map((bends) => [...bends, borderPointTowards(goal, bends.at(-1) ?? from)]);
   return (
     ways.find(avoids([...obstacles, ...labels])) ?? ways.find(avoids(obstacles)) ?? ways[0] ?? []
   );
@@ -88,7 +90,7 @@ export const enterTo = (
  * Returns an extra bend for an edge from `boxes[index]` towards `next`, which takes it past the neighbouring boxes.
  * Returns no point if the direct line crosses none of them.
  */
-export const passRank = (
+export const bendAroundNeighbours = (
   boxes: readonly Rectangle[],
   index: number,
   next: FigurePoint,
@@ -96,7 +98,7 @@ export const passRank = (
 ): readonly FigurePoint[] => {
   const own = boxes[index];
   if (own === undefined) return [];
-  const port = borderTowards(own, next);
+  const port = borderPointTowards(own, next);
   const crossed = boxes.filter(
     (box) =>
       box !== own &&
@@ -120,7 +122,7 @@ export const passRank = (
 };
 
 /** Returns a loop around a box's upper right corner. */
-export const loopOn = ({ x, y, width }: Rectangle): readonly FigurePoint[] =>
+export const selfLoopOnCorner = ({ x, y, width }: Rectangle): readonly FigurePoint[] =>
   [
     [-1, 0],
     [-1, -1],
@@ -133,17 +135,17 @@ export const loopOn = ({ x, y, width }: Rectangle): readonly FigurePoint[] =>
   }));
 
 /** How far a labelled self-transition extends from its state's box. */
-export const LOOP_REACH = 22;
+export const SELF_LOOP_REACH = 22;
 
 /** Returns a loop on the side of a box that is free for its label: the right in a column of states, the bottom in a row. */
-export const loopBeside = (
+export const selfLoopOnSide = (
   { x, y, width, height }: Rectangle,
   direction: 'TB' | 'LR',
 ): readonly FigurePoint[] =>
   [
     [0, -8],
-    [LOOP_REACH, -13],
-    [LOOP_REACH, 13],
+    [SELF_LOOP_REACH, -13],
+    [SELF_LOOP_REACH, 13],
     [0, 8],
   ].map(([out = 0, along = 0]) =>
     direction === 'TB'
@@ -155,7 +157,7 @@ const BEND_RADIUS = 28;
 const BEND_SHARES = [0, 0.17, 0.33, 0.5, 0.67, 0.83, 1];
 
 /** Rounds a line's bends. The result is still a list of points, which a token can follow. */
-export const smooth = (points: readonly FigurePoint[]): readonly FigurePoint[] =>
+export const roundCorners = (points: readonly FigurePoint[]): readonly FigurePoint[] =>
   points.flatMap((point, index) => {
     const [before, after] = [points[index - 1], points[index + 1]];
     if (before === undefined || after === undefined) return point;

@@ -7,12 +7,12 @@ import { scenarioOf } from '../../../protocols/testing/scenario-runs.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { chartGraph, withoutEdges } from './chart-graph.ts';
 import { fitChart, layoutChart } from './chart-layout.ts';
-import { hiddenEdges, lastPath, strandedStates } from './chart-view.ts';
-import { copyOf } from './charts.testing.ts';
+import { edgesOfLastMove, hiddenEdges, occupiedStatesWithoutEdges } from './chart-view.ts';
+import { evaluateCopiedXstateSource } from './charts.testing.ts';
 
 it('copies a raised event, so that a vote with a majority elects the copy of Raft', async () => {
   const [{ machine: raft }] = await loadCharts(await loadProtocol('raft'));
-  const copy = copyOf(raft);
+  const copy = evaluateCopiedXstateSource(raft);
   const snapshot = copy.resolveState({ value: 'candidate', context: {} });
   const actor = createActor(copy, { snapshot }).start();
   actor.send({ type: 'requestVoteResponse', holds: ['isNewVote'] });
@@ -26,7 +26,10 @@ it('takes a request in PBFT through committed on its usual way', async () => {
   const [chart] = await loadCharts(protocol);
   const run = Run.start(protocol, scenarioOf(protocol, 'normal-case'));
   run.advanceTo(run.scenario.untilMicros);
-  const path = lastPath(chartGraph(chart.machine).edges, statechartTokensAt(run, chart, '1'));
+  const path = edgesOfLastMove(
+    chartGraph(chart.machine).edges,
+    statechartTokensAt(run, chart, '1'),
+  );
   expect(path.map(({ from, to }) => `${from} ${to}`)).toEqual([
     'prepared committed',
     'committed executed',
@@ -39,7 +42,7 @@ it('draws primary/backup’s controller only if a server is one', async () => {
   const statesWith = (value: string): readonly string[] => {
     const tokens = [{ node: 'n1', status: 'up', value, move: null }];
     const hidden = hiddenEdges(graph, tokens);
-    const { root } = withoutEdges(graph, hidden, strandedStates(graph, hidden, tokens));
+    const { root } = withoutEdges(graph, hidden, occupiedStatesWithoutEdges(graph, hidden, tokens));
     return root.children.map(({ id }) => id);
   };
   expect(statesWith('backup')).toEqual(['backup', 'candidate', 'primary']);

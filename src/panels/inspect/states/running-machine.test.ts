@@ -7,8 +7,13 @@ import { loadVariableReader } from '../../../session/variables/load-reader.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { chartGraph, edgeText } from './chart-graph.ts';
 import { fitChart, layoutChart } from './chart-layout.ts';
-import { currentLabels, findInstance, instancesAt, lastEdge } from './chart-view.ts';
-import { describeTransition, machineTokens } from './running-machine.ts';
+import {
+  currentEdgeLabels,
+  findStatechartInstance,
+  lastEdge,
+  statechartInstancesAt,
+} from './chart-view.ts';
+import { describeTransition, serverTokensOnMachine } from './running-machine.ts';
 
 const charts = await loadCharts(raft);
 const [chart] = charts;
@@ -55,7 +60,9 @@ it('shows the event, guards and actions that made a leader', () => {
       ['Actions', 'countVote, raise vote.counted, takeOffice, startHeartbeats'],
     ],
   });
-  expect(findInstance(charts, instancesAt(run, charts), null).chart).toBe(chart);
+  expect(findStatechartInstance(charts, statechartInstancesAt(run, charts), null).chart).toBe(
+    chart,
+  );
 });
 
 it('shows a late vote only at its own instant, and then the winning one again', () => {
@@ -80,7 +87,9 @@ it('highlights the loop when a lone candidate times out again', () => {
     intervention: { kind: 'kill', node },
   }));
   const { run } = playUntil(({ currentTerm }) => currentTerm === 2, script);
-  expect(lastEdge(chartGraph(chart.machine).edges, machineTokens(run, chart))).toMatchObject({
+  expect(
+    lastEdge(chartGraph(chart.machine).edges, serverTokensOnMachine(run, chart)),
+  ).toMatchObject({
     from: 'candidate',
     to: 'candidate',
   });
@@ -88,9 +97,9 @@ it('highlights the loop when a lone candidate times out again', () => {
 
 it('labels an arrow with the cause for which a server took it', () => {
   const { node, run } = playUntil(({ role }) => role === 'candidate', [], { preVote: true });
-  expect(currentLabels(chartGraph(chart.machine), machineTokens(run, chart))[0]).toEqual([
-    'wins pre-vote',
-  ]);
+  expect(
+    currentEdgeLabels(chartGraph(chart.machine), serverTokensOnMachine(run, chart))[0],
+  ).toEqual(['wins pre-vote']);
   expect(describeTransition(run, chart, lastStepOf(run, node)).heading).toContain(
     '(wins pre-vote)',
   );

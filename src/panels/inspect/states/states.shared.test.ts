@@ -9,11 +9,17 @@ import type { SharedTests } from '../../../protocols/testing/every-folder/shared
 import { isServerId } from '../../../sim/data/identifiers.ts';
 import { compiledChartOf, statechartOf } from '../../../sim/machine/statechart.ts';
 import { Run } from '../../../sim/run/run.ts';
-import { chartGraph, delayOf, isOnDone, transitionsOf, withoutEdges } from './chart-graph.ts';
+import {
+  chartGraph,
+  isOnDoneTransition,
+  transitionDelayOf,
+  transitionsOf,
+  withoutEdges,
+} from './chart-graph.ts';
 import { fitChart, layoutChart } from './chart-layout.ts';
 import { hiddenEdges } from './chart-view.ts';
-import { copyOf, expectSoundLayouts } from './charts.testing.ts';
-import { lineOfEdge } from './edge-line.ts';
+import { evaluateCopiedXstateSource, expectValidChartLayouts } from './charts.testing.ts';
+import { pseudocodeLineOfEdge } from './edge-line.ts';
 
 const structureOf = ({ root }: AnyStateMachine) =>
   statesIn(root).map((state) => [
@@ -22,7 +28,7 @@ const structureOf = ({ root }: AnyStateMachine) =>
     [...state.transitions.values(), state.always ?? []]
       .flat()
       .map((each) => [
-        isOnDone(each) || (delayOf(each) ?? each.eventType),
+        isOnDoneTransition(each) || (transitionDelayOf(each) ?? each.eventType),
         each.guard === undefined,
         each.reenter,
         each.target?.map(({ path }) => path),
@@ -32,7 +38,7 @@ const structureOf = ({ root }: AnyStateMachine) =>
 export const tests: SharedTests = (protocol) => {
   it('copies each chart as a machine that plain XState starts, with the same states and transitions', async () => {
     for (const { machine } of [...(await loadCharts(protocol)), protocol]) {
-      const copy = copyOf(machine);
+      const copy = evaluateCopiedXstateSource(machine);
       expect(structureOf(copy)).toEqual(structureOf(machine));
       expect(createActor(copy).getSnapshot().status).toBe('active');
     }
@@ -42,7 +48,9 @@ export const tests: SharedTests = (protocol) => {
     const listing = await loadListing(protocol);
     const declared = (await loadCharts(protocol)).filter((chart) => 'read' in chart);
     const edges = declared.flatMap((chart) => chartGraph(chart.machine).edges);
-    expect(edges.filter((edge) => listing && !lineOfEdge(listing, edge, true))).toEqual([]);
+    expect(edges.filter((edge) => listing && !pseudocodeLineOfEdge(listing, edge, true))).toEqual(
+      [],
+    );
   });
 
   it('offers the machine that runs, if it has several states', async () => {
@@ -58,7 +66,9 @@ export const tests: SharedTests = (protocol) => {
     const listing = await loadListing(protocol);
     const compiled = (await loadCharts(protocol)).filter(({ kind }) => kind === 'compiled');
     const edges = compiled.flatMap((chart) => chartGraph(chart.machine).edges);
-    expect(edges.filter((edge) => !edge.isRare && !lineOfEdge(listing, edge, false))).toEqual([]);
+    expect(
+      edges.filter((edge) => !edge.isRare && !pseudocodeLineOfEdge(listing, edge, false)),
+    ).toEqual([]);
   });
 
   it.runIf(compiledChartOf(protocol.machine))(
@@ -102,6 +112,6 @@ export const tests: SharedTests = (protocol) => {
 
   it('lays out each chart without overlaps', async () => {
     for (const chart of await loadCharts(protocol))
-      expectSoundLayouts(chartGraph(chart.machine), 5);
+      expectValidChartLayouts(chartGraph(chart.machine), 5);
   });
 };

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { and, createActor, createMachine, not, or, SimulatedClock } from 'xstate';
 import { loadCharts } from '../../../kit/statechart/load-charts.ts';
 import { activeStates, chartGraph, edgeText } from './chart-graph.ts';
-import { CHART, fitChart, layoutChart } from './chart-layout.ts';
-import { copyOf, expectSoundLayouts } from './charts.testing.ts';
+import { CHART_DIMENSIONS, fitChart, layoutChart } from './chart-layout.ts';
+import { evaluateCopiedXstateSource, expectValidChartLayouts } from './charts.testing.ts';
 
 const machine = createMachine(
   {
@@ -64,7 +64,7 @@ it('labels every transition of an edge with its event and guard', () => {
 
 it('copies a machine whose delays and guards can be driven', () => {
   const clock = new SimulatedClock();
-  const actor = createActor(copyOf(machine), { clock }).start();
+  const actor = createActor(evaluateCopiedXstateSource(machine), { clock }).start();
   const active = () => activeStates(actor.getSnapshot().value);
   clock.increment(20);
   actor.send({ type: 'vote' });
@@ -76,7 +76,9 @@ it('copies a machine whose delays and guards can be driven', () => {
 
 it('copies combined guards, and a transition without a target that prevents a later one', () => {
   const vote = [{ guard: and(['is "own"', not('isLate')]), actions: 'count' }, { target: 'b' }];
-  const copy = copyOf(createMachine({ initial: 'a', states: { a: { on: { vote } }, b: {} } }));
+  const copy = evaluateCopiedXstateSource(
+    createMachine({ initial: 'a', states: { a: { on: { vote } }, b: {} } }),
+  );
   const actor = createActor(copy).start();
   actor.send({ type: 'vote', holds: ['is "own"'] });
   expect(actor.getSnapshot().value).toBe('a');
@@ -110,7 +112,7 @@ it('lays out any transitions among nested and parallel states', () => {
         });
         const c = state('c', { initial: 'd', states: { d: state('d'), e: state('e') } });
         const b = state('b', { type: 'parallel', states: { c, f: state('f') } });
-        expectSoundLayouts(
+        expectValidChartLayouts(
           chartGraph(createMachine({ initial: 'a', states: { a: state('a'), b, g: state('g') } })),
           servers,
         );
@@ -128,7 +130,7 @@ it('fits three states of 100 servers on a projector, with labels of 20 px', () =
   };
   const layouts = layoutChart(chartGraph(createMachine({ initial: 'susceptible', states })), 100);
   const { layout, scale } = fitChart(layouts, { width: 535, height: 510 }, 20);
-  expect(scale * CHART.labelFont).toBeGreaterThanOrEqual(20);
+  expect(scale * CHART_DIMENSIONS.labelFont).toBeGreaterThanOrEqual(20);
   expect(layout.edges.map(({ label }) => label?.lines)).toEqual([['hears'], ['stops']]);
 });
 

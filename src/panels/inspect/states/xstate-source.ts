@@ -1,7 +1,7 @@
 import type { AnyStateMachine, AnyStateNode, AnyTransitionDefinition } from 'xstate';
 import { combinationOf, nameOf, raisedBy } from '../../../kit/statechart/references.ts';
 import { statesIn } from '../../../kit/statechart/structure.ts';
-import { delayOf, isOnDone, transitionsOf } from './chart-graph.ts';
+import { isOnDoneTransition, transitionDelayOf, transitionsOf } from './chart-graph.ts';
 
 /** Stands in for a delay that the protocol computes. */
 const COMPUTED_DELAY_MILLIS = 1_000;
@@ -88,10 +88,12 @@ const configOf = (node: AnyStateNode): object => {
     initial: node.type === 'compound' ? node.initial.target[0]?.key : undefined,
     entry: actionsOf(node.entry),
     exit: actionsOf(node.exit),
-    on: groupedBy((each) => (isOnDone(each) || delayOf(each) ? undefined : each.eventType)),
-    after: groupedBy(delayOf),
+    on: groupedBy((each) =>
+      isOnDoneTransition(each) || transitionDelayOf(each) ? undefined : each.eventType,
+    ),
+    after: groupedBy(transitionDelayOf),
     always: candidatesOf(transitions.filter(({ eventType }) => eventType === '')),
-    onDone: candidatesOf(transitions.filter(isOnDone)),
+    onDone: candidatesOf(transitions.filter(isOnDoneTransition)),
     states: recordOf(Object.entries(node.states).map(([key, child]) => [key, configOf(child)])),
   };
 };
@@ -128,7 +130,7 @@ export const xstateSource = ({ implementations, root }: AnyStateMachine): string
     'delays',
     `In milliseconds. ${COMPUTED_DELAY_MILLIS} stands in for a delay that the protocol computes.`,
     transitions
-      .flatMap((each) => delayOf(each) ?? [])
+      .flatMap((each) => transitionDelayOf(each) ?? [])
       .filter((delay) => Number.isNaN(Number(delay))),
     (name) =>
       `${typeof implementations.delays[name] === 'number' ? implementations.delays[name] : COMPUTED_DELAY_MILLIS}`,

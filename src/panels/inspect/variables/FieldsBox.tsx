@@ -1,5 +1,5 @@
 import type { VariableRow } from '../../../narration/variables.ts';
-import { Rows } from './Rows.tsx';
+import { VariableRows } from './VariableRows.tsx';
 import styles from './Variables.module.css';
 
 interface Props {
@@ -12,6 +12,6 @@ export const FieldsBox = ({ rows, title }: Props) =>
   rows.length > 0 && (
     <section className={styles['box']} aria-label={title}>
       <h3>{title}</h3>
-      <Rows rows={rows} />
+      <VariableRows rows={rows} />
     </section>
   );

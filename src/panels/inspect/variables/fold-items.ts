@@ -17,13 +17,16 @@ const isBareChip = ({ pieces }: ValueDisplayItem): boolean =>
   pieces.length === 1 && typeof pieces[0] !== 'string';
 
 /** Returns the lines that a folded list may take. Chips get one, and up to three longer items one each. */
-export const maxLinesOf = (items: readonly ValueDisplayItem[], hasRemark: boolean): number => {
+export const maxFoldedLinesOf = (
+  items: readonly ValueDisplayItem[],
+  hasRemark: boolean,
+): number => {
   if (items.every(isBareChip) && !hasRemark) return 1;
   return items.length <= 3 ? 3 : 2;
 };
 
 /** Chooses `count` items, in their order: first the changed ones, and then the last. */
-export const foldItems = (
+export const chooseItemsToShow = (
   items: readonly ValueDisplayItem[],
   count: number,
 ): readonly ListedItem[] =>

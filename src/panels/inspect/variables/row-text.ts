@@ -15,18 +15,23 @@ const join = (...sentences: readonly (string | false | null | undefined)[]): str
   sentences.filter(Boolean).join(' ');
 
 /** Returns the tooltip of a variable's button. */
-export const tipOf = (row: VariableRow): string =>
+export const variableTooltipOf = (row: VariableRow): string =>
   join(row.meaning && `${row.name}: ${row.meaning}.`, describeDisk(row), 'Go to its last change.');
 
 /** Returns a variable's name and value, as a screen reader says them: `votedFor n2`. */
-export const spokenNameOf = ({ items, kind, name, omitted = 0 }: VariableRow): string => {
+export const variableAccessibleNameOf = ({
+  items,
+  kind,
+  name,
+  omitted = 0,
+}: VariableRow): string => {
   const spoken = kind === 'list' ? items.slice(-MAX_SPOKEN_ITEMS) : items;
   const earlier = items.length + omitted - spoken.length;
   return join(name, earlier > 0 && `${earlier} earlier, then`, spoken.map(formatItem).join(', '));
 };
 
 /** Returns what a screen reader adds to that. It repeats neither the name nor what every such button does. */
-export const spokenDetailOf = (row: VariableRow): string =>
+export const variableAccessibleDescriptionOf = (row: VariableRow): string =>
   join(
     row.isChanged && 'Changed in this step.',
     row.meaning && `${row.meaning}.`,

@@ -23,15 +23,15 @@ import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import { Select } from '../../../ui/Select.tsx';
 import { Status } from '../../../ui/Status.tsx';
-import { Prose } from '../../common/Prose.tsx';
+import { SentenceWithValues } from '../../common/SentenceWithValues.tsx';
 import { useViewKeys } from '../../common/use-view-keys.ts';
-import { resultsOf } from './results.ts';
-import { useExplanation } from './use-explanation.ts';
+import { badResultsOf } from './results.ts';
+import { useWhyExplanation } from './use-why-explanation.ts';
 import styles from './WhyDialog.module.css';
 
 const choicesOf = (run: Run) => {
   const { nowMicros, scenario } = run;
-  return resultsOf(run, useVerdicts.getState()).map(({ result, title }) => ({
+  return badResultsOf(run, useVerdicts.getState()).map(({ result, title }) => ({
     value: result.id,
     label: title,
     request: { scenario, result, nowMicros },
@@ -71,9 +71,9 @@ const Finding = ({ label, comparison, sentence }: FindingProps) => {
     <li className={styles['cause']}>
       <p>
         <b>
-          <Prose text={capitalised(label)} />.
+          <SentenceWithValues text={capitalised(label)} />.
         </b>{' '}
-        <Prose text={sentence} />
+        <SentenceWithValues text={sentence} />
       </p>
       <Button aria-label={`${comparison.title}: ${label}`} onClick={() => play(comparison)}>
         {comparison.title}
@@ -98,7 +98,7 @@ const Answer = ({ explanation, heading, protocol }: AnswerProps) => (
       <Fragment key={set.causes.map(({ label }) => label).join()}>
         <section>
           <p>
-            <Prose text={describeSet(explanation, set)} />
+            <SentenceWithValues text={describeSet(explanation, set)} />
           </p>
           <ul>
             {shownCauses(explanation, set).map((cause) => (
@@ -114,7 +114,7 @@ const Answer = ({ explanation, heading, protocol }: AnswerProps) => (
         {index === 0 &&
           describeEnding(explanation, heading).map((text) => (
             <p key={text}>
-              <Prose text={text} />
+              <SentenceWithValues text={text} />
             </p>
           ))}
       </Fragment>
@@ -138,7 +138,7 @@ const Why = ({ run }: { readonly run: Run }) => {
   const target = useSession((state) => state.whyTarget);
   const isComparing = useSession((state) => state.compared !== null);
   const chosen = choices.find(({ value }) => value === target) ?? choices[0];
-  const progress = useExplanation(chosen?.request);
+  const progress = useWhyExplanation(chosen?.request);
   const hasRemote = useIsPresentedOrEmbedded();
   const [hasCompared, setHasCompared] = useState(false);
   if (isComparing && !hasCompared) setHasCompared(true);
@@ -159,13 +159,16 @@ const Why = ({ run }: { readonly run: Run }) => {
         {chosen && choices.length > 1 ? (
           <Select
             label="Result to explain"
-            choices={choices.map(({ label, value }) => ({ label: <Prose text={label} />, value }))}
+            choices={choices.map(({ label, value }) => ({
+              label: <SentenceWithValues text={label} />,
+              value,
+            }))}
             value={chosen.value}
             onChange={pageSession.openWhy}
           />
         ) : (
           <b>
-            <Prose text={chosen?.label ?? ''} />
+            <SentenceWithValues text={chosen?.label ?? ''} />
           </b>
         )}
         {progress.kind === 'done' && (

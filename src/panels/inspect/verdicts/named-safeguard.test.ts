@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { namedSafeguard } from './named-safeguard.ts';
+import { protectingRuleToShow } from './named-safeguard.ts';
 
 const all = [
   { rule: 'older', nextActionMicros: 20 },
@@ -11,7 +11,7 @@ it.each([
   [30, 'newer'],
   [50, undefined],
 ])('beside a violation at %i µs, names the finding %s', (micros, rule) => {
-  expect(namedSafeguard({ all }, [{ verdict: { status: 'broken', at: { micros } } }])?.rule).toBe(
-    rule,
-  );
+  expect(
+    protectingRuleToShow({ all }, [{ verdict: { status: 'broken', at: { micros } } }])?.rule,
+  ).toBe(rule);
 });

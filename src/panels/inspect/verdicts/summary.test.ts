@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import {
   type AvailabilityFacts,
-  arrangeLines,
+  arrangeVerdictLines,
   availabilityLine,
   linesToShow,
-  type SummaryLine,
   safetyLines,
+  type VerdictSummaryLine,
   violationLine,
 } from './summary.ts';
 import type { ShownVerdict } from './verdicts.ts';
@@ -26,7 +26,7 @@ const verdict = (
   ...changes,
 });
 
-const printed = ({ tone, headline, text }: SummaryLine) => `${tone} ${headline}: ${text}`;
+const printed = ({ tone, headline, text }: VerdictSummaryLine) => `${tone} ${headline}: ${text}`;
 const safety = (...verdicts: ShownVerdict[]) => safetyLines(verdicts, new Set()).map(printed);
 const holds = verdict('holds');
 const allowed = verdict('broken', {
@@ -144,9 +144,9 @@ describe('the summary of availability', () => {
 });
 
 describe('the two lines of verdicts', () => {
-  const waiting: SummaryLine = { tone: 'caution', headline: 'Waiting', text: '' };
+  const waiting: VerdictSummaryLine = { tone: 'caution', headline: 'Waiting', text: '' };
   const headlines = (...verdicts: ShownVerdict[]) =>
-    arrangeLines(safetyLines(verdicts, new Set()), [waiting]).map((lines) =>
+    arrangeVerdictLines(safetyLines(verdicts, new Set()), [waiting]).map((lines) =>
       lines.map(({ headline }) => headline),
     );
 

@@ -4,7 +4,7 @@ import { scenarioOf, storyRun } from '../../../protocols/testing/scenario-runs.t
 import { milliseconds, seconds } from '../../../sim/data/time.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { unresolvedTimeouts } from './timeouts.ts';
-import { longWaits } from './verdicts.ts';
+import { longWaitingClients } from './verdicts.ts';
 
 const clientsAt = (run: Run, micros: number) => {
   run.seekTo(micros);
@@ -25,7 +25,7 @@ it('reports a client at every moment while some of its requests keep timing out'
   let withoutLongWait = 0;
   for (let at = first.completedAtMicros; at < seconds(8); at += milliseconds(100)) {
     expect(clientsAt(run, at), `at ${at}`).toEqual([first.client]);
-    if (longWaits(run).length === 0) withoutLongWait++;
+    if (longWaitingClients(run).length === 0) withoutLongWait++;
   }
   expect(withoutLongWait).toBeGreaterThan(0);
   expect(clientsAt(run, seconds(9))).toEqual([]);

@@ -6,7 +6,7 @@ import { leases } from '../../../protocols/leases/index.ts';
 import { feedEvents } from '../../../session/testing/records.ts';
 import { replicaHistoryOf } from '../../../session/verdicts/replicas-of.ts';
 import { Run } from '../../../sim/run/run.ts';
-import { runningStates } from '../../common/running-states.ts';
+import { statesOfRunningServers } from '../../common/running-states.ts';
 import { unavailableSides } from './unavailable.ts';
 
 const protocol = {
@@ -100,7 +100,7 @@ it.each([clockSync, leases])('dates an outage of $id from the partition', (proto
   feedEvents(replicaHistoryOf(run), run.records);
   expect(
     unavailableSides(protocol, replicaHistoryOf(run).partitions, run.eventCount, (servers) =>
-      runningStates(run.world, servers),
+      statesOfRunningServers(run.world, servers),
     ),
   ).toMatchObject([{ sinceMicros: 600_000 }]);
 });
@@ -128,7 +128,7 @@ it('uses the running servers’ roles: a chain survives losing its head, and wit
       run.protocol,
       replicaHistoryOf(run).partitions,
       run.eventCount,
-      (servers) => runningStates(run.world, servers),
+      (servers) => statesOfRunningServers(run.world, servers),
     );
   };
   expect(unableWithout('n1')).toEqual([]);

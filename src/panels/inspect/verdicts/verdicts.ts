@@ -84,7 +84,7 @@ export interface ShownVerdict {
 }
 
 /** The parts of a run that its verdicts are computed from. */
-export type JudgedRun = MonitoredRun & Pick<Run, 'events'>;
+export type VerdictInputs = MonitoredRun & Pick<Run, 'events'>;
 
 const STATUSES: Readonly<Record<PropertyVerdict['status'], VerdictStatus>> = {
   holds: 'holds',
@@ -104,7 +104,7 @@ type Property = Pick<
   'id' | 'group' | 'title' | 'claim' | 'source' | 'isLiveness' | 'sparesData'
 >;
 
-const propertiesOf = ({ protocol, scenario }: JudgedRun): readonly Property[] => {
+const propertiesOf = ({ protocol, scenario }: VerdictInputs): readonly Property[] => {
   const monitors = (kind: Monitor['kind'], group: VerdictGroup): readonly Property[] =>
     protocol.monitors
       .filter((monitor) => monitor.kind === kind)
@@ -127,15 +127,18 @@ const propertiesOf = ({ protocol, scenario }: JudgedRun): readonly Property[] =>
 };
 
 /** Whether a violation is one that the unmodified protocol never promised to prevent. */
-export const isExpected = ({ cause }: Pick<ShownVerdict, 'cause'>): boolean =>
+export const isViolationExpected = ({ cause }: Pick<ShownVerdict, 'cause'>): boolean =>
   isExpectedCause(cause);
 
 /** Returns whether a violation is minor enough to be shown in amber instead of red. */
-export const isMild = ({ cause, isLiveness, sparesData }: ShownVerdict): boolean =>
+export const isAmberViolation = ({ cause, isLiveness, sparesData }: ShownVerdict): boolean =>
   isExpectedViolation(cause, sparesData ?? isLiveness);
 
 /** Returns every property with its verdict at the moment shown, in display order. */
-export const verdictsOf = (run: JudgedRun, known: AsyncCheckResults): readonly ShownVerdict[] => {
+export const verdictsOf = (
+  run: VerdictInputs,
+  known: AsyncCheckResults,
+): readonly ShownVerdict[] => {
   const verdicts = assembleVerdicts(run, currentCheckResults(run, known));
   const lastEventAt = (micros: Micros): number =>
     Math.min(run.eventCount, run.events.countUntil(micros)) - 1;
@@ -171,16 +174,16 @@ export const failedVerdicts = (
   verdicts: readonly ShownVerdict[],
   missed: ReadonlySet<string>,
 ): readonly ShownVerdict[] => [
-  ...verdicts.filter((verdict) => verdict.status === 'broken' && !isExpected(verdict)),
-  ...verdicts.filter((verdict) => isExpected(verdict) && !isMild(verdict)),
-  ...verdicts.filter(isMild),
+  ...verdicts.filter((verdict) => verdict.status === 'broken' && !isViolationExpected(verdict)),
+  ...verdicts.filter((verdict) => isViolationExpected(verdict) && !isAmberViolation(verdict)),
+  ...verdicts.filter(isAmberViolation),
   ...verdicts.filter(({ id, status }) => missed.has(id) && status === 'unseen'),
 ];
 
 /**
  * Returns the IDs of the properties named in the scenario's expectations, or an empty set if the run has not ended yet.
  */
-export const expectedAtEnd = ({
+export const propertiesExpectedAtEnd = ({
   scenario,
   nowMicros,
 }: Pick<Run, 'scenario' | 'nowMicros'>): ReadonlySet<string> =>
@@ -189,15 +192,15 @@ export const expectedAtEnd = ({
   );
 
 /** A client that has waited long for an answer. */
-export interface LongWait {
+export interface LongWaitingClient {
   readonly client: NodeId;
   readonly waitedMicros: Micros;
 }
 
 /** Lists the clients whose operation has been pending for a long time, longest first. */
-export const longWaits = (
+export const longWaitingClients = (
   run: Pick<Run, 'operations' | 'eventCount' | 'nowMicros'>,
-): readonly LongWait[] =>
+): readonly LongWaitingClient[] =>
   run.operations
     .filter(
       ({ invokedByEvent, completedByEvent, invokedAtMicros }) =>

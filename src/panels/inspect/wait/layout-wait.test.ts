@@ -3,7 +3,7 @@ import {
   measureWriteWait,
   startWithLatencyMatrix,
 } from '../../../narration/waits/testing/measure-write.ts';
-import { layoutWait } from './layout-wait.ts';
+import { layoutWaitDiagram } from './layout-wait.ts';
 import { waitAxisOf } from './wait-axis.ts';
 
 const start = (acknowledge, nodes = 5) =>
@@ -16,7 +16,7 @@ const start = (acknowledge, nodes = 5) =>
   );
 
 const shapesOf = (wait, axis = waitAxisOf([wait])) =>
-  layoutWait(wait, axis, { width: 420, height: 240 }, 'green').sections[0].shapes;
+  layoutWaitDiagram(wait, axis, { width: 420, height: 240 }, 'green').sections[0].shapes;
 
 const textsOf = (wait) => shapesOf(wait).flatMap(({ text }) => text ?? []);
 

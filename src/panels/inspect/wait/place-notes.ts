@@ -40,7 +40,7 @@ const push = (notes: readonly TextShape[], edge: number, sign: 1 | -1): readonly
 };
 
 /** Moves a row of notes apart, evenly to both sides, and keeps them in order between two edges. */
-export const spaceOut = (
+export const spaceOutLabels = (
   notes: readonly TextShape[],
   left: number,
   right: number,
@@ -54,7 +54,7 @@ export const spaceOut = (
 };
 
 /** Chooses for each note, in order, the first of its alternatives that covers least. A note without room is left out. */
-export const placeNotes = (
+export const placeWaitLabels = (
   notes: readonly (readonly TextShape[])[],
   strokes: readonly LineToAvoid[],
   left: number,

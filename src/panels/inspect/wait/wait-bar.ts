@@ -17,7 +17,7 @@ const MIN_SEGMENT_WIDTH = 14;
 const NOTCH_HEIGHT = 3;
 
 /** Returns the fill of one part of a wait, in the bar and in its legend. */
-export const partFill = (
+export const waitPartFill = (
   kind: WaitCategory,
   colour: string,
 ): { readonly colour: string; readonly opacity: number } =>
@@ -31,7 +31,7 @@ export const partFill = (
   })[kind];
 
 /** Draws the bar that divides a wait, above the same times in its diagram. */
-export const drawBar = (
+export const drawWaitBar = (
   wait: RequestWaitBreakdown,
   xOf: (atMicros: Micros) => number,
   colour: string,
@@ -39,7 +39,7 @@ export const drawBar = (
   const widthOf = ({ fromMicros, toMicros }: StepWithRoundedDuration): number =>
     xOf(toMicros) - xOf(fromMicros);
   const fill = (step: StepWithRoundedDuration, height: number, tip: string): Shape => {
-    const paint = partFill(step.kind, colour);
+    const paint = waitPartFill(step.kind, colour);
     const width = Math.max(1, widthOf(step));
     const outline = `M${xOf(step.fromMicros)} ${BAR_HEIGHT}h${width}v${-height}h${-width}Z`;
     return path(outline, paint.colour, { strokeWidth: 0, fillOpacity: paint.opacity, tip });

@@ -10,7 +10,7 @@ import { loadProtocol } from '../../../protocols/index.ts';
 import { systemSetupOf } from '../../../scenario/real-systems.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { criticalPathLinksOf } from '../../../stage/links/wait-links.ts';
-import { layoutWait } from './layout-wait.ts';
+import { layoutWaitDiagram } from './layout-wait.ts';
 import { waitAxisOf } from './wait-axis.ts';
 
 const TWO = 'virginia virginia virginia dublin dublin';
@@ -53,7 +53,8 @@ const send = (run, operation, action) => {
 };
 
 const shapesOf = (wait) =>
-  layoutWait(wait, waitAxisOf([wait]), { width: 420, height: 220 }, 'green').sections[0].shapes;
+  layoutWaitDiagram(wait, waitAxisOf([wait]), { width: 420, height: 220 }, 'green').sections[0]
+    .shapes;
 const textsOf = (wait) => shapesOf(wait).flatMap(({ text }) => text ?? []);
 const remarksOf = (wait) => describeClientWait(wait).remarks.join(' ');
 

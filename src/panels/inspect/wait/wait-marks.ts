@@ -19,9 +19,9 @@ import {
   type RequestWaitBreakdown,
 } from '../../../narration/waits.ts';
 import { cssColour } from '../../../ui/epoch.ts';
-import { spaceOut } from './place-notes.ts';
+import { spaceOutLabels } from './place-notes.ts';
 import { BAR_HEIGHT } from './wait-bar.ts';
-import { type MessageLine, notesAround, type WaitPlot } from './wait-plot.ts';
+import { labelPositionsAround, type MessageLine, type WaitPlot } from './wait-plot.ts';
 
 /** Something that is drawn below the arrows, and the places for its note in order of preference. */
 interface Mark {
@@ -44,7 +44,7 @@ const notesAlong = (
   );
 
 /** Names each round under its part of the bar, where no arrow passes. */
-export const roundMarks = (
+export const messageRoundLabels = (
   wait: RequestWaitBreakdown,
   { colour, left, right, xOf }: WaitPlot,
 ): readonly Mark[] => {
@@ -56,7 +56,7 @@ export const roundMarks = (
       name: label(name, (start + end) / 2, BAR_HEIGHT + 11, { colour: INK, tip }),
     };
   });
-  const names = spaceOut(
+  const names = spaceOutLabels(
     rounds.map(({ name }) => name),
     left,
     right,
@@ -122,12 +122,12 @@ export const electionMarks = (
         shapes: [
           path(`M${x} ${y - 6}l6 6l-6 6l-6 -6Z`, INK, { strokeWidth: 0, fillOpacity: 1, tip }),
         ],
-        notes: notesAround(electionShortName(election), { x, y }, { colour: INK, tip }),
+        notes: labelPositionsAround(electionShortName(election), { x, y }, { colour: INK, tip }),
       };
     });
 
 /** Continues the bar for the time in which an acknowledged write is in one region, and marks its arrival in another. */
-export const spreadMarks = (
+export const secondRegionArrivalMarks = (
   wait: RequestWaitBreakdown,
   { colour, xOf, yOf }: WaitPlot,
 ): readonly Mark[] => {
@@ -149,13 +149,17 @@ export const spreadMarks = (
         ...(text ? [label(text, (start + x) / 2, BAR_HEIGHT / 2, { colour: INK, tip })] : []),
         path(`M${x - 4} ${y}a4 4 0 1 0 8 0a4 4 0 1 0 -8 0`, colour, { strokeWidth: 2, tip }),
       ],
-      notes: notesAround(`reaches ${spread.region}`, { x: x - 6, y }, { colour, tip }).slice(0, 4),
+      notes: labelPositionsAround(
+        `reaches ${spread.region}`,
+        { x: x - 6, y },
+        { colour, tip },
+      ).slice(0, 4),
     },
   ];
 };
 
 /** Says on an empty lane when its first message arrives, since that is beyond the axis. */
-export const arrivalNotes = (
+export const offAxisArrivalLabels = (
   { nodes, request }: RequestWaitBreakdown,
   lines: readonly MessageLine[],
   { right, yOf }: WaitPlot,

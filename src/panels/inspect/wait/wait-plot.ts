@@ -15,9 +15,9 @@ import { cssColour } from '../../../ui/epoch.ts';
 import type { LineToAvoid } from './place-notes.ts';
 
 /** The distance from a lane to a note above or below it. */
-export const NOTE_OFFSET = 10;
+export const LABEL_OFFSET = 10;
 /** The three weights of messages. */
-export const WEIGHTS = { critical: 2.6, counted: 1.3, late: 0.8, other: 0.6 } as const;
+export const MESSAGE_LINE_WEIGHTS = { critical: 2.6, counted: 1.3, late: 0.8, other: 0.6 } as const;
 
 /** The positions of times and nodes. */
 export interface WaitPlot {
@@ -45,7 +45,10 @@ export const pointAlong = (
 });
 
 /** Returns the line of a message, as far as it has travelled. */
-export const lineOf = (message: MessageDuringWait, { right, xOf, yOf }: WaitPlot): MessageLine => {
+export const messageLineOf = (
+  message: MessageDuringWait,
+  { right, xOf, yOf }: WaitPlot,
+): MessageLine => {
   const start = { x: xOf(message.fromMicros), y: yOf(message.from) };
   const end = {
     x: xOf(message.toMicros),
@@ -57,14 +60,20 @@ export const lineOf = (message: MessageDuringWait, { right, xOf, yOf }: WaitPlot
     start,
     end: isClipped ? pointAlong({ start, end }, (right - start.x) / (end.x - start.x)) : end,
     isClipped,
-    weight: WEIGHTS[message.role],
+    weight: MESSAGE_LINE_WEIGHTS[message.role],
   };
 };
 
 /** Returns the width of a lost message's cross as a line that notes avoid. */
-export const crossOf = ({ end, message }: MessageLine): readonly LineToAvoid[] =>
+export const lostMessageCrossExtentOf = ({ end, message }: MessageLine): readonly LineToAvoid[] =>
   message.status === 'lost'
-    ? [{ start: { ...end, x: end.x - 5 }, end: { ...end, x: end.x + 5 }, weight: WEIGHTS.critical }]
+    ? [
+        {
+          start: { ...end, x: end.x - 5 },
+          end: { ...end, x: end.x + 5 },
+          weight: MESSAGE_LINE_WEIGHTS.critical,
+        },
+      ]
     : [];
 
 /** Draws an arrow, or a line to where the message is or was lost. */
@@ -87,13 +96,18 @@ export const drawMessage = (
 };
 
 /** Returns the places above and below a point for its note, centred and then to either side. */
-export const notesAround = (
+export const labelPositionsAround = (
   text: string,
   { x, y }: FigurePoint,
   style: Partial<TextShape>,
 ): readonly TextShape[] =>
   [0, -1, 1, -1.6].flatMap((side) =>
     [-1, 1].map((level) =>
-      label(text, x + side * (textWidth(text, FONT.small) / 2 + 6), y + level * NOTE_OFFSET, style),
+      label(
+        text,
+        x + side * (textWidth(text, FONT.small) / 2 + 6),
+        y + level * LABEL_OFFSET,
+        style,
+      ),
     ),
   );

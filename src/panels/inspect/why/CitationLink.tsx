@@ -2,7 +2,7 @@ import { useRef, useState } from 'react';
 import type { RuleId } from '../../../sim/data/identifiers.ts';
 import { tipAttributes } from '../../../ui/Button.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
-import { useHold } from '../../common/use-hold.ts';
+import { usePauseWhileOpen } from '../../common/use-pause-while-open.ts';
 import styles from './CitationLink.module.css';
 import type { CitationLabel } from './feed.ts';
 
@@ -50,7 +50,7 @@ interface RuleButtonProps {
 
 const RuleButton = ({ rule, label, claim, isStop }: RuleButtonProps) => {
   const [isOpen, setIsOpen] = useState(false);
-  useHold(isOpen);
+  usePauseWhileOpen(isOpen);
   const button = useRef<HTMLButtonElement>(null);
   return (
     <>

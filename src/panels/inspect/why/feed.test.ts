@@ -7,7 +7,7 @@ import {
   minimalTestProtocol,
 } from '../../../session/testing/records.ts';
 import { ListedRecords } from '../../../sim/testing/listed-records.ts';
-import { citationOf, feedLines } from './feed.ts';
+import { citationOf, eventFeedLines } from './feed.ts';
 
 const told = {
   ...minimalTestProtocol,
@@ -28,12 +28,12 @@ const feed = (eventCount: number) => {
   return { records, history, eventCount };
 };
 
-const indices = (lines: ReturnType<typeof feedLines>) =>
+const indices = (lines: ReturnType<typeof eventFeedLines>) =>
   lines.map(({ record: { index }, lastEvent }) => [index, lastEvent]);
 
 describe('the feed', () => {
   it('lists narrated events newest first, and groups simultaneous cuts', () => {
-    expect(indices(feedLines(feed(5), false, 10))).toEqual([
+    expect(indices(eventFeedLines(feed(5), false, 10))).toEqual([
       [4, 4],
       [2, 3],
       [0, 0],
@@ -41,11 +41,11 @@ describe('the feed', () => {
   });
 
   it('never lists events after the current time', () => {
-    expect(indices(feedLines(feed(3), false, 10))).toEqual([
+    expect(indices(eventFeedLines(feed(3), false, 10))).toEqual([
       [2, 2],
       [0, 0],
     ]);
-    expect(indices(feedLines(feed(3), true, 10))).toEqual([
+    expect(indices(eventFeedLines(feed(3), true, 10))).toEqual([
       [2, 2],
       [1, 1],
       [0, 0],
@@ -53,8 +53,8 @@ describe('the feed', () => {
   });
 
   it('keeps only the latest lines', () => {
-    expect(indices(feedLines(feed(5), false, 1))).toEqual([[4, 4]]);
-    expect(indices(feedLines(feed(5), true, 2))).toEqual([
+    expect(indices(eventFeedLines(feed(5), false, 1))).toEqual([[4, 4]]);
+    expect(indices(eventFeedLines(feed(5), true, 2))).toEqual([
       [4, 4],
       [3, 3],
     ]);

@@ -5,7 +5,7 @@ import type { EventRecord } from '../../../sim/run/record.ts';
 import type { Records } from '../../../sim/run/records.ts';
 
 /** A feed entry: one event or a group of link changes. */
-export interface FeedLine {
+export interface EventFeedLine {
   readonly record: EventRecord;
   readonly lastEvent: number;
   /** The epoch or tone that determines its colour. */
@@ -24,11 +24,11 @@ export interface EventFeedSource {
 }
 
 /** Returns the latest feed entries, newest first: narrated events, or all events. */
-export const feedLines = (
+export const eventFeedLines = (
   { records, history, eventCount }: EventFeedSource,
   showsAll: boolean,
   most: number,
-): readonly FeedLine[] => {
+): readonly EventFeedLine[] => {
   if (showsAll) {
     return [...records.between(Math.max(0, eventCount - most), eventCount)]
       .map((record) => ({

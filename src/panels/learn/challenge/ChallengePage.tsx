@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import type { LinkedChallenge } from '../../../course/challenges/address.ts';
 import { storyToAnswerFirst } from '../../../session/course/story-first.ts';
 import { Button } from '../../../ui/Button.tsx';
-import { useArrangement } from '../../common/use-arrangement.ts';
+import { usePageArrangement } from '../../common/use-page-arrangement.ts';
 import layout from '../design/Design.module.css';
 import styles from './Challenge.module.css';
 import { ChallengePlayer, type ChallengeProps } from './ChallengePlayer.tsx';
@@ -11,7 +11,7 @@ import { ChallengeTopBar } from './ChallengeTopBar.tsx';
 /** The page of one challenge. */
 export const ChallengePage = (props: ChallengeProps) => {
   const { challenge, mode } = props;
-  const isWide = useArrangement() === 'wide';
+  const isWide = usePageArrangement() === 'wide';
   const title = challenge.scenario.title ?? 'Challenge';
   useEffect(() => {
     document.title = `${title} · Quorate`;

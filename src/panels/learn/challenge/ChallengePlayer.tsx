@@ -26,22 +26,22 @@ import { Main } from '../../../ui/Main.tsx';
 import { usePending } from '../../../ui/pending.ts';
 import { TabList, tabId } from '../../../ui/TabList.tsx';
 import { useReducedMotion } from '../../../ui/use-reduced-motion.ts';
-import { ChangedLine } from '../../common/ChangedLine.tsx';
-import { useArrangement } from '../../common/use-arrangement.ts';
+import { ChangedAlgorithmNotice } from '../../common/ChangedAlgorithmNotice.tsx';
+import { usePageArrangement } from '../../common/use-page-arrangement.ts';
 import { useViewKeys } from '../../common/use-view-keys.ts';
-import { LinkedText } from '../../run/caption/LinkedText.tsx';
-import { PresentButtons } from '../../run/playback/Presentation.tsx';
-import { Clock, PlayButton } from '../../run/playback/playback-controls.tsx';
+import { CaptionWithMentions } from '../../run/caption/CaptionWithMentions.tsx';
+import { PresentButtons } from '../../run/playback/PresentationMode.tsx';
+import { PlayButton, SimulatedTimeDisplay } from '../../run/playback/playback-controls.tsx';
 import { fitCaption } from '../../run/story/fit-caption.ts';
 import band from '../../run/story/StoryBand.module.css';
-import { Tool } from '../../run/tools/Tool.tsx';
+import { ToolbarButton } from '../../run/tools/ToolbarButton.tsx';
 import layout from '../design/Design.module.css';
-import { briefingOf, scoreText } from './attempt-text.ts';
+import { AllowedMoveList } from './AllowedMoveList.tsx';
+import { challengeBriefingOf, moveCountText } from './attempt-text.ts';
 import styles from './Challenge.module.css';
-import { ChallengeGoal, ChallengeResult } from './ChallengeGoal.tsx';
+import { ChallengeGoalPanel, ChallengeResult } from './ChallengeGoalPanel.tsx';
+import { ChallengePseudocode } from './ChallengePseudocode.tsx';
 import { ChallengeTopBar } from './ChallengeTopBar.tsx';
-import { ChangedListing } from './ChangedListing.tsx';
-import { MoveList } from './MoveList.tsx';
 
 /**
  * The challenge's tabs. A phone shows one tab at a time. A wide window always shows the cluster, beside one of the
@@ -111,7 +111,7 @@ const Caption = ({ briefing, children, game, view }: CaptionProps) => {
       <div className={band['lines']}>
         <p ref={fitCaption} className={band['text']}>
           <span aria-busy={isBusy}>
-            <LinkedText text={text} />
+            <CaptionWithMentions text={text} />
           </span>
         </p>
       </div>
@@ -143,7 +143,7 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
   const { attack, error, game, moves, position } = useStore(attempt.store);
   const hasNext = useStore(view.store, view.hasNext);
   const isAuthoring = useAuthoring((state) => state.isAuthoring);
-  const arrangement = useArrangement();
+  const arrangement = usePageArrangement();
   const isWide = arrangement === 'wide';
   const [chosen, setTab] = useState<Tab>('cluster');
   const tab = isWide && chosen === 'cluster' ? 'goal' : chosen;
@@ -206,7 +206,7 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
       {mode === 'full' && <ChallengeTopBar {...{ attempt, challenge, view }} />}
       <SessionProvider value={view}>
         <Main className={`${layout['main']} ${styles['player']}`} data-layout={arrangement}>
-          <Caption {...{ game, view }} briefing={briefingOf(scenario)}>
+          <Caption {...{ game, view }} briefing={challengeBriefingOf(scenario)}>
             {isWide && steps}
           </Caption>
           {!isWide && tabs}
@@ -218,10 +218,10 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
             >
               <div className={showsResult ? 'unseen' : styles['task']}>
                 <h2 data-spoken>{game.challenge.goal}</h2>
-                <ChangedLine isBadge />
+                <ChangedAlgorithmNotice isBadge />
                 <small data-spoken="on-change">
                   {isOver && attack === null && <span className="unseen">{game.status}: </span>}
-                  {scoreText(game)}
+                  {moveCountText(game)}
                 </small>
               </div>
               <div className={`${layout['stage']} ${styles['stage']}`}>
@@ -237,27 +237,27 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
                   <ChallengeResult {...{ attempt, challenge }} isAlone />
                 </div>
               ) : (
-                <MoveList {...{ game, view }} />
+                <AllowedMoveList {...{ game, view }} />
               )}
             </div>
             <div className={`${layout['side']} ${styles['side']}`} hidden={tab === 'cluster'}>
               {isWide && tabs}
               <div className={layout['panel']} {...(tab !== 'cluster' && panel)}>
                 <div className={layout['panel']} hidden={tab !== 'goal'}>
-                  <ChallengeGoal {...{ attempt, challenge }} />
+                  <ChallengeGoalPanel {...{ attempt, challenge }} />
                 </div>
                 {tab === 'figure' && figure}
                 {tab === 'algorithm' && (
-                  <ChangedListing protocol={protocol} scenario={game.run.scenario} />
+                  <ChallengePseudocode protocol={protocol} scenario={game.run.scenario} />
                 )}
               </div>
             </div>
           </div>
           <section className={`${layout['foot']} ${styles['time']}`} aria-label="Time">
             <PlayButton />
-            <Clock />
+            <SimulatedTimeDisplay />
             <div className={layout['timeline']}>{isWide && timeline}</div>
-            <Tool
+            <ToolbarButton
               variant="bare"
               tip="Redo the next move"
               shortcut={historyCommands.redo}
@@ -265,10 +265,10 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
               onClick={attempt.redo}
             >
               Redo
-            </Tool>
-            <Tool variant="bare" disabled={position === 0} onClick={() => attempt.goTo(0)}>
+            </ToolbarButton>
+            <ToolbarButton variant="bare" disabled={position === 0} onClick={() => attempt.goTo(0)}>
               Start again
-            </Tool>
+            </ToolbarButton>
             {mode === 'presenting' && <PresentButtons />}
           </section>
           {!isWide && steps}

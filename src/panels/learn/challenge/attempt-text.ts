@@ -11,21 +11,21 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
  * Returns the caption that is shown at the moment when the player takes over. Returns '' if there is none, or if it
  * only repeats a question.
  */
-export const briefingOf = ({ captions, challenge }: Scenario): string => {
+export const challengeBriefingOf = ({ captions, challenge }: Scenario): string => {
   const stops = stopsOf(captions);
   const stop = stops[stopIndexAt(stops, challenge?.fromMicros ?? 0)];
   return stop === undefined || stop.text === stop.ask?.question ? '' : stop.text;
 };
 
 /** Formats the number of moves with the challenge's par (its target number of moves), such as "3 moves (par 2)". */
-export const scoreText = ({ challenge: { par }, moveCount }: Game): string =>
+export const moveCountText = ({ challenge: { par }, moveCount }: Game): string =>
   `${formatCount(moveCount, 'move')}${par === undefined ? '' : ` (par ${par})`}`;
 
 /**
  * Describes the challenge's protection: the rules and settings that "Replay with protection" restores to stop the
  * player's attack.
  */
-export const protectionText = ({ protocol, scenario }: LoadedChallenge): string => {
+export const restoredProtectionText = ({ protocol, scenario }: LoadedChallenge): string => {
   const protection = scenario.challenge?.protection;
   if (protection === undefined) return 'The servers run the original algorithm.';
   const { rules = [], parameters = {}, nodes } = protection;
@@ -45,7 +45,7 @@ export const protectionText = ({ protocol, scenario }: LoadedChallenge): string 
 };
 
 /** Describes a stored move for the list of moves. */
-export const describeMove = ({ protocol }: Run, text: string): string => {
+export const describeChallengeMove = ({ protocol }: Run, text: string): string => {
   const move = parseMove(protocol, text);
   if (move?.kind === 'step') return 'next event';
   if (move?.kind === 'finish') return 'run to end';

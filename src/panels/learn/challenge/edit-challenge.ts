@@ -2,7 +2,7 @@ import type { Game } from '../../../course/challenges/game.ts';
 import type { LoadedChallenge } from '../../../course/challenges/library.ts';
 import { parseMove } from '../../../course/challenges/moves.ts';
 import { setAuthoring } from '../../../session/story/authoring.ts';
-import { openRun } from '../../common/open-run.ts';
+import { navigateToRun } from '../../common/open-run.ts';
 
 /**
  * Opens a challenge for authoring. If `won` is given, its moves become the stored solution, and their number becomes
@@ -17,7 +17,7 @@ export const editChallenge = ({ protocol, scenario }: LoadedChallenge, won?: Gam
     },
   };
   setAuthoring(true);
-  openRun(protocol, {
+  navigateToRun(protocol, {
     scenario: { ...scenario, ...solved },
     atMicros: scenario.challenge?.fromMicros ?? 0,
   });

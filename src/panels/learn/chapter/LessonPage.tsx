@@ -6,17 +6,23 @@ import { useCourseContext } from '../../../session/course/context.ts';
 import { slugOf } from '../../../text/slug.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { useAsync } from '../../common/use-async.ts';
-import { BrokenLink } from '../course/BrokenLink.tsx';
+import { BrokenLinkNotice } from '../course/BrokenLinkNotice.tsx';
+import { CoursePageFrame } from '../course/CoursePageFrame.tsx';
 import frame from '../course/Frame.module.css';
-import { Frame } from '../course/Frame.tsx';
 import { StepLink } from '../course/ItemLink.tsx';
-import { type CourseView, useCourse } from '../course/use-course.ts';
+import { type StudentCourseState, useCourse } from '../course/use-course.ts';
 import styles from './Chapter.module.css';
 import { ChapterText, goToSection } from './ChapterPage.tsx';
 import type { ChapterViews } from './LiveFigure.tsx';
 import { loadChapter } from './load-chapter.ts';
 
-const LessonItems = ({ lesson, view }: { readonly lesson: Lesson; readonly view: CourseView }) => {
+const LessonItems = ({
+  lesson,
+  view,
+}: {
+  readonly lesson: Lesson;
+  readonly view: StudentCourseState;
+}) => {
   const next = useCourseContext((context) => context.next);
   const title = `More on “${lesson.title}”`;
   return (
@@ -66,8 +72,8 @@ export const LessonPage = ({
   const { view, error: courseError } = useCourse(hash);
   const { value: text, error = courseError } = useAsync(useCallback(() => loadText(hash), [hash]));
   return (
-    <Frame title={text?.chapter.title ?? 'Chapter'} help="course/chapters">
-      {error !== undefined && <BrokenLink error={error} />}
+    <CoursePageFrame title={text?.chapter.title ?? 'Chapter'} help="course/chapters">
+      {error !== undefined && <BrokenLinkNotice error={error} />}
       {!(text && view) && error === undefined && <div data-loading />}
       {text && view && (
         <ChapterText
@@ -81,6 +87,6 @@ export const LessonPage = ({
           }}
         />
       )}
-    </Frame>
+    </CoursePageFrame>
   );
 };

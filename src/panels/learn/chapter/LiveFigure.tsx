@@ -7,12 +7,12 @@ import { Stale } from '../../../ui/Stale.tsx';
 import { ComparisonView } from '../../analyse/comparison/ComparisonView.tsx';
 import { StepControls } from '../../analyse/comparison/StepControls.tsx';
 import { ErrorMessage } from '../../common/ErrorMessage.tsx';
-import { openRun } from '../../common/open-run.ts';
-import { useArrangement } from '../../common/use-arrangement.ts';
+import { navigateToRun } from '../../common/open-run.ts';
 import { useAsync } from '../../common/use-async.ts';
+import { usePageArrangement } from '../../common/use-page-arrangement.ts';
 import styles from './Chapter.module.css';
+import { FigureWhatIfControls } from './FigureWhatIfControls.tsx';
 import { type LoadedFigure, loadFigure, openFigure } from './load-figure.ts';
-import { WhatIf } from './WhatIf.tsx';
 
 /**
  * The simulator's components that a chapter's figure reuses. Each works on the session of the nearest enclosing
@@ -50,7 +50,7 @@ const openInSimulator = (
   { run, stops }: LoadedFigure,
   { sides: [, changed] }: ComparisonPlayer,
 ): void =>
-  openRun(
+  navigateToRun(
     run.protocol,
     changed?.session.currentPlace() ?? {
       scenario: run.scenario,
@@ -69,7 +69,7 @@ export const FigurePlayer = ({
   const { latest, isStale, error } = useAsync(
     useCallback(() => openFigure(figure, part, positions), [figure, part, positions]),
   );
-  const arrangement = useArrangement();
+  const arrangement = usePageArrangement();
   const isChanged = Boolean(latest?.change);
   // With two runs side by side, or on a phone, there is no room for both the stage and the diagram, so a button
   // switches between them.
@@ -81,7 +81,11 @@ export const FigurePlayer = ({
   return (
     <>
       {figure.controls.length > 0 && (
-        <WhatIf controls={figure.controls} positions={positions} onChange={setPositions} />
+        <FigureWhatIfControls
+          controls={figure.controls}
+          positions={positions}
+          onChange={setPositions}
+        />
       )}
       {error !== undefined && <ErrorMessage text={error} />}
       {latest && (

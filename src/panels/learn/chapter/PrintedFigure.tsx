@@ -4,11 +4,11 @@ import { ErrorMessage } from '../../common/ErrorMessage.tsx';
 import { useAsync } from '../../common/use-async.ts';
 import styles from './Chapter.module.css';
 import { type FigureProps, FigureViews } from './LiveFigure.tsx';
-import { loadPrintout } from './load-figure.ts';
+import { loadFigurePrintout } from './load-figure.ts';
 
 /** The printed version of a chapter's figure: pictures of its chosen steps, and the results of its controls as text. */
 export const PrintedFigure = ({ part, views }: FigureProps) => {
-  const { value, error } = useAsync(useCallback(() => loadPrintout(part), [part]));
+  const { value, error } = useAsync(useCallback(() => loadFigurePrintout(part), [part]));
   if (error !== undefined) return <ErrorMessage text={error} />;
   return (
     value && (

@@ -3,7 +3,7 @@ import { answerOf, type ChapterPart } from '../../../course/chapters/chapter.ts'
 import type { QuestionPart } from '../../../course/chapters/question.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Status } from '../../../ui/Status.tsx';
-import { Inline } from '../../common/Markdown.tsx';
+import { InlineMarkdown } from '../../common/Markdown.tsx';
 import styles from './Chapter.module.css';
 
 interface Answerable {
@@ -12,12 +12,12 @@ interface Answerable {
 }
 
 /** A practice question with feedback on the chosen option. */
-export const Question = ({ isAnswered, options, question }: QuestionPart & Answerable) => {
+export const PracticeQuestion = ({ isAnswered, options, question }: QuestionPart & Answerable) => {
   const [chosen, choose] = useState(options.find(({ isCorrect }) => isCorrect && isAnswered));
   return (
     <div className={styles['aside']}>
       <p>
-        <b>Check yourself.</b> <Inline text={question} />
+        <b>Check yourself.</b> <InlineMarkdown text={question} />
       </p>
       <div className={styles['options']}>
         {options.map((option) => (
@@ -28,7 +28,7 @@ export const Question = ({ isAnswered, options, question }: QuestionPart & Answe
             onClick={() => choose(option)}
           >
             <span>
-              <Inline text={option.text} />
+              <InlineMarkdown text={option.text} />
             </span>
           </Button>
         ))}
@@ -37,7 +37,7 @@ export const Question = ({ isAnswered, options, question }: QuestionPart & Answe
         {chosen && (
           <>
             <b data-correct={chosen.isCorrect}>{chosen.isCorrect ? 'Correct.' : 'Not quite.'}</b>{' '}
-            <Inline text={chosen.feedback} />
+            <InlineMarkdown text={chosen.feedback} />
           </>
         )}
       </Status>
@@ -46,7 +46,7 @@ export const Question = ({ isAnswered, options, question }: QuestionPart & Answe
 };
 
 /** An open question, with a model answer to compare one's own with. */
-export const Explain = ({
+export const OpenEndedQuestion = ({
   answer,
   isAnswered,
   question,
@@ -56,12 +56,12 @@ export const Explain = ({
 }) => (
   <div className={styles['aside']}>
     <p>
-      <b>Explain.</b> <Inline text={question} />
+      <b>Explain.</b> <InlineMarkdown text={question} />
     </p>
     <details open={isAnswered}>
       <summary>Show a model answer</summary>
       <p>
-        <Inline text={answer} />
+        <InlineMarkdown text={answer} />
       </p>
     </details>
   </div>
@@ -77,9 +77,9 @@ export const PrintedAnswers = ({ parts }: { readonly parts: readonly ChapterPart
         {questions.map((part) => (
           <p key={part.line}>
             <i>
-              <Inline text={part.question} />
+              <InlineMarkdown text={part.question} />
             </i>{' '}
-            <Inline text={answerOf(part)} />
+            <InlineMarkdown text={answerOf(part)} />
           </p>
         ))}
       </div>

@@ -1,4 +1,4 @@
-import { isAtRest } from '../../common/use-printing.ts';
+import { haveAnimationsEnded } from '../../common/use-printing.ts';
 import styles from './Chapter.module.css';
 
 const [PRINTED, VIEWS, LISTING] = ['printed', 'pictures', 'listing'].map(
@@ -9,4 +9,4 @@ const [PRINTED, VIEWS, LISTING] = ['printed', 'pictures', 'listing'].map(
 export const areFiguresDrawn = (): boolean =>
   document.querySelector(
     `${PRINTED}:empty, ${LISTING}:empty, ${PRINTED} ${VIEWS} > div:not(:has(svg[role]))`,
-  ) === null && [...document.querySelectorAll(`${PRINTED}`)].every(isAtRest);
+  ) === null && [...document.querySelectorAll(`${PRINTED}`)].every(haveAnimationsEnded);

@@ -110,7 +110,7 @@ export const openFigure = async (
  * Loads what a figure shows on paper: the steps chosen for printing (by default the last), and the result of each
  * change that its `when` lines name.
  */
-export const loadPrintout = async (part: FigurePart) => {
+export const loadFigurePrintout = async (part: FigurePart) => {
   const figure = await loadFigure(part);
   const { controls, run, stops, tab } = figure;
   const steps = (part.printed.length > 0 ? part.printed : [stops.length]).map((step) => ({

@@ -9,7 +9,7 @@ import {
 } from '../../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
 import { Run } from '../../../sim/run/run.ts';
-import { drawStill, formatStills } from './testing/stills.tsx';
+import { formatStaticFiguresAsHtml, renderStaticFigure } from './testing/stills.tsx';
 
 const firstVisitOf = ({ scenarios }) => scenarios.find(({ id }) => id === 'first-visit')?.scenario;
 
@@ -23,8 +23,11 @@ export const tests: SharedTests = (protocol) => {
     const run = Run.start(protocol, scenario, { monitors: false });
     run.advanceTo(scenario.captions.at(-1).atMicros);
     const listing = await loadBlocks({ protocol: protocol.id, lines: [], parameters: {} });
-    const stills = [await drawStill(run), <pre key="listing">{formatListing(listing)}</pre>];
-    await expect(formatStills(stills)).toMatchFileSnapshot(
+    const stills = [
+      await renderStaticFigure(run),
+      <pre key="listing">{formatListing(listing)}</pre>,
+    ];
+    await expect(formatStaticFiguresAsHtml(stills)).toMatchFileSnapshot(
       fileURLToPath(generatedFileOf(protocol, 'stills.txt')),
     );
   });

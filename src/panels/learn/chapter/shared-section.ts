@@ -14,7 +14,7 @@ export const findShownSection = ({ parts }: Chapter) =>
  * Returns the title and link that the Share dialog offers for a chapter: those of the section being read, or else of
  * the whole chapter.
  */
-export const sharedSection = (address: string, chapter: Chapter): SharedPage => {
+export const sectionToShare = (address: string, chapter: Chapter): SharedPage => {
   const section = findShownSection(chapter);
   return section
     ? { title: section.title, hash: `${address}?section=${section.anchor}` }

@@ -5,7 +5,7 @@ import { formatListing } from '../../../kit/algorithm/format.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { loadChapter } from './load-chapter.ts';
 import { loadFigure } from './load-figure.ts';
-import { drawStill, formatStills } from './testing/stills.tsx';
+import { formatStaticFiguresAsHtml, renderStaticFigure } from './testing/stills.tsx';
 
 /** Draws a figure's diagram at its last stop, with that stop's caption. */
 const drawFigure = async (part) => {
@@ -15,7 +15,7 @@ const drawFigure = async (part) => {
   run.advanceTo(stop.atMicros);
   return (
     <>
-      {await drawStill(run, tab)}
+      {await renderStaticFigure(run, tab)}
       <p>{stop.text}</p>
     </>
   );
@@ -28,7 +28,7 @@ it.each(textIds)('the still figures of the chapter %s are current', async (id) =
     if (part.kind === 'figure') stills.push(await drawFigure(part));
     if (part.kind === 'algorithm') stills.push(<pre>{formatListing(await loadBlocks(part))}</pre>);
   }
-  await expect(formatStills(stills)).toMatchFileSnapshot(
+  await expect(formatStaticFiguresAsHtml(stills)).toMatchFileSnapshot(
     `../../../course/chapters/stills/${id}.txt`,
   );
 });

@@ -7,15 +7,15 @@ import type {
 } from '../../../course/checks/questions.ts';
 import { workedExampleAddress } from '../../../course/exercises/library.ts';
 import { formatCount } from '../../../kit/presentation/words.ts';
-import { Inline } from '../../common/Markdown.tsx';
+import { InlineMarkdown } from '../../common/Markdown.tsx';
 import { useAsync } from '../../common/use-async.ts';
-import { Listing } from '../chapter/Listing.tsx';
+import { PseudocodeListing } from '../chapter/PseudocodeListing.tsx';
 import exercise from '../course/exercises/Exercise.module.css';
-import { Field } from '../course/exercises/Field.tsx';
-import { Given } from '../course/exercises/Given.tsx';
+import { ExerciseGivenFacts } from '../course/exercises/ExerciseGivenFacts.tsx';
+import { ExerciseQuestionField } from '../course/exercises/ExerciseQuestionField.tsx';
 import frame from '../course/Frame.module.css';
 import styles from './Check.module.css';
-import { loadProofLinks } from './load-paper.ts';
+import { loadAnswerRunLinks } from './load-paper.ts';
 
 interface QuestionProps<Kind = PaperQuestion> {
   readonly question: Kind;
@@ -38,10 +38,10 @@ const ExerciseBody = (props: BodyProps<ExerciseQuestion>) => {
   const responses = fields.map((_, index) => props.responses[index] ?? '');
   return (
     <div className={exercise['exercise']}>
-      <Given {...question.exercise} />
+      <ExerciseGivenFacts {...question.exercise} />
       <div className={exercise['form']}>
         {fields.map((field, index) => (
-          <Field
+          <ExerciseQuestionField
             key={field.label}
             field={field}
             name={`question-${number}-${index}`}
@@ -66,9 +66,9 @@ const ChoiceBody = (props: BodyProps<ChoiceQuestion>) => {
   return (
     <fieldset className={styles['prose']}>
       <legend>
-        <Inline text={question.question} />
+        <InlineMarkdown text={question.question} />
       </legend>
-      {question.listing && <Listing part={question.listing} />}
+      {question.listing && <PseudocodeListing part={question.listing} />}
       {question.rule === null && !isMarked && (
         <a href={question.textAddress}>Open the section that this question refers to</a>
       )}
@@ -83,7 +83,7 @@ const ChoiceBody = (props: BodyProps<ChoiceQuestion>) => {
             onChange={() => onChange([option.text])}
           />
           <span>
-            <Inline text={option.text} />
+            <InlineMarkdown text={option.text} />
           </span>
         </label>
       ))}
@@ -95,14 +95,14 @@ const ChoiceBody = (props: BodyProps<ChoiceQuestion>) => {
       {isMarked && right && (
         <p className={exercise['feedback']} data-correct={chosen === right}>
           <b>{chosen === right ? 'Correct.' : chosen ? 'Not quite.' : 'Not answered.'}</b>{' '}
-          <Inline text={chosen?.feedback ?? ''} />{' '}
+          <InlineMarkdown text={chosen?.feedback ?? ''} />{' '}
           {chosen !== right && (
             <>
               <b>
-                The answer is “<Inline text={right.text} />
+                The answer is “<InlineMarkdown text={right.text} />
                 ”.
               </b>{' '}
-              <Inline text={right.feedback} />{' '}
+              <InlineMarkdown text={right.feedback} />{' '}
             </>
           )}
           <a href={proofLinks[0] ?? question.textAddress}>
@@ -118,7 +118,7 @@ const ChoiceBody = (props: BodyProps<ChoiceQuestion>) => {
 export const QuestionView = (props: QuestionProps) => {
   const { isMarked, isPractice, number, question } = props;
   const { value: proofLinks = [] } = useAsync(
-    useCallback(async () => (isMarked ? loadProofLinks(question) : []), [isMarked, question]),
+    useCallback(async () => (isMarked ? loadAnswerRunLinks(question) : []), [isMarked, question]),
   );
   return (
     <section className={styles['question']} aria-label={`Question ${number}`}>

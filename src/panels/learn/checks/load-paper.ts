@@ -23,7 +23,7 @@ export const freshSeed = (): number => crypto.getRandomValues(new Uint32Array(1)
  * Draws a paper (one set of questions) for the quiz at an address. If the address is that of a version 1 quiz, `counts`
  * is false and the score is not recorded. Throws a `CourseError`.
  */
-export const loadPaper = async (address: string, seed: number, version: number) => {
+export const loadQuizPaper = async (address: string, seed: number, version: number) => {
   const check = checkAt(address);
   const released = readReleasedAddress(check.id, address);
   const paper = await drawPaperOfVersion(
@@ -46,7 +46,7 @@ export const loadMissedQuestions = async (): Promise<readonly PaperQuestion[]> =
  * Returns, for each of a question's answers, a link to the run that demonstrates it. A question from a chapter's text
  * has none.
  */
-export const loadProofLinks = async (
+export const loadAnswerRunLinks = async (
   question: PaperQuestion,
 ): Promise<readonly (string | undefined)[]> => {
   if (question.kind === 'exercise') return proofAddresses(question.exercise.fields);

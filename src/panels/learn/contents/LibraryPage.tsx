@@ -4,13 +4,13 @@ import { libraryAddress } from '../../../session/routing/page-links.ts';
 import type { AppRoute } from '../../../session/routing/route.ts';
 import { pageSession } from '../../../session/store.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
-import { catalogue } from '../../common/catalogue.ts';
+import { protocolCatalogue } from '../../common/catalogue.ts';
 import { LibraryNavigation } from '../../shell/top-bar/LibraryNavigation.tsx';
 import { TopBar } from '../../shell/top-bar/TopBar.tsx';
 import type { ChapterViews } from '../chapter/LiveFigure.tsx';
-import { StartingPoints } from '../library/StartingPoints.tsx';
-import { Contents, SHARED_PAGES } from './Contents.tsx';
+import { LibraryStartingPoints } from '../library/LibraryStartingPoints.tsx';
 import styles from './Library.module.css';
+import { CROSS_PROTOCOL_PAGE_IDS, LibraryContents } from './LibraryContents.tsx';
 
 const ProtocolPage = lazyComponent(
   async () => (await import('../protocol/ProtocolPage.tsx')).ProtocolPage,
@@ -47,7 +47,7 @@ export const LibraryPage = ({
   const field = useRef<HTMLInputElement>(null);
   const [typed, setTyped] = useState({ route, query: route.query });
   const { query } = typed.route === route ? typed : route;
-  const protocol = catalogue.find(({ id }) => id === route.page);
+  const protocol = protocolCatalogue.find(({ id }) => id === route.page);
   const shared = (['systems', 'comparisons', 'matrix', 'glossary'] as const).find(
     (id) => id === route.page,
   );
@@ -68,11 +68,11 @@ export const LibraryPage = ({
       <LibraryNavigation current={shared ?? 'protocols'} />
       <main>
         <h1 className="unseen">Library</h1>
-        <Contents
+        <LibraryContents
           query={query}
-          chosen={protocol?.id ?? SHARED_PAGES[shared ?? 'map']}
+          chosen={protocol?.id ?? CROSS_PROTOCOL_PAGE_IDS[shared ?? 'map']}
           field={field}
-          introduction={<StartingPoints />}
+          introduction={<LibraryStartingPoints />}
           protocolPage={
             protocol && (
               <ProtocolPage

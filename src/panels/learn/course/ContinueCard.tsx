@@ -2,11 +2,15 @@ import { COURSE_HOME, loadBuiltInCourse } from '../../../course/built-in-address
 import { useAsync } from '../../common/use-async.ts';
 import { StoryLink } from '../../run/free-play/StoryLink.tsx';
 import { continueLinkOf } from './continue-link.ts';
-import { listBuiltIn } from './open-course.ts';
-import { measureView } from './use-course.ts';
+import { listBuiltInCourse } from './open-course.ts';
+import { computeStudentCourseState } from './use-course.ts';
 
 const findLink = async () => {
-  const { next } = await measureView(await listBuiltIn(loadBuiltInCourse()), COURSE_HOME, '');
+  const { next } = await computeStudentCourseState(
+    await listBuiltInCourse(loadBuiltInCourse()),
+    COURSE_HOME,
+    '',
+  );
   return next && !next.isStart ? continueLinkOf(COURSE_HOME, next) : null;
 };
 

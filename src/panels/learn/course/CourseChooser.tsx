@@ -6,15 +6,15 @@ import { loadCourse } from '../../../course/load-course.ts';
 import { listDrafts } from '../../../session/course/drafts.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { FileButton } from '../../../ui/FileButton.tsx';
-import { useAction } from '../../common/use-async.ts';
+import { useAsyncAction } from '../../common/use-async.ts';
+import { ActionStatus } from './CoursePageFrame.tsx';
 import frame from './Frame.module.css';
-import { ActionStatus } from './Frame.tsx';
 
 /** Opens a lecturer's own course from this device's drafts, a link or a file. */
 export const CourseChooser = ({ onChoose }: { readonly onChoose: (course: Course) => void }) => {
   const [drafts] = useState(listDrafts);
   const [link, setLink] = useState('');
-  const action = useAction();
+  const action = useAsyncAction();
   const open = (read: () => Course | Promise<Course>): void => action.open(read, onChoose);
   return (
     <form

@@ -7,8 +7,8 @@ import {
 } from '../../../course/lecture/omitted.ts';
 import type { LoadedCourse } from '../../../course/load-course.ts';
 import { LectureFileButton } from '../../author/share/LectureFileButton.tsx';
+import { Card } from './CoursePageFrame.tsx';
 import frame from './Frame.module.css';
-import { Card } from './Frame.tsx';
 import { PresentButton } from './PresentButton.tsx';
 
 interface LectureCardProps {

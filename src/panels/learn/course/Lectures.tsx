@@ -103,7 +103,7 @@ const OwnLecture = ({ course, id }: StoredLecture) => {
 };
 
 /** The lectures that are stored on this device. */
-export const OwnLectures = () => {
+export const StoredLectures = () => {
   const [lectures] = useState(listLectures);
   return (
     <section className={frame['stack']} aria-label="Your lectures">

@@ -2,8 +2,8 @@ import { openSlide } from '../../../session/lecture/slides.ts';
 import { pageLayoutActions } from '../../../session/page/layout.ts';
 import { setAuthoring } from '../../../session/story/authoring.ts';
 import { Button, type ButtonVariant } from '../../../ui/Button.tsx';
-import { useAction } from '../../common/use-async.ts';
-import { Problem } from './Frame.tsx';
+import { useAsyncAction } from '../../common/use-async.ts';
+import { ProblemMessage } from './CoursePageFrame.tsx';
 import { openCourse } from './open-course.ts';
 
 const present = (): void => {
@@ -20,7 +20,7 @@ export const PresentButton = ({
   readonly address: string;
   readonly variant: ButtonVariant;
 }) => {
-  const { error, open } = useAction();
+  const { error, open } = useAsyncAction();
   return (
     <>
       <Button
@@ -31,7 +31,7 @@ export const PresentButton = ({
       >
         Present
       </Button>
-      <Problem text={error} />
+      <ProblemMessage text={error} />
     </>
   );
 };

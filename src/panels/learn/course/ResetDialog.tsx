@@ -4,9 +4,9 @@ import { isShownAsUnitPaths } from '../../../session/course/follow.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import frame from './Frame.module.css';
-import type { CourseView } from './use-course.ts';
+import type { StudentCourseState } from './use-course.ts';
 
-interface ResetDialogProps extends Pick<CourseView, 'address' | 'course'> {
+interface ResetDialogProps extends Pick<StudentCourseState, 'address' | 'course'> {
   /** Resets the course or assignment on screen. */
   readonly onReset: () => void;
   /** Called once all work has been deleted. */
@@ -14,7 +14,10 @@ interface ResetDialogProps extends Pick<CourseView, 'address' | 'course'> {
   readonly onClose: () => void;
 }
 
-const describeWhatStays = ({ address, course }: Pick<CourseView, 'address' | 'course'>): string => {
+const describeWhatStays = ({
+  address,
+  course,
+}: Pick<StudentCourseState, 'address' | 'course'>): string => {
   if (course.kind === 'assignment')
     return 'Your work in the course and in other assignments stays, and a lab here still offers your code from the course. Your file will say that you started again.';
   return isShownAsUnitPaths(address)

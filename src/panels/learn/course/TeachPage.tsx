@@ -2,19 +2,23 @@ import { useMemo } from 'react';
 import { courseAddress, readCourseAddress } from '../../../course/address.ts';
 import { activeCourseAddress, useCourseContext } from '../../../session/course/context.ts';
 import { CourseNavigation } from './CourseNavigation.tsx';
+import { Card, CoursePageFrame } from './CoursePageFrame.tsx';
 import frame from './Frame.module.css';
-import { Card, Frame } from './Frame.tsx';
-import { BuiltInLectures, OwnLectures } from './Lectures.tsx';
+import { BuiltInLectures, StoredLectures } from './Lectures.tsx';
 
 /** A lecturer's tasks: presenting, assigning, editing and marking. */
 export const TeachPage = () => {
   const address = useCourseContext(activeCourseAddress);
   const course = useMemo(() => readCourseAddress(address), [address]);
   return (
-    <Frame title="Teach" help="homework" navigation={<CourseNavigation current="teach" />}>
+    <CoursePageFrame
+      title="Teach"
+      help="homework"
+      navigation={<CourseNavigation current="teach" />}
+    >
       <h1>Teach</h1>
       <BuiltInLectures />
-      <OwnLectures />
+      <StoredLectures />
       <div className={frame['tiles']}>
         <Card title="Assign">
           <p>Choose stories, exercises, challenges and labs, and send your students one link.</p>
@@ -36,6 +40,6 @@ export const TeachPage = () => {
         <a href="#/help/homework">set homework</a> and <a href="#/help/writing-labs">write a lab</a>
         .
       </p>
-    </Frame>
+    </CoursePageFrame>
   );
 };

@@ -3,14 +3,14 @@ import type { UnitPath } from '../../../course/unit-path.ts';
 import type { UnitStep } from '../../../course/unit-progress.ts';
 import { stepAddress } from '../../../session/course/position.ts';
 import { ChevronIcon } from '../../../ui/icons.tsx';
+import styles from './CourseUnitList.module.css';
 import { ItemLink, StepLink } from './ItemLink.tsx';
-import styles from './Units.module.css';
-import type { CourseView } from './use-course.ts';
+import type { StudentCourseState } from './use-course.ts';
 import { workStatusOfExercises, workStatusOfUnitStep } from './work-status.ts';
 
 interface StepsProps {
   readonly steps: readonly UnitStep[];
-  readonly view: CourseView;
+  readonly view: StudentCourseState;
 }
 
 /** Renders a link for each of these steps. */
@@ -71,7 +71,7 @@ export const UnitSteps = ({
   </>
 );
 
-interface FoldProps {
+interface CollapsibleUnitPartProps {
   readonly title: string;
   readonly note?: string;
   readonly isOpen?: boolean;
@@ -79,7 +79,12 @@ interface FoldProps {
 }
 
 /** A folded part of a unit. */
-export const Fold = ({ children, isOpen, note, title }: FoldProps) => (
+export const CollapsibleUnitPart = ({
+  children,
+  isOpen,
+  note,
+  title,
+}: CollapsibleUnitPartProps) => (
   <details open={isOpen}>
     <summary>
       <ChevronIcon />

@@ -6,7 +6,7 @@ import type { LoadedCourse } from '../../../course/load-course.ts';
 import { setActiveCourse } from '../../../session/course/follow.ts';
 
 /** A course as its page shows it. */
-export interface OpenCourse extends ListedCourse {
+export interface DisplayedCourse extends ListedCourse {
   /**
    * The fully loaded course. It is null for the built-in course and its lessons, which are listed without loading their
    * protocols.
@@ -18,7 +18,7 @@ const isBuiltIn = (address: string): boolean =>
   address.startsWith('#/lesson/') || address === COURSE_HOME;
 
 /** Lists a built-in course or lesson, without loading its protocols. */
-export const listBuiltIn = async (source: Course): Promise<OpenCourse> => ({
+export const listBuiltInCourse = async (source: Course): Promise<DisplayedCourse> => ({
   ...(await listCourse(source, {
     stories: storyIndex,
     challenges: challengeIndex,
@@ -31,7 +31,10 @@ export const listBuiltIn = async (source: Course): Promise<OpenCourse> => ({
  * Loads the list of items of the course at an address, and makes it this tab's current course. If `signal` aborts
  * first, it rejects and the current course stays.
  */
-export const openCourse = async (address: string, signal: AbortSignal): Promise<OpenCourse> => {
+export const openCourse = async (
+  address: string,
+  signal: AbortSignal,
+): Promise<DisplayedCourse> => {
   if (isBuiltIn(address)) {
     const source =
       address === COURSE_HOME
@@ -39,7 +42,7 @@ export const openCourse = async (address: string, signal: AbortSignal): Promise<
         : (await import('../../../course/lessons/load-lesson.ts')).loadLesson(
             address.slice('#/lesson/'.length),
           );
-    const course = await listBuiltIn(source);
+    const course = await listBuiltInCourse(source);
     signal.throwIfAborted();
     setActiveCourse(course, course.items, address);
     return course;

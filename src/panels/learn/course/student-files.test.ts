@@ -3,7 +3,7 @@ import { parseCourse } from '../../../course/course-text.ts';
 import { parseStudentFile } from '../../../course/homework/submission.ts';
 import { loadCourse } from '../../../course/load-course.ts';
 import { openWorkFolder } from '../../../session/course/folder.ts';
-import { prepareImport } from './student-files.ts';
+import { prepareProgressImport } from './student-files.ts';
 
 test('an import can raise the count of resets, but never lowers it', async () => {
   const course = await loadCourse(parseCourse('# Assignment: Week 1\n- abd/first-visit'));
@@ -12,7 +12,7 @@ test('an import can raise the count of resets, but never lowers it', async () =>
     const { checksum, title } = course;
     const header = { format: 'quorate-progress', version: 1, link: '', savedAt: '' };
     const file = JSON.stringify({ ...header, title, checksum, restarts, work: {} });
-    (await prepareImport(course, parseStudentFile(file), ''))();
+    (await prepareProgressImport(course, parseStudentFile(file), ''))();
     return folder.countRestarts();
   };
   folder.reset();

@@ -25,12 +25,12 @@ import { REMOVE } from '../../../text/standard-shortcuts.ts';
 import { tipAttributes } from '../../../ui/Button.tsx';
 import { PlusIcon } from '../../../ui/control-icons.tsx';
 import type { MenuGroups } from '../../../ui/Menu.tsx';
-import { offsetsOf, regionAt } from '../../run/setup/map-geometry.ts';
+import { mapPointToCssOffsets, regionAt } from '../../run/setup/map-geometry.ts';
 import outline from '../../run/setup/outline.json' with { type: 'json' };
 import { RegionMap } from '../../run/setup/RegionMap.tsx';
 import styles from './DesignMap.module.css';
-import { layOutRoute } from './route-geometry.ts';
-import { ServerToken } from './ServerToken.tsx';
+import { MapServerMarker } from './MapServerMarker.tsx';
+import { layOutRouteOnMap } from './route-geometry.ts';
 
 interface DesignMapProps {
   readonly design: LearnerDesign;
@@ -75,7 +75,7 @@ export const DesignMap = ({ design, onChange, report, servers, users }: DesignMa
   const origin = originRegionOf(design, users);
   const routes = listRegionRoutes(design, users, report).map((route) => ({
     ...route,
-    ...layOutRoute(route),
+    ...layOutRouteOnMap(route),
   }));
   const healthy = report?.rows[0]?.cells;
   const { roles } = DESIGN_OPTIONS[design.protocol];
@@ -154,7 +154,7 @@ export const DesignMap = ({ design, onChange, report, servers, users }: DesignMa
         {servers
           .filter((server) => server.region === region)
           .map((server) => (
-            <ServerToken
+            <MapServerMarker
               key={server.id}
               server={server}
               menu={menuOf(server)}
@@ -194,7 +194,7 @@ export const DesignMap = ({ design, onChange, report, servers, users }: DesignMa
           <span
             key={from + to}
             className={styles['trip']}
-            style={offsetsOf(label)}
+            style={mapPointToCssOffsets(label)}
             data-deciding={isDeciding}
             data-tip={`The round trip between ${formatRegion(from)} and ${formatRegion(to)}${isDeciding ? '. The slowest request travels this way' : ''}`}
           >

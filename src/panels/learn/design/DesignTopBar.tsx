@@ -8,7 +8,7 @@ import { goTo } from '../../../session/routing/opening.ts';
 import { Menu } from '../../../ui/Menu.tsx';
 import type { SharedPage } from '../../author/share/SharePage.tsx';
 import { SharePageButton } from '../../author/share/SharePageButton.tsx';
-import { ActivityTopBar } from '../../shell/top-bar/ActivityTopBar.tsx';
+import { LearningActivityTopBar } from '../../shell/top-bar/LearningActivityTopBar.tsx';
 import { TitleButton } from '../../shell/top-bar/TitleButton.tsx';
 
 const listProblems = () =>
@@ -29,7 +29,7 @@ export const DesignTopBar = ({
   const { problem } = draft;
   const [anchor, setAnchor] = useState<HTMLElement | null>(null);
   return (
-    <ActivityTopBar
+    <LearningActivityTopBar
       helpPage="course/design-problems"
       share={<SharePageButton pageNow={pageNow} keepsAddress />}
     >
@@ -48,6 +48,6 @@ export const DesignTopBar = ({
           onClose={() => setAnchor(null)}
         />
       )}
-    </ActivityTopBar>
+    </LearningActivityTopBar>
   );
 };

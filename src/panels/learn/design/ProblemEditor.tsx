@@ -26,7 +26,7 @@ import { IconButton } from '../../../ui/IconButton.tsx';
 import { CrossIcon } from '../../../ui/icons.tsx';
 import { isComposing } from '../../../ui/is-composing.ts';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
-import styles from './Goal.module.css';
+import styles from './DesignGoalPanel.module.css';
 
 const REQUESTS: readonly DesignRequestKind[] = ['write', 'read'];
 

@@ -1,7 +1,7 @@
 import type { LearnerDesign } from '../../../course/design/problem.ts';
 import type { DesignScore } from '../../../session/design/score-view.ts';
 import { Button } from '../../../ui/Button.tsx';
-import styles from './Goal.module.css';
+import styles from './DesignGoalPanel.module.css';
 
 interface ScoreCardProps extends DesignScore {
   readonly onWatch: () => void;

@@ -14,8 +14,8 @@ import { cssColour } from '../../../ui/epoch.ts';
 import { fileNameOf } from '../../../ui/save-file.ts';
 import { exportPicture } from '../../inspect/picture/export-figure.tsx';
 import outline from '../../run/setup/outline.json' with { type: 'json' };
-import { layOutRoute } from './route-geometry.ts';
-import type { DesignJudgingState } from './use-judgement.ts';
+import { layOutRouteOnMap } from './route-geometry.ts';
+import type { DesignJudgingState } from './use-design-judging.ts';
 
 /** The factor by which the exported map is enlarged, so that the labels of neighbouring regions do not touch. */
 const SCALE = 1.7;
@@ -35,7 +35,7 @@ const drawLand = (): Shape =>
   );
 
 const drawRoute = (route: RegionRoute): readonly Shape[] => {
-  const { label: centre, segments } = layOutRoute(route);
+  const { label: centre, segments } = layOutRouteOnMap(route);
   const lines = segments.map(
     ([a, b]) => `M${SCALE * a.x} ${SCALE * a.y}L${SCALE * b.x} ${SCALE * b.y}`,
   );
@@ -57,7 +57,7 @@ const drawSite = (region: WorldRegion, lines: readonly string[]): readonly Shape
 };
 
 /** Downloads the map of a design with its servers, users and round trips, and returns the file's name. */
-export const exportMap = async (
+export const exportDesignMap = async (
   draft: DesignDraft,
   { built, report }: DesignJudgingState,
   format: 'svg' | 'png',

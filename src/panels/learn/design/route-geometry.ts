@@ -46,7 +46,7 @@ interface RouteShape {
 }
 
 /** Lays out a route on the map. One that crosses the Pacific has a segment to each edge. */
-export const layOutRoute = ({ from, to }: RegionRoute): RouteShape => {
+export const layOutRouteOnMap = ({ from, to }: RegionRoute): RouteShape => {
   const [west, east] = outline.sites[from].x < outline.sites[to].x ? [from, to] : [to, from];
   const [start, end] = [outline.sites[west], outline.sites[east]];
   const edgeY = PACIFIC_Y[`${west},${east}`];

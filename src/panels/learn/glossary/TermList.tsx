@@ -1,6 +1,6 @@
 import type { GlossaryEntry } from '../../../scenario/glossary-entries.ts';
-import { Definition } from './Definition.tsx';
 import styles from './Glossary.module.css';
+import { TermDefinition } from './TermDefinition.tsx';
 
 interface TermListProps {
   readonly entries: readonly GlossaryEntry[];
@@ -17,7 +17,7 @@ export const TermList = ({ entries, onFollow }: TermListProps) => (
           {entry.protocol && <span className={styles['note']}>{entry.protocol.title}</span>}
         </dt>
         <dd>
-          <Definition entry={entry} onFollow={onFollow} />
+          <TermDefinition entry={entry} onFollow={onFollow} />
         </dd>
       </div>
     ))}

@@ -3,7 +3,7 @@ import { type RefObject, useMemo } from 'react';
 import { readCustomSite } from '../../../sandbox/native/site.ts';
 import { listEntries } from '../../../scenario/glossary-entries.ts';
 import { Popover } from '../../../ui/Popover.tsx';
-import { Definition } from './Definition.tsx';
+import { TermDefinition } from './TermDefinition.tsx';
 
 interface TermPopoverProps {
   readonly id: string;
@@ -23,7 +23,7 @@ export const TermPopover = ({ anchor, id, onClose }: TermPopoverProps) => {
   return (
     entry && (
       <Popover title={entry.term} anchor={anchor} align="start" large onClose={onClose}>
-        <Definition entry={entry} onFollow={onClose} />
+        <TermDefinition entry={entry} onFollow={onClose} />
       </Popover>
     )
   );

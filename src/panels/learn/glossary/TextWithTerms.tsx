@@ -5,8 +5,8 @@ import { canOpen } from '../../../standalone/page.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { onPlainClick } from '../../../ui/plain-click.ts';
 import { renderSpans, type WrappedTextSpan } from '../../common/spans.tsx';
-import { useHold } from '../../common/use-hold.ts';
-import { findTerms, indexTerms } from './find-terms.ts';
+import { usePauseWhileOpen } from '../../common/use-pause-while-open.ts';
+import { indexGlossaryTerms, splitAtGlossaryTerms } from './find-terms.ts';
 import styles from './Glossary.module.css';
 import { listTermsFor, termIndexOf } from './protocol-terms.ts';
 
@@ -26,7 +26,7 @@ const Term = ({
   const link = useRef<HTMLAnchorElement>(null);
   const [isOpen, setOpen] = useState(false);
   // Suspends playback while the definition is open. Otherwise the next caption would remove it while it is being read.
-  useHold(isOpen);
+  usePauseWhileOpen(isOpen);
   const open = onPlainClick((event) => {
     event.preventDefault();
     setOpen(true);
@@ -49,19 +49,19 @@ const Term = ({
 };
 
 /** A text, and optional spans to mark in it besides the glossary terms. */
-export interface MarkedText {
+export interface TextWithSpans {
   readonly text: string;
   readonly spans?: readonly WrappedTextSpan[];
 }
 
 /** Text in which the current protocol's glossary terms are underlined and open their definitions. */
-export const TextWithTerms = ({ text, spans = [] }: MarkedText) => {
+export const TextWithTerms = ({ text, spans = [] }: TextWithSpans) => {
   const protocol = useSession((state) => state.run?.protocol);
   const terms = useMemo(
-    () => (protocol ? termIndexOf(protocol) : indexTerms(listTermsFor(''))),
+    () => (protocol ? termIndexOf(protocol) : indexGlossaryTerms(listTermsFor(''))),
     [protocol],
   );
-  const segments = useMemo(() => findTerms(text, terms), [text, terms]);
+  const segments = useMemo(() => splitAtGlossaryTerms(text, terms), [text, terms]);
   const termSpans = segments.flatMap(({ entry, start, text: part }): WrappedTextSpan[] =>
     entry === null
       ? []

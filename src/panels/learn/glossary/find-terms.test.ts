@@ -4,10 +4,10 @@ import { expect, it } from 'vitest';
 import { defineProtocol, setup } from '../../../kit/index.ts';
 import { generalTerms } from '../../../protocols/general-terms.ts';
 import { listEntries } from '../../../scenario/glossary-entries.ts';
-import { findTerms, indexTerms } from './find-terms.ts';
+import { indexGlossaryTerms, splitAtGlossaryTerms } from './find-terms.ts';
 import { listTermsFor, termIndexOf } from './protocol-terms.ts';
 
-const termsOf = (protocol: string) => indexTerms(listTermsFor(protocol));
+const termsOf = (protocol: string) => indexGlossaryTerms(listTermsFor(protocol));
 
 it.each([
   ['raft', 'A term, a view and a promise.', ['raft/Term']],
@@ -24,7 +24,9 @@ it.each([
     ['nakamoto/51% attack', 'nakamoto/Reorganisation'],
   ],
 ])('finds the terms of %s in "%s"', (protocol, text, ids) => {
-  expect(findTerms(text, termsOf(protocol)).flatMap(({ entry }) => entry?.id ?? [])).toEqual(ids);
+  expect(
+    splitAtGlossaryTerms(text, termsOf(protocol)).flatMap(({ entry }) => entry?.id ?? []),
+  ).toEqual(ids);
 });
 
 it('never changes the text', () => {
@@ -35,7 +37,7 @@ it('never changes the text', () => {
   );
   fc.assert(
     fc.property(fc.array(part), (parts) => {
-      const segments = findTerms(parts.join(''), terms);
+      const segments = splitAtGlossaryTerms(parts.join(''), terms);
       expect(segments.map(({ text }) => text).join('')).toBe(parts.join(''));
     }),
   );
@@ -55,7 +57,7 @@ it('does not take the name of a user’s message or state for a term', () => {
   });
   const text = 'After a partition, n3 stays in “quorum”, waiting for election.';
   const linked = (terms: ReturnType<typeof termsOf>) =>
-    findTerms(text, terms).flatMap(({ entry, text }) => (entry ? text : []));
+    splitAtGlossaryTerms(text, terms).flatMap(({ entry, text }) => (entry ? text : []));
   expect(linked(termsOf('mine'))).toEqual(['partition', 'quorum', 'election']);
   expect(linked(termIndexOf(defineProtocol({ id: 'mine', machine })))).toEqual(['partition']);
 });

@@ -15,7 +15,7 @@ const MAX_WORDS = 4;
 const WORD = /[\p{L}\p{N}]+(?:-[\p{L}\p{N}]+)*%?/gu;
 
 /** Indexes entries by name and synonym. The earlier of two entries with the same name wins. */
-export const indexTerms = (entries: readonly IndexedTerm[]): TermIndex =>
+export const indexGlossaryTerms = (entries: readonly IndexedTerm[]): TermIndex =>
   new Map(
     entries
       .toReversed()
@@ -35,7 +35,7 @@ const longestTerm = (text: string, words: readonly RegExpExecArray[], terms: Ter
 };
 
 /** Splits a text at the first occurrence of each term. Joined, the segments are the original text. */
-export const findTerms = (text: string, terms: TermIndex): readonly TextSegment[] => {
+export const splitAtGlossaryTerms = (text: string, terms: TermIndex): readonly TextSegment[] => {
   const words = [...text.matchAll(WORD)];
   const segments: TextSegment[] = [];
   let end = 0;

@@ -6,7 +6,7 @@ import { memoizeLast } from '../../../sim/data/memoize.ts';
 import { statechartOf, statesIn } from '../../../sim/machine/statechart.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { isUserProtocol } from '../../../sim/protocol/state-changes.ts';
-import { indexTerms } from './find-terms.ts';
+import { indexGlossaryTerms } from './find-terms.ts';
 import { normalisePhrase } from './normalise.ts';
 
 const custom = indexGlossary(readCustomSite()?.catalogue ?? []);
@@ -40,6 +40,6 @@ const listUserNames = (protocol: Protocol): readonly string[] => {
  */
 export const termIndexOf = memoizeLast((protocol: Protocol) => {
   const names = new Set(listUserNames(protocol).map(normalisePhrase));
-  const terms = [...indexTerms(listTermsFor(protocol.id))];
+  const terms = [...indexGlossaryTerms(listTermsFor(protocol.id))];
   return new Map(terms.filter(([name, term]) => term.protocol !== null || !names.has(name)));
 });

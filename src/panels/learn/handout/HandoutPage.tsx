@@ -10,15 +10,15 @@ import { Button } from '../../../ui/Button.tsx';
 import { LoadListener } from '../../../ui/lazy-component.tsx';
 import { trackPending } from '../../../ui/pending.ts';
 import { useAsync } from '../../common/use-async.ts';
-import { isAtRest, usePrinting } from '../../common/use-printing.ts';
-import { BrokenLink } from '../course/BrokenLink.tsx';
+import { haveAnimationsEnded, usePrinting } from '../../common/use-printing.ts';
+import { BrokenLinkNotice } from '../course/BrokenLinkNotice.tsx';
+import { CoursePageFrame } from '../course/CoursePageFrame.tsx';
 import frame from '../course/Frame.module.css';
-import { Frame } from '../course/Frame.tsx';
 import { PresentButton } from '../course/PresentButton.tsx';
 import { SlideBody } from '../slides/SlideBody.tsx';
 import styles from './Handout.module.css';
-import { ItemSlide } from './ItemSlide.tsx';
-import { Sheet } from './Sheet.tsx';
+import { HandoutItemSlide } from './HandoutItemSlide.tsx';
+import { HandoutSlideFrame } from './HandoutSlideFrame.tsx';
 import type { HandoutViews } from './Stills.tsx';
 
 const readLecture = (hash: string): Course => {
@@ -40,7 +40,7 @@ const listSlides = (course: Course): readonly Slide[] =>
   );
 
 const hasSettled = (): boolean =>
-  document.documentElement.dataset['pending'] === '0' && isAtRest(document.body);
+  document.documentElement.dataset['pending'] === '0' && haveAnimationsEnded(document.body);
 
 interface HandoutProps {
   readonly course: Course;
@@ -79,7 +79,7 @@ const Handout = ({ course, views }: HandoutProps) => {
         {[...slides.entries()].slice(firstIndex).map(([index, slide]) => {
           const { address, markdown, opensPart, paragraphs, title } = slide;
           return paragraphs ? (
-            <Sheet key={index} number={index + 1} title={title} opensPart={opensPart}>
+            <HandoutSlideFrame key={index} number={index + 1} title={title} opensPart={opensPart}>
               {(heading) => (
                 <>
                   {heading}
@@ -91,9 +91,9 @@ const Handout = ({ course, views }: HandoutProps) => {
                   {markdown !== undefined && <SlideBody markdown={markdown} />}
                 </>
               )}
-            </Sheet>
+            </HandoutSlideFrame>
           ) : (
-            <ItemSlide key={index} number={index + 1} link={address} {...{ views, title }} />
+            <HandoutItemSlide key={index} number={index + 1} link={address} {...{ views, title }} />
           );
         })}
       </LoadListener>
@@ -108,9 +108,9 @@ export const HandoutPage = ({
 }: Pick<HandoutProps, 'views'> & { readonly hash: string }) => {
   const { value: course, error } = useAsync(useCallback(async () => readLecture(hash), [hash]));
   return (
-    <Frame title={course?.title ?? 'Handout'} help="teaching/handouts-and-slides">
-      {error !== undefined && <BrokenLink error={error} />}
+    <CoursePageFrame title={course?.title ?? 'Handout'} help="teaching/handouts-and-slides">
+      {error !== undefined && <BrokenLinkNotice error={error} />}
       {course && <Handout course={course} views={views} />}
-    </Frame>
+    </CoursePageFrame>
   );
 };

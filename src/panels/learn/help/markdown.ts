@@ -8,7 +8,7 @@ const pictures = import.meta.glob<string>('../../../docs/pictures/*.webp', {
 });
 
 /** Returns the Help name of a manual page or a protocol's README, or null for any other file. */
-export const pageName = (path: string): string | null =>
+export const helpPageNameOf = (path: string): string | null =>
   /([a-z0-9-]+)(?:\/README)?\.md$/.exec(path)?.[1] ?? null;
 
 /** Returns a heading's anchor, as GitHub computes it. */
@@ -23,12 +23,12 @@ const siteAddress = (href: string, page: string): string | null => {
   if (/^(https?:|#\/)/.test(href)) return href;
   if (href.includes('/public/')) return href.replace(/.*\/public\//, './');
   const [path = '', anchor] = href.split('#');
-  const target = path === '' ? page : pageName(path);
+  const target = path === '' ? page : helpPageNameOf(path);
   return target === null ? null : `#/help/${target}${anchor === undefined ? '' : `/${anchor}`}`;
 };
 
 /** Renders a page of the manual. The Markdown is part of the build, never user input. */
-export const renderPage = (markdown: string, page: string): string =>
+export const renderHelpPage = (markdown: string, page: string): string =>
   new Marked({
     renderer: {
       heading({ depth, text, tokens }): string {

@@ -1,5 +1,5 @@
-import { pageName, renderPage } from './markdown.ts';
-import { MOVED } from './moved.ts';
+import { helpPageNameOf, renderHelpPage } from './markdown.ts';
+import { MOVED_HELP_SECTIONS } from './moved.ts';
 
 const sources = import.meta.glob<string>(
   [
@@ -17,7 +17,7 @@ const sources = import.meta.glob<string>(
 
 /** The Markdown of the manual's pages and the protocols' READMEs, by name. */
 export const helpPages: ReadonlyMap<string | null, string> = new Map(
-  Object.entries(sources).map(([path, markdown]) => [pageName(path), markdown]),
+  Object.entries(sources).map(([path, markdown]) => [helpPageNameOf(path), markdown]),
 );
 
 const protocolLinks = Object.entries(sources)
@@ -32,8 +32,8 @@ export interface HelpAddress {
 
 /** Returns the section that an address opens, which differs if its page or heading has moved. */
 export const resolveHelpAddress = (address: HelpAddress): HelpAddress => {
-  const movedHeading = MOVED.get(`${address.page}/${address.anchor}`);
-  const target = movedHeading ?? MOVED.get(address.page);
+  const movedHeading = MOVED_HELP_SECTIONS.get(`${address.page}/${address.anchor}`);
+  const target = movedHeading ?? MOVED_HELP_SECTIONS.get(address.page);
   if (target === undefined) return address;
   const [page = '', anchor = ''] = target.split('/');
   const keepsHeading =
@@ -46,6 +46,6 @@ export const helpHtml = (page: string): string => {
   const contents = `${helpPages.get('index')}\n## Protocols\n\n${protocolLinks.join('\n')}`;
   const markdown = page === 'index' ? contents : helpPages.get(page);
   return markdown === undefined
-    ? renderPage(`**The manual has no such page. Choose one below.**\n\n${contents}`, 'index')
-    : renderPage(markdown, page);
+    ? renderHelpPage(`**The manual has no such page. Choose one below.**\n\n${contents}`, 'index')
+    : renderHelpPage(markdown, page);
 };

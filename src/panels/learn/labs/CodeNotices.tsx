@@ -68,7 +68,7 @@ export const CodeNotice = ({ session }: NoticeProps) => {
 /**
  * Shown beside a grade if the code came from a link. It says that the code does not count until the student keeps it.
  */
-export const KeepNotice = ({ session }: NoticeProps) =>
+export const LinkedCodeNotGradedNotice = ({ session }: NoticeProps) =>
   useStore(session.store, ({ graded, isLinked }) => isLinked && graded !== null) && (
     <div className={styles['keep']}>
       <p>This code came from a link, so it does not count as your work until you keep it.</p>

@@ -3,14 +3,14 @@ import type { LabSession } from '../../../session/labs/lab-session.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { ShareIcon } from '../../../ui/icons.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
-import { useHold } from '../../common/use-hold.ts';
+import { usePauseWhileOpen } from '../../common/use-pause-while-open.ts';
 
 const LabShare = lazyComponent(async () => (await import('./LabShare.tsx')).LabShare);
 
 /** The Share button of a lab. */
 export const LabShareButton = ({ session }: { readonly session: LabSession }) => {
   const [anchor, setAnchor] = useState<HTMLElement | null>(null);
-  useHold(anchor !== null);
+  usePauseWhileOpen(anchor !== null);
   return (
     <>
       <Button

@@ -2,11 +2,11 @@ import { type ReactNode, useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import type { LabSession, LabTab } from '../../../session/labs/lab-session.ts';
 import { TabList, tabId } from '../../../ui/TabList.tsx';
-import { Checks } from './Checks.tsx';
 import { gradeLabel } from './grade-text.ts';
-import { Instructions } from './Instructions.tsx';
+import { LabCheckList } from './LabCheckList.tsx';
+import { LabInstructions } from './LabInstructions.tsx';
 import styles from './LabPage.module.css';
-import { listTabs, type Workspace } from './views.ts';
+import { type LabPageState, listLabTabs } from './views.ts';
 
 const PANEL_ID = 'lab-view';
 const TEXTS = ['task', 'reference', 'hints'] as const;
@@ -27,7 +27,7 @@ const GradeLabel = ({ session }: { readonly session: LabSession }) => {
   );
 };
 
-interface LabTabsProps extends Workspace {
+interface LabTabsProps extends LabPageState {
   readonly session: LabSession;
   readonly view: LabTab;
   readonly simulator: ReactNode;
@@ -47,7 +47,7 @@ export const LabTabs = ({ onLine, session, simulator, view, ...workspace }: LabT
         <TabList
           label="Lab"
           panelId={PANEL_ID}
-          tabs={listTabs(session.lab, workspace)}
+          tabs={listLabTabs(session.lab, workspace)}
           active={view}
           onChange={session.chooseView}
         />
@@ -62,11 +62,11 @@ export const LabTabs = ({ onLine, session, simulator, view, ...workspace }: LabT
       >
         {TEXTS.map((part) => (
           <div key={part} inert={view !== part}>
-            <Instructions session={session} part={part} />
+            <LabInstructions session={session} part={part} />
           </div>
         ))}
         <div inert={view !== 'checks'}>
-          <Checks session={session} onLine={onLine} />
+          <LabCheckList session={session} onLine={onLine} />
         </div>
         <section aria-label="Run" inert={view !== 'run'}>
           {workspace.hasRun && simulator}

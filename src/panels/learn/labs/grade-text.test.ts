@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findNews, groupNote } from './grade-text.ts';
+import { checkGroupNote, findNewFailureDetails } from './grade-text.ts';
 
 it('tells a mistake and a warning once, whichever server shows them', () => {
   const failures = [
@@ -9,12 +9,14 @@ it('tells a mistake and a warning once, whichever server shows them', () => {
     { sentence: 'c1 waited 900 ms.', line: null },
     { sentence: 'c2 waited 1.5 s.', line: null },
   ];
-  const news = [...findNews(failures.map((failure, id) => ({ id, failure }))).values()];
+  const news = [
+    ...findNewFailureDetails(failures.map((failure, id) => ({ id, failure }))).values(),
+  ];
   expect(news.map(({ isRepeat }) => isRepeat)).toEqual([false, true, false, false, true]);
   expect(news.flatMap(({ warnings }) => warnings)).toEqual(['n1 ignored "vote".']);
 });
 
 it('does not count a check that was not run as one that did not pass', () => {
   const checks = ['passed', 'passed', 'skipped'].map((status) => ({ status }));
-  expect(groupNote({}, { checks }, { checks })).toBe('2 passed, 1 not run');
+  expect(checkGroupNote({}, { checks }, { checks })).toBe('2 passed, 1 not run');
 });

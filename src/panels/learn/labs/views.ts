@@ -3,7 +3,7 @@ import type { LabTab } from '../../../session/labs/lab-session.ts';
 import type { Tab } from '../../../ui/TabList.tsx';
 
 /** The state of the page that decides which tabs a lab has. */
-export interface Workspace {
+export interface LabPageState {
   readonly hasRun: boolean;
   /** True if the editor is shown beside the tabs, rather than in a tab of its own. */
   readonly isSplit: boolean;
@@ -18,13 +18,13 @@ const TABS: readonly Tab<LabTab>[] = [
   { id: 'run', label: 'Run' },
 ];
 
-const isOffered = (view: LabTab, { hasRun, isSplit }: Workspace): boolean =>
+const isOffered = (view: LabTab, { hasRun, isSplit }: LabPageState): boolean =>
   (view !== 'code' || !isSplit) && (view !== 'run' || hasRun);
 
 /** Lists a lab's tabs. */
-export const listTabs = ({ hints }: Lab, workspace: Workspace): readonly Tab<LabTab>[] =>
+export const listLabTabs = ({ hints }: Lab, workspace: LabPageState): readonly Tab<LabTab>[] =>
   TABS.filter(({ id }) => isOffered(id, workspace) && (id !== 'hints' || hints.length > 0));
 
 /** Returns the tab to show: `view`, or the task if that tab is no longer offered. */
-export const shownView = (view: LabTab, workspace: Workspace): LabTab =>
+export const shownLabTab = (view: LabTab, workspace: LabPageState): LabTab =>
   isOffered(view, workspace) ? view : 'task';

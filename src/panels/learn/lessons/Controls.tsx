@@ -2,7 +2,7 @@ import { type ComponentProps, useId } from 'react';
 import { Slider } from '../../../ui/Slider.tsx';
 import styles from './Controls.module.css';
 
-interface ChoicesProps<Option> {
+interface RadioButtonGroupProps<Option> {
   readonly legend: string;
   readonly options: readonly Option[];
   readonly value: Option | undefined;
@@ -11,13 +11,13 @@ interface ChoicesProps<Option> {
 }
 
 /** A group of radio buttons. */
-export const Choices = <Option,>({
+export const RadioButtonGroup = <Option,>({
   legend,
   options,
   value,
   format,
   onChange,
-}: ChoicesProps<Option>) => {
+}: RadioButtonGroupProps<Option>) => {
   const group = useId();
   return (
     <fieldset className={styles['choices']}>

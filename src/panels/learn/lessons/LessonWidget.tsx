@@ -1,7 +1,7 @@
-import { widgets } from './widgets.ts';
+import { lessonWidgets } from './widgets.ts';
 
 /** Shows the widget that a lesson names. */
 export const LessonWidget = ({ name }: { readonly name: string }) => {
-  const Widget = widgets[name];
+  const Widget = lessonWidgets[name];
   return Widget ? <Widget /> : null;
 };

@@ -5,7 +5,7 @@ import { Button } from '../../../ui/Button.tsx';
 import { CheckMark } from '../../../ui/CheckMark.tsx';
 import { useAsync } from '../../common/use-async.ts';
 import layout from './Layout.module.css';
-import { WatchStory } from './WatchStory.tsx';
+import { WatchStoryButton } from './WatchStoryButton.tsx';
 
 /** Asks a story's question without leaving the lesson. The run decides which option is correct. */
 export const StoryQuiz = ({ story }: { readonly story: string }) => {
@@ -38,7 +38,7 @@ export const StoryQuiz = ({ story }: { readonly story: string }) => {
         )}
       </div>
       <div>
-        <WatchStory story={quiz.story} label="Watch this run" />
+        <WatchStoryButton story={quiz.story} label="Watch this run" />
       </div>
     </>
   );

@@ -4,7 +4,7 @@ import { lazyComponent } from '../../../ui/lazy-component.tsx';
 
 const cases = (protocol: string, question: string, problem?: string): ComponentType =>
   lazyComponent(async () =>
-    (await import('../../run/what-if/CaseFigure.tsx')).createCaseFigure(
+    (await import('../../run/what-if/CaseFigure.tsx')).createWhatIfTableFigure(
       protocol,
       question,
       problem,
@@ -12,39 +12,42 @@ const cases = (protocol: string, question: string, problem?: string): ComponentT
   );
 
 /** The component for each `widget:` line of a lesson. Each loads when it is first shown. */
-export const widgets: Readonly<Record<string, ComponentType>> = {
+export const lessonWidgets: Readonly<Record<string, ComponentType>> = {
   'cap-proof': lazyComponent(async () => (await import('./cap/CapProof.tsx')).CapProof),
   'stores-in-partition': lazyComponent(
-    async () => (await import('./cap/StoreTable.tsx')).StoresInPartition,
+    async () => (await import('./cap/StoreTable.tsx')).CapChoiceTable,
   ),
   'stores-without-partition': lazyComponent(
-    async () => (await import('./cap/StoreTable.tsx')).StoresWithoutPartition,
+    async () => (await import('./cap/StoreTable.tsx')).LatencyChoiceTable,
   ),
   'fault-quiz': lazyComponent(
     async () => (await import('./failure-models/FaultQuiz.tsx')).FaultQuiz,
   ),
   'crash-or-partition': lazyComponent(
-    async () => (await import('./failure-models/CrashOrPartition.tsx')).CrashOrPartition,
+    async () =>
+      (await import('./failure-models/CrashOrPartitionWidget.tsx')).CrashOrPartitionWidget,
   ),
   'lamport-clocks': lazyComponent(
-    async () => (await import('./logical-time/ClockDiagram.tsx')).LamportClocks,
+    async () => (await import('./logical-time/ClockDiagram.tsx')).LamportClocksWidget,
   ),
   'vector-clocks': lazyComponent(
-    async () => (await import('./logical-time/ClockDiagram.tsx')).VectorClocks,
+    async () => (await import('./logical-time/ClockDiagram.tsx')).VectorClocksWidget,
   ),
   'epoch-quiz': lazyComponent(async () => (await import('./logical-time/EpochQuiz.tsx')).EpochQuiz),
-  'key-movement': lazyComponent(async () => (await import('./sharding/KeyRings.tsx')).KeyRings),
+  'key-movement': lazyComponent(
+    async () => (await import('./sharding/KeyRemappingWidget.tsx')).KeyRemappingWidget,
+  ),
   'replica-placement': lazyComponent(
     async () => (await import('./sharding/ReplicaPlacement.tsx')).ReplicaPlacement,
   ),
   'read-scaling': lazyComponent(
-    async () => (await import('./sharding/ReadScaling.tsx')).ReadScaling,
+    async () => (await import('./sharding/ReadScalingWidget.tsx')).ReadScalingWidget,
   ),
   'region-failover': lazyComponent(
     async () => (await import('./sharding/RegionFailover.tsx')).RegionFailover,
   ),
   'three-histories': lazyComponent(
-    async () => (await import('./consistency/ThreeHistories.tsx')).ThreeHistories,
+    async () => (await import('./consistency/ExampleHistories.tsx')).ExampleHistories,
   ),
   'history-editor': lazyComponent(
     async () => (await import('./consistency/HistoryEditor.tsx')).HistoryEditor,
@@ -53,7 +56,7 @@ export const widgets: Readonly<Record<string, ComponentType>> = {
     async () => (await import('./quorums/QuorumSliders.tsx')).QuorumSliders,
   ),
   'cluster-sizes': lazyComponent(
-    async () => (await import('./quorums/ClusterSizes.tsx')).ClusterSizes,
+    async () => (await import('./quorums/ClusterSizeTable.tsx')).ClusterSizeTable,
   ),
   'flp-game': lazyComponent(async () => (await import('./flp/FlpGame.tsx')).FlpGame),
   'schedule-editor': lazyComponent(

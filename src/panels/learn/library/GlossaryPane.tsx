@@ -3,7 +3,7 @@ import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
 import { listEntries } from '../../../scenario/glossary-entries.ts';
 import { plainPaths } from '../../../scenario/links/plain-paths.ts';
 import { Select } from '../../../ui/Select.tsx';
-import { PlainLink } from '../../common/PlainLink.tsx';
+import { StaticPageLink } from '../../common/StaticPageLink.tsx';
 import { TermList } from '../glossary/TermList.tsx';
 import styles from './Cards.module.css';
 
@@ -32,7 +32,7 @@ export const GlossaryPane = ({ catalogue, onFollow }: GlossaryPaneProps) => {
     <section className={styles['entry']} aria-label="Glossary">
       <h3 className={styles['title']}>Glossary</h3>
       <Select label="Show" value={scope} choices={choices} onChange={setScope} />
-      <PlainLink path={plainPaths.glossary()}>Read as a plain page</PlainLink>
+      <StaticPageLink path={plainPaths.glossary()}>Read as a plain page</StaticPageLink>
       <TermList entries={entries} onFollow={onFollow} />
     </section>
   );

@@ -1,9 +1,9 @@
 import type { CatalogueScenario } from '../../../protocols/catalogue-entry.ts';
 import { onPlainClick } from '../../../ui/plain-click.ts';
-import { Highlighted } from './Highlighted.tsx';
 import styles from './ScenarioCard.module.css';
 import { StoryThumbnail } from './StoryThumbnail.tsx';
-import type { Passage } from './search-documents.ts';
+import type { SearchPassage } from './search-documents.ts';
+import { TextWithSearchMatches } from './TextWithSearchMatches.tsx';
 
 const ExpectedOutcome = ({ rulesOff, breaks }: CatalogueScenario) => (
   <>
@@ -27,7 +27,7 @@ interface ScenarioCardProps {
   readonly title: string;
   readonly summary: string;
   /** In a search result, the matching passage. Its text and link replace `summary` and `href`. */
-  readonly quote?: Passage;
+  readonly quote?: SearchPassage;
   readonly category?: string | undefined;
   /** The story that the card opens. It is absent for other pages, such as a comparison or a sweep. */
   readonly scenario?: CatalogueScenario;
@@ -66,7 +66,7 @@ export const ScenarioCard = ({
       {category && <span className={styles['category']}>{category}</span>}
       <span className={styles['title']}>
         <span>
-          <Highlighted text={title} words={words} />
+          <TextWithSearchMatches text={title} words={words} />
         </span>
         {isCurrent && <span className={styles['current']}>Open now</span>}
         {isBestMatch && (
@@ -80,7 +80,7 @@ export const ScenarioCard = ({
         data-code={quote.isCode}
         translate={quote.isCode ? 'no' : undefined}
       >
-        <Highlighted text={quote.text} words={words} />
+        <TextWithSearchMatches text={quote.text} words={words} />
       </span>
       {scenario && <ExpectedOutcome {...scenario} />}
     </span>

@@ -40,7 +40,7 @@ const blockDocument = (
 });
 
 /** Lists a protocol's rules and the blocks of its pseudocode, in all its modes. */
-export const listAlgorithm = (protocol: CatalogueProtocol): readonly SearchDocument[] => {
+export const listAlgorithmDocuments = (protocol: CatalogueProtocol): readonly SearchDocument[] => {
   const { algorithm = '', rules = [] } =
     listings.find((each) => each.protocol === protocol.id) ?? {};
   return [

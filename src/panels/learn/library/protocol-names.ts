@@ -3,7 +3,7 @@ import { findPairAddress } from '../../../scenario/pairable.ts';
 import { REAL_SYSTEMS } from '../../../scenario/real-systems.ts';
 import { comparisonStoryLink, libraryAddress } from '../../../session/routing/page-links.ts';
 import { contentWords, phraseKey, stem } from './query-words.ts';
-import type { Matches, TextIndex } from './ranking.ts';
+import type { QueryTermMatches, TextIndex } from './ranking.ts';
 import type { SearchDocument } from './search-documents.ts';
 import { PROTOCOL_ALIASES, SYSTEM_ALIASES } from './synonyms.ts';
 
@@ -35,7 +35,7 @@ const ownNamesOf = ({ id, title }: CatalogueProtocol): readonly string[] => [
 ];
 
 /** Returns the names of the protocols and of the real systems that they model, keyed by `phraseKey`. */
-export const indexProtocols = (
+export const indexProtocolNames = (
   catalogue: readonly CatalogueProtocol[],
 ): ReadonlyMap<string, ProtocolName> =>
   new Map(
@@ -56,7 +56,7 @@ export const indexProtocols = (
 const PAGE_WORDS = ['protocol', 'algorithm', 'overview'];
 
 /** Lists the queries that have one of a protocol's names before or after one of these words. */
-export const namesWith = (
+export const queriesWithProtocolName = (
   protocol: CatalogueProtocol,
   words: readonly string[],
 ): readonly string[] =>
@@ -65,20 +65,22 @@ export const namesWith = (
   );
 
 /** Returns the search document for a protocol's page, which is the first result for that protocol's name. */
-export const pageOf = (protocol: CatalogueProtocol): SearchDocument => ({
+export const protocolPageDocumentOf = (protocol: CatalogueProtocol): SearchDocument => ({
   href: libraryAddress(protocol.id),
   title: protocol.title,
   summary: protocol.summary,
   category: 'Protocol',
   topics: [],
   weight: 0.5,
-  names: [protocol.id, ...ownNamesOf(protocol), ...namesWith(protocol, PAGE_WORDS)],
+  names: [protocol.id, ...ownNamesOf(protocol), ...queriesWithProtocolName(protocol, PAGE_WORDS)],
   body: [],
 });
 
 /** Returns whether a document runs or explains a protocol. */
-export const isAbout = ({ protocol, subjects = [] }: SearchDocument, id: string): boolean =>
-  protocol === id || subjects.includes(id);
+export const isDocumentAboutProtocol = (
+  { protocol, subjects = [] }: SearchDocument,
+  id: string,
+): boolean => protocol === id || subjects.includes(id);
 
 /** Returns the indices of the index entries that contain a name as a phrase. */
 const findMentions = ({ entries, match, stemsOf }: TextIndex, name: string): readonly number[] => {
@@ -93,15 +95,18 @@ const findMentions = ({ entries, match, stemsOf }: TextIndex, name: string): rea
 };
 
 /** Scores a protocol's own documents, and anything else that mentions it. */
-export const matchProtocol = (
+export const scoreDocumentsForProtocol = (
   index: TextIndex,
   { isSystem, name, protocol }: ProtocolName,
-): Matches => {
+): QueryTermMatches => {
   const mentions = (isSystem ? [name] : ownNamesOf(protocol))
     .flatMap((each) => findMentions(index, each))
     .map((id) => [id, PROTOCOL_SCORE * MENTION_WEIGHT] as const);
   const own = index.entries
-    .filter(({ document, passage }) => passage === undefined && isAbout(document, protocol.id))
+    .filter(
+      ({ document, passage }) =>
+        passage === undefined && isDocumentAboutProtocol(document, protocol.id),
+    )
     .map(
       ({ id }) =>
         [
@@ -120,7 +125,9 @@ export const matchProtocol = (
  * Returns a search result that compares the protocols that a query names, or none unless at least two can be compared.
  * Two protocols open as a live pair of clusters if they support that.
  */
-export const compareProtocols = (named: readonly ProtocolName[]): readonly SearchDocument[] => {
+export const comparisonResultForQuery = (
+  named: readonly ProtocolName[],
+): readonly SearchDocument[] => {
   const protocols = [...new Set(named.map(({ protocol }) => protocol))]
     .filter(({ isComparable }) => isComparable)
     .slice(0, MOST_COMPARED);
@@ -140,7 +147,7 @@ export const compareProtocols = (named: readonly ProtocolName[]): readonly Searc
 };
 
 /** Returns the tables of rivals that have all the protocols that a query names, if it names several. */
-export const findRivalTables = (
+export const findProtocolComparisonTables = (
   documents: readonly SearchDocument[],
   named: readonly ProtocolName[],
 ): readonly SearchDocument[] => {

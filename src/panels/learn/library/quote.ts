@@ -1,6 +1,6 @@
-import { contentWords, findNames, indexedWords, phraseKey, stem } from './query-words.ts';
-import type { Matches } from './ranking.ts';
-import type { Passage, SearchDocument } from './search-documents.ts';
+import { contentWords, findNamesInQuery, indexedWords, phraseKey, stem } from './query-words.ts';
+import type { QueryTermMatches } from './ranking.ts';
+import type { SearchDocument, SearchPassage } from './search-documents.ts';
 
 /**
  * The usual maximum length of a quotation. It continues with whole sentences up to this length, since a reason often
@@ -20,7 +20,7 @@ const SHORTEST_QUOTE = 45;
  */
 const CAPTION_MARGIN = 1.3;
 
-const coverageOf = (text: string, words: readonly Matches[]): number => {
+const coverageOf = (text: string, words: readonly QueryTermMatches[]): number => {
   const stems = new Set(indexedWords(text).map(stem));
   return words.reduce(
     (sum, { rarity, terms }) => sum + (terms.some((term) => stems.has(term)) ? rarity : 0),
@@ -28,7 +28,7 @@ const coverageOf = (text: string, words: readonly Matches[]): number => {
   );
 };
 
-const excerptOf = (text: string, words: readonly Matches[]): string => {
+const excerptOf = (text: string, words: readonly QueryTermMatches[]): string => {
   if (text.length <= QUOTE_LENGTH) return text;
   // A table's row is quoted from its start, since a cell means nothing alone.
   const isRow = text.includes(' · ');
@@ -45,10 +45,10 @@ const excerptOf = (text: string, words: readonly Matches[]): string => {
 export const findDefinition = (
   { passages = [], summary, topics }: SearchDocument,
   topicKey: string | undefined,
-): Passage | undefined => {
+): SearchPassage | undefined => {
   if (summary !== '') return undefined;
   const mentions = (text: string): boolean =>
-    findNames(contentWords(text.toLowerCase()), (key) => key === topicKey).keys.length > 0;
+    findNamesInQuery(contentWords(text.toLowerCase()), (key) => key === topicKey).keys.length > 0;
   // A bold term defines the topic only if the whole term is one of the section's topics. "CAP theorem" defines CAP, but
   // "availability zones" does not define availability.
   const isTopic = (term: string): boolean =>
@@ -64,11 +64,11 @@ export const findDefinition = (
  * Returns the text that a search result shows, and the link that it opens: the best passage if that adds enough, or
  * else the summary.
  */
-export const quoteOf = (
+export const searchExcerptOf = (
   { category, href, passages = [], summary, title }: SearchDocument,
-  best: Passage | undefined,
-  words: readonly Matches[],
-): Passage => {
+  best: SearchPassage | undefined,
+  words: readonly QueryTermMatches[],
+): SearchPassage => {
   const passage = best ?? passages[0];
   const heading = `${category} ${title} ${summary}`;
   if (passage === undefined) return { text: summary, href };

@@ -1,8 +1,8 @@
 import { memoize } from 'es-toolkit/function';
 import MiniSearch from 'minisearch';
 import { sum } from '../../../sim/data/arithmetic.ts';
-import { contentWords, indexedWords, relatedWords, stem, variablesIn } from './query-words.ts';
-import type { Passage, SearchDocument } from './search-documents.ts';
+import { contentWords, indexedWords, relatedWords, stem, variableNamesIn } from './query-words.ts';
+import type { SearchDocument, SearchPassage } from './search-documents.ts';
 
 /**
  * The weight of a match in each field. A word counts once for a document: in the best field that contains it, or in the
@@ -84,7 +84,7 @@ const REREAD_DOCUMENTS = 60;
 const MIN_SCORE_SHARE = 0.25;
 
 /** Where one word or name of a query occurs. */
-export interface Matches {
+export interface QueryTermMatches {
   /** The score of each matching entry, keyed by its index in `TextIndex.entries`. */
   readonly scores: ReadonlyMap<number, number>;
   readonly rarity: number;
@@ -96,7 +96,7 @@ export interface Matches {
 interface Entry {
   readonly id: number;
   readonly document: SearchDocument;
-  readonly passage?: Passage;
+  readonly passage?: SearchPassage;
 }
 
 /**
@@ -106,7 +106,7 @@ interface Entry {
 export interface TextIndex {
   readonly entries: readonly Entry[];
   /** Scores the entries that contain a word or one of its synonyms. Rare words score higher. */
-  readonly match: (word: string, isPrefix: boolean) => Matches;
+  readonly match: (word: string, isPrefix: boolean) => QueryTermMatches;
   readonly stemsOf: (text: string) => readonly string[];
 }
 
@@ -135,7 +135,7 @@ export const indexText = (documents: readonly SearchDocument[]): TextIndex => {
 
   const variables = new Set(
     entries.flatMap(({ passage }) =>
-      passage?.isCode ? variablesIn(passage.text).map(stemOf) : [],
+      passage?.isCode ? variableNamesIn(passage.text).map(stemOf) : [],
     ),
   );
 
@@ -158,7 +158,7 @@ export const indexText = (documents: readonly SearchDocument[]): TextIndex => {
       : INCIDENTAL_WEIGHT;
   };
 
-  const match = (word: string, isPrefix: boolean): Matches => {
+  const match = (word: string, isPrefix: boolean): QueryTermMatches => {
     const own = stem(word);
     const hits = index.search([word, ...relatedWords(word)].join(' '), {
       prefix: (term) => isPrefix && term === own,
@@ -188,11 +188,11 @@ export const indexText = (documents: readonly SearchDocument[]): TextIndex => {
 };
 
 /** A document that matches a query, with its best passage if any matches. */
-export interface Hit extends Entry {
+export interface SearchHit extends Entry {
   readonly score: number;
 }
 
-const byScore = (a: Hit, b: Hit): number => b.score - a.score;
+const byScore = (a: SearchHit, b: SearchHit): number => b.score - a.score;
 
 /**
  * If a word occurs both in a passage and in the document's own fields, the lower of the two scores is added with this
@@ -203,10 +203,10 @@ const REPEAT_WEIGHT = 0.25;
 /** Scores a document with each of its matching entries, best first. Lacking some of the words lowers a score. */
 const scoreEntries = (
   { entries }: TextIndex,
-  words: readonly Matches[],
+  words: readonly QueryTermMatches[],
   id: number,
   indexes: readonly number[],
-): readonly Hit[] => {
+): readonly SearchHit[] => {
   const total = sum(words.map(({ rarity }) => rarity));
   const columns = words.map(({ rarity, scores }) => ({
     rarity,
@@ -232,12 +232,12 @@ const pairsOf = (stems: readonly string[]): readonly string[] =>
   stems.slice(1).map((each, index) => `${stems[index]} ${each}`);
 
 /** Ranks the documents by their title and best passage together, so that words count most where they occur together. */
-export const rank = (
+export const rankDocuments = (
   index: TextIndex,
-  words: readonly Matches[],
+  words: readonly QueryTermMatches[],
   phrase: readonly string[],
   weightOf: (document: SearchDocument) => number,
-): readonly Hit[] => {
+): readonly SearchHit[] => {
   const found = new Map<number, number[]>();
   for (const each of new Set(words.flatMap(({ scores }) => [...scores.keys()]))) {
     const id = index.entries[each]?.id ?? each;
@@ -245,7 +245,7 @@ export const rank = (
   }
   const stems = phrase.flatMap((word) => [word, ...relatedWords(word)]).map(stem);
   const pairs = pairsOf(phrase.map(stem));
-  const withPhrases = (hit: Hit): Hit => {
+  const withPhrases = (hit: SearchHit): SearchHit => {
     const texts = [hit.document.title, hit.document.summary, hit.passage?.text ?? ''];
     const present = texts.flatMap((text) => pairsOf(index.stemsOf(text)));
     const count = pairs.filter((pair) => present.includes(pair)).length;

@@ -1,11 +1,11 @@
 import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
 import { createSearch, type SearchResults } from './search.ts';
-import type { Passage, SearchDocument } from './search-documents.ts';
+import type { SearchDocument, SearchPassage } from './search-documents.ts';
 
 /** The results of one query, in a form that a worker can send. */
-export interface QuotedResults extends Omit<SearchResults, 'documents' | 'quote'> {
+export interface SearchResultsWithExcerpts extends Omit<SearchResults, 'documents' | 'quote'> {
   /** The best matches, up to the limit that was asked for. */
-  readonly documents: readonly (SearchDocument & { readonly quote: Passage })[];
+  readonly documents: readonly (SearchDocument & { readonly quote: SearchPassage })[];
   /** The number of all matches. */
   readonly count: number;
 }
@@ -22,7 +22,7 @@ export type SiteSearchApi = {
   readonly searchSite: (request: {
     readonly query: string;
     readonly limit: number;
-  }) => Promise<QuotedResults>;
+  }) => Promise<SearchResultsWithExcerpts>;
 };
 
 /** Creates the handlers, which share one index. */

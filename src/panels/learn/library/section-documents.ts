@@ -1,9 +1,9 @@
 import { sheets } from 'virtual:sheets';
 import { answerOf, type ChapterPart, parseChapter } from '../../../course/chapters/chapter.ts';
-import { headingAnchor, pageName } from '../help/markdown.ts';
+import { headingAnchor, helpPageNameOf } from '../help/markdown.ts';
 import { helpPages } from '../help/pages.ts';
 import { chapterTexts } from './activity-documents.ts';
-import type { Passage, SearchDocument } from './search-documents.ts';
+import type { SearchDocument, SearchPassage } from './search-documents.ts';
 import { sectionTopicsOf } from './section-topics.ts';
 
 /**
@@ -45,7 +45,7 @@ const plainText = (markdown: string): string =>
     .trim();
 
 /** Splits Markdown into its paragraphs, list items and table rows. */
-const passagesOf = (markdown: string, href: string): readonly Passage[] =>
+const passagesOf = (markdown: string, href: string): readonly SearchPassage[] =>
   markdown
     .replace(TABLE_HEADING, '')
     .replace(READING_ADVICE, '')
@@ -142,10 +142,10 @@ const listHelp = (page: string, markdown: string): readonly SearchDocument[] =>
     );
 
 /** Lists the sections of the chapters and of Help, and the chapters' questions. */
-export const listSections = (): readonly SearchDocument[] =>
+export const listSectionDocuments = (): readonly SearchDocument[] =>
   [
     ...Object.entries(chapterTexts).flatMap(([path, text]) =>
-      listChapter(pageName(path) ?? '', text),
+      listChapter(helpPageNameOf(path) ?? '', text),
     ),
     ...[...helpPages].flatMap(([page, text]) => listHelp(page ?? '', text)),
   ].filter(({ title }) => !UNLISTED_SECTIONS.includes(title));

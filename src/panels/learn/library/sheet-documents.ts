@@ -2,8 +2,8 @@ import { rivalsAddress, summaryAddress } from '../../../course/sheets/address.ts
 import { RIVALS } from '../../../course/sheets/rivals.ts';
 import { type SheetStatement, textOf } from '../../../course/sheets/sheet.ts';
 import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
-import { sheetOf } from '../sheet/sheet-of.ts';
-import { namesWith } from './protocol-names.ts';
+import { revisionSheetOf } from '../sheet/sheet-of.ts';
+import { queriesWithProtocolName } from './protocol-names.ts';
 import type { SearchDocument } from './search-documents.ts';
 
 /**
@@ -38,9 +38,9 @@ const formatStatement = (statement: SheetStatement): string => {
 };
 
 /** Returns a protocol's Summary, with a passage for each line of its sheet. */
-export const summaryOf = (protocol: CatalogueProtocol): SearchDocument => {
+export const protocolSummaryDocumentOf = (protocol: CatalogueProtocol): SearchDocument => {
   const href = summaryAddress(protocol.id);
-  const sheet = sheetOf(protocol);
+  const sheet = revisionSheetOf(protocol);
   return {
     href,
     title: 'Summary',
@@ -48,7 +48,7 @@ export const summaryOf = (protocol: CatalogueProtocol): SearchDocument => {
     category: `Revision sheet · ${protocol.title}`,
     protocol: protocol.id,
     topics: [],
-    names: namesWith(protocol, SUMMARY_WORDS),
+    names: queriesWithProtocolName(protocol, SUMMARY_WORDS),
     body: [],
     passages: sheet?.statements.map((each) => ({ text: formatStatement(each), href })) ?? [],
     weight: SHEET_WEIGHT,
@@ -57,7 +57,9 @@ export const summaryOf = (protocol: CatalogueProtocol): SearchDocument => {
 };
 
 /** Lists the tables of rivals. */
-export const listRivals = (catalogue: readonly CatalogueProtocol[]): readonly SearchDocument[] =>
+export const listComparisonTableDocuments = (
+  catalogue: readonly CatalogueProtocol[],
+): readonly SearchDocument[] =>
   RIVALS.map(({ id, protocols, title }) => ({
     href: rivalsAddress(id),
     title: `${title} compared`,

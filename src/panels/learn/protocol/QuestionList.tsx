@@ -1,6 +1,6 @@
 import { commonQuestionsOf } from '../../../course/common-questions/library.ts';
 import styles from './Protocol.module.css';
-import type { ProtocolProps } from './Stories.tsx';
+import type { ProtocolProps } from './ProtocolStoryGroups.tsx';
 
 /** A protocol's common questions, by group. Each unfolds to its answer. */
 export const QuestionList = ({ protocol }: ProtocolProps) => {

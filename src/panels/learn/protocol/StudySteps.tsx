@@ -5,8 +5,8 @@ import { useMigratedLabDrafts } from '../../../session/labs/migrate-drafts.ts';
 import { onPlainClick } from '../../../ui/plain-click.ts';
 import { useAsync } from '../../common/use-async.ts';
 import styles from './Protocol.module.css';
-import type { ProtocolProps } from './Stories.tsx';
-import { hasWatched, listStudySteps, type StudyLink } from './study-steps.ts';
+import type { ProtocolProps } from './ProtocolStoryGroups.tsx';
+import { hasFinishedIntroduction, listStudySteps, type StudyLink } from './study-steps.ts';
 
 const STEPS = {
   watch: ['Watch', Play],
@@ -46,7 +46,7 @@ const Links = ({
 export const StudySteps = (props: ProtocolProps) => {
   const { protocol } = props;
   const { value: isWatched = false } = useAsync(
-    useCallback(() => hasWatched(protocol.id), [protocol]),
+    useCallback(() => hasFinishedIntroduction(protocol.id), [protocol]),
   );
   useMigratedLabDrafts();
   const steps = useStudentWork(() => listStudySteps(protocol, isWatched));

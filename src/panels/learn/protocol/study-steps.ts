@@ -22,7 +22,7 @@ import {
 import { hasRolePlayLink } from '../../../session/role-play/offer.ts';
 import { INTRODUCTION_STORY_ID, storyAddress } from '../../../session/routing/page-links.ts';
 import { slugOf } from '../../../text/slug.ts';
-import { listPracticeOn } from '../course/practice/list-practice.ts';
+import { listPracticeForProtocol } from '../course/practice/list-practice.ts';
 
 /** Something to watch, read or do about a protocol. */
 export interface StudyLink {
@@ -58,7 +58,7 @@ const listExperiments = ({
  * collapsed part of the list behind the exercises.
  */
 const listPractice = (protocol: string): readonly StudyLink[] => {
-  const kinds = listPracticeOn(protocol);
+  const kinds = listPracticeForProtocol(protocol);
   return [
     ...kinds.flatMap((each) => each.slice(0, 1)),
     ...kinds.flatMap((each) => each.slice(1)),
@@ -99,7 +99,7 @@ const findInCourse = (protocol: string): Record<'read' | 'quiz', readonly StudyL
 };
 
 /** Returns whether the student has finished a protocol's introduction, as the course counts it. */
-export const hasWatched = async (protocol: string): Promise<boolean> => {
+export const hasFinishedIntroduction = async (protocol: string): Promise<boolean> => {
   const key = `${protocol}/${INTRODUCTION_STORY_ID}`;
   if (!(key in storyIndex)) return false;
   const { items } = await listCourse(parseCourse(`# Course: Introduction\n- ${key}`), {

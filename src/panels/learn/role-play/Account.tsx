@@ -2,20 +2,20 @@ import { useEffect, useRef } from 'react';
 import type { ConsequenceChainEvent } from '../../../hunt/role-play/key-events.ts';
 import { useSession } from '../../../session/store.ts';
 import type { Decision } from '../../../sim/protocol/role-play.ts';
-import { Prose } from '../../common/Prose.tsx';
+import { SentenceWithValues } from '../../common/SentenceWithValues.tsx';
 import styles from './RolePlay.module.css';
 
 /** What the server has seen before its decision, and what the cluster must achieve. */
-export const Recap = ({ decision }: { readonly decision: Decision }) => (
+export const RolePlayRecap = ({ decision }: { readonly decision: Decision }) => (
   <p className={styles['recap']} data-spoken>
-    <b>So far:</b> <Prose text={decision.recap} />{' '}
+    <b>So far:</b> <SentenceWithValues text={decision.recap} />{' '}
     <span>
-      <b>Goal:</b> <Prose text={decision.goal} />
+      <b>Goal:</b> <SentenceWithValues text={decision.goal} />
     </span>
   </p>
 );
 
-interface EventsProps {
+interface ChoiceConsequenceEventsProps {
   readonly events: readonly ConsequenceChainEvent[];
   readonly isMoving: boolean;
   /** Whether the events form one paragraph, without their times. */
@@ -26,7 +26,11 @@ interface EventsProps {
  * Lists the events that lead from the user's choice to its result. Each line's space is reserved from the start, and
  * the line appears when the run reaches its event.
  */
-export const Events = ({ events, isMoving, isRunOn }: EventsProps) => {
+export const ChoiceConsequenceEvents = ({
+  events,
+  isMoving,
+  isRunOn,
+}: ChoiceConsequenceEventsProps) => {
   const list = useRef<HTMLOListElement>(null);
   const dueCount = useSession(
     ({ run }) => events.filter(({ index }) => !isMoving || index < (run?.eventCount ?? 0)).length,
@@ -53,7 +57,7 @@ export const Events = ({ events, isMoving, isRunOn }: EventsProps) => {
         <li key={`${index} ${text}`} data-kind={kind} data-due={position < dueCount}>
           {(!isRunOn || kind === 'unseen' || kind === 'step') && <b>{heading}:</b>}{' '}
           <span>
-            <Prose text={text} />
+            <SentenceWithValues text={text} />
           </span>{' '}
         </li>
       ))}

@@ -3,9 +3,9 @@ import { MARKS } from '../../../hunt/role-play/marks.ts';
 import type { ServerKnowledgeAtDecision } from '../../../session/role-play/knowledge.ts';
 import { feedbackOf } from '../../../session/role-play/page-text.ts';
 import type { RolePlayController, RolePlayState } from '../../../session/role-play/player.ts';
-import { Prose } from '../../common/Prose.tsx';
-import { Rows } from '../../inspect/variables/Rows.tsx';
+import { SentenceWithValues } from '../../common/SentenceWithValues.tsx';
 import { VariableBoxes } from '../../inspect/variables/VariableBoxes.tsx';
+import { VariableRows } from '../../inspect/variables/VariableRows.tsx';
 import styles from './RolePlay.module.css';
 
 interface ServerKnowledgeProps {
@@ -36,7 +36,7 @@ export const ServerKnowledge = ({ hasChosen, isBrief, knowledge }: ServerKnowled
         <h3>
           {input.heading} <b translate="no">{input.name}</b> {input.rest}
         </h3>
-        {fields.length > 0 && <Rows rows={fields} />}
+        {fields.length > 0 && <VariableRows rows={fields} />}
       </div>
       <VariableBoxes view={isBrief ? keyVariables : variables} />
     </section>
@@ -47,7 +47,7 @@ export const ServerKnowledge = ({ hasChosen, isBrief, knowledge }: ServerKnowled
  * The options of a decision. They stay enabled after a choice, so that a user who was right can still see what a wrong
  * option breaks.
  */
-export const Options = ({ player }: { readonly player: RolePlayController }) => {
+export const DecisionOptions = ({ player }: { readonly player: RolePlayController }) => {
   const { index: number, question, shown, tried } = useStore(player.store);
   return (
     <section
@@ -89,7 +89,7 @@ export const Options = ({ player }: { readonly player: RolePlayController }) => 
 };
 
 /** Says how the choice led to its result. */
-export const Feedback = (state: RolePlayState) => {
+export const DecisionFeedback = (state: RolePlayState) => {
   const feedback = feedbackOf(state);
   return (
     feedback && (
@@ -98,7 +98,7 @@ export const Feedback = (state: RolePlayState) => {
         data-due={feedback.isDue}
         data-spoken={feedback.isDue || undefined}
       >
-        <b>{feedback.lead}</b> <Prose text={feedback.text} />
+        <b>{feedback.lead}</b> <SentenceWithValues text={feedback.text} />
       </p>
     )
   );

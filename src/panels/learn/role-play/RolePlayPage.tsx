@@ -14,16 +14,16 @@ import type { RolePlayController, RolePlayState } from '../../../session/role-pl
 import { SessionProvider } from '../../../session/store.ts';
 import { directionOf } from '../../../text/direction.ts';
 import { whenIdle } from '../../../ui/when-idle.ts';
-import { Prose } from '../../common/Prose.tsx';
-import { useArrangement } from '../../common/use-arrangement.ts';
+import { SentenceWithValues } from '../../common/SentenceWithValues.tsx';
 import { useAsync } from '../../common/use-async.ts';
+import { usePageArrangement } from '../../common/use-page-arrangement.ts';
 import { useViewKeys } from '../../common/use-view-keys.ts';
-import { LinkedText } from '../../run/caption/LinkedText.tsx';
-import { Events, Recap } from './Account.tsx';
-import { Feedback, Options, ServerKnowledge } from './Decision.tsx';
-import { FirstChoices } from './FirstChoices.tsx';
+import { CaptionWithMentions } from '../../run/caption/CaptionWithMentions.tsx';
+import { ChoiceConsequenceEvents, RolePlayRecap } from './Account.tsx';
+import { DecisionFeedback, DecisionOptions, ServerKnowledge } from './Decision.tsx';
+import { FirstChoicesSummary } from './FirstChoicesSummary.tsx';
 import styles from './RolePlay.module.css';
-import { RolePlaySteps } from './RolePlaySteps.tsx';
+import { RolePlayStepControls } from './RolePlayStepControls.tsx';
 import { RolePlayTopBar } from './RolePlayTopBar.tsx';
 
 /**
@@ -38,11 +38,11 @@ const MAX_EVENTS = { full: 6, embedded: 6, presenting: 4, small: 0 } as const;
  */
 const Caption = (state: RolePlayState) => {
   const result = revealedChoiceOf(state);
-  if (result === null) return <Prose text={rolePlayCaptionOf(state)} />;
+  if (result === null) return <SentenceWithValues text={rolePlayCaptionOf(state)} />;
   return (
     <>
       <b data-result={MARKS[result.kind].tone}>{result.heading}.</b>{' '}
-      <LinkedText text={result.text} isPlain />
+      <CaptionWithMentions text={result.text} isPlain />
     </>
   );
 };
@@ -74,7 +74,7 @@ interface RolePlayPageProps extends OpenedRolePlay {
 export const RolePlayPage = ({ leave, mode, note, player, stage, wayOut }: RolePlayPageProps) => {
   const state = useStore(player.store);
   const { index, isOver, knowledge, question, shown } = state;
-  const arrangement = useArrangement();
+  const arrangement = usePageArrangement();
   const isBrief = arrangement !== 'wide' || mode !== 'full';
   const showsClients = arrangement === 'wide' || !state.isAmongServers;
   const maxEvents = arrangement === 'wide' ? MAX_EVENTS[mode] : MAX_EVENTS.small;
@@ -113,14 +113,14 @@ export const RolePlayPage = ({ leave, mode, note, player, stage, wayOut }: RoleP
           data-deciding={shown === null}
         >
           <h1 className="unseen">{title}</h1>
-          {!isOver && !shown && <Recap decision={question.decision} />}
+          {!isOver && !shown && <RolePlayRecap decision={question.decision} />}
           <div className={styles['caption']}>
             <p data-spoken>
               <Caption {...state} />
             </p>
           </div>
           {isOver ? (
-            <FirstChoices player={player}>{exit}</FirstChoices>
+            <FirstChoicesSummary player={player}>{exit}</FirstChoicesSummary>
           ) : (
             <>
               <div className={styles['side']}>
@@ -129,15 +129,17 @@ export const RolePlayPage = ({ leave, mode, note, player, stage, wayOut }: RoleP
                   {...{ isBrief, knowledge }}
                   hasChosen={shown !== null}
                 />
-                <Options player={player} />
-                {(mode !== 'presenting' || shown?.kind !== 'correct') && <Feedback {...state} />}
+                <DecisionOptions player={player} />
+                {(mode !== 'presenting' || shown?.kind !== 'correct') && (
+                  <DecisionFeedback {...state} />
+                )}
                 {exit}
               </div>
               <div className={styles['stage']} data-violated={shown?.kind === 'violation'}>
                 {stage(showsClients)}
               </div>
               {shown && (
-                <Events
+                <ChoiceConsequenceEvents
                   key={shown.option.label}
                   events={shown.events}
                   isRunOn={shown.events.length > maxEvents}
@@ -146,7 +148,7 @@ export const RolePlayPage = ({ leave, mode, note, player, stage, wayOut }: RoleP
               )}
             </>
           )}
-          <RolePlaySteps
+          <RolePlayStepControls
             player={player}
             chooseAction={mode === 'presenting' ? presenterActionOf : readerActionOf}
           />

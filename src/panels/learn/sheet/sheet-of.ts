@@ -4,5 +4,5 @@ import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
 import { isBuiltIn } from '../../common/catalogue.ts';
 
 /** Returns a protocol's sheet. A user's protocol has none, even if it takes the ID of a built-in one. */
-export const sheetOf = (protocol: CatalogueProtocol): RevisionSheet | undefined =>
+export const revisionSheetOf = (protocol: CatalogueProtocol): RevisionSheet | undefined =>
   isBuiltIn(protocol) ? sheets.get(protocol.id) : undefined;

@@ -2,7 +2,7 @@ import { parseSlide } from '../../../course/lecture/slide-content.ts';
 import { lexCaption, lexProse } from '../../../course/lecture/slide-markdown.ts';
 import { directionOf } from '../../../text/direction.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
-import { Blocks, renderAll } from '../../common/Markdown.tsx';
+import { MarkdownBlocks, renderMarkdownTokens } from '../../common/Markdown.tsx';
 import styles from './Slide.module.css';
 
 const SlideFigure = lazyComponent(async () => (await import('./SlideFigure.tsx')).SlideFigure);
@@ -20,7 +20,7 @@ export const SlideBody = ({ isSpoken, markdown }: SlideBodyProps) => {
     <div className={styles['body']}>
       {prose.trim() !== '' && (
         <div className={styles['prose']} dir={directionOf(prose)} data-spoken={isSpoken}>
-          <Blocks text={prose} lex={lexProse} />
+          <MarkdownBlocks text={prose} lex={lexProse} />
         </div>
       )}
       {figures[0] && (
@@ -30,7 +30,7 @@ export const SlideBody = ({ isSpoken, markdown }: SlideBodyProps) => {
           </div>
           {captions[0] && (
             <figcaption dir={directionOf(captions[0].value)} data-spoken={isSpoken}>
-              {renderAll(lexCaption(captions[0].value))}
+              {renderMarkdownTokens(lexCaption(captions[0].value))}
             </figcaption>
           )}
         </figure>

@@ -12,17 +12,17 @@ import { UNTRANSLATED } from '../../../ui/translation/untranslated.ts';
 import { ErrorMessage } from '../../common/ErrorMessage.tsx';
 import { useAsync } from '../../common/use-async.ts';
 import { useContentSize } from '../../common/use-content-size.ts';
-import { FigureText } from '../../inspect/figure/FigureText.tsx';
-import { matchCopies } from '../../inspect/figure/match-copies.ts';
-import { paletteOf } from '../../run/caption/mention-colours.ts';
-import { StillMap } from '../../run/setup/StillMap.tsx';
+import { FigureTextAlternative } from '../../inspect/figure/FigureTextAlternative.tsx';
+import { colourCopiesLikeStage } from '../../inspect/figure/match-copies.ts';
+import { valueColoursOf } from '../../run/caption/mention-colours.ts';
+import { StaticRegionMap } from '../../run/setup/StaticRegionMap.tsx';
+import { StaticHistory } from './StaticHistory.tsx';
+import { StaticQuorums } from './StaticQuorums.tsx';
 import styles from './Still.module.css';
-import { StillHistory } from './StillHistory.tsx';
-import { StillQuorums } from './StillQuorums.tsx';
 import { StageContext } from './stage-context.ts';
 
 const StillChart = lazyComponent(
-  async () => (await import('../../inspect/states/StillChart.tsx')).StillChart,
+  async () => (await import('../../inspect/states/StaticStatechart.tsx')).StaticStatechart,
 );
 
 /** A figure that is at least this many pixels wide uses the larger font of a presentation. */
@@ -44,8 +44,8 @@ const StillRun = ({
   // A value keeps the colour that it has when the run is played.
   const state = session.store.getState();
   const figure = recolourFigure(
-    matchCopies(picture.figure, clusterSummaryOf(state)?.servers ?? []),
-    paletteOf(state),
+    colourCopiesLikeStage(picture.figure, clusterSummaryOf(state)?.servers ?? []),
+    valueColoursOf(state),
   );
   const { layout, scale } = fitFigure(figure, size, size.width >= MIN_PRESENTED_PIXELS);
   return (
@@ -60,7 +60,7 @@ const StillRun = ({
       >
         <Sections layout={layout} />
       </svg>
-      <FigureText figure={figure} />
+      <FigureTextAlternative figure={figure} />
     </>
   );
 };
@@ -77,9 +77,9 @@ export const SlideFigure = ({ source }: { readonly source: string }) => {
       {hasRoom && value?.kind === 'run' && <StillRun picture={value} size={size} />}
       {value && 'description' in value && (
         <div className={styles['frame']} role="img" aria-label={value.description}>
-          {value.kind === 'history' && <StillHistory figure={value} />}
-          {value.kind === 'map' && <StillMap figure={value} />}
-          {value.kind === 'quorums' && <StillQuorums figure={value} />}
+          {value.kind === 'history' && <StaticHistory figure={value} />}
+          {value.kind === 'map' && <StaticRegionMap figure={value} />}
+          {value.kind === 'quorums' && <StaticQuorums figure={value} />}
         </div>
       )}
     </div>

@@ -9,7 +9,7 @@ import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import styles from './TextSlide.module.css';
 
 const BlockSlide = lazyComponent(
-  async () => (await import('./BlockSlide.tsx')).BlockSlide,
+  async () => (await import('./FullPageSlideBlock.tsx')).FullPageSlideBlock,
   () => <main data-loading />,
 );
 

@@ -4,7 +4,7 @@ import type { PairActionRow, PairResultCell } from '../../../narration/pairs.ts'
 import { formatWaitDuration } from '../../../narration/results.ts';
 import { keysOf } from '../../../sim/clients/operation.ts';
 import { PresentIcon } from '../../../ui/icons.tsx';
-import { Prose } from '../../common/Prose.tsx';
+import { SentenceWithValues } from '../../common/SentenceWithValues.tsx';
 import styles from './ActionTable.module.css';
 
 /** A bar that is cut short is this many times as long as the longest whole one. */
@@ -82,7 +82,7 @@ const RowTitle = ({
       </b>
     </>
   ) : (
-    <Prose text={title} />
+    <SentenceWithValues text={title} />
   );
 
 interface ActionTableProps {

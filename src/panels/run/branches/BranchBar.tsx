@@ -6,7 +6,7 @@ import { historyCommands } from '../../../session/commands/history.ts';
 import { pageSession, useSession } from '../../../session/store.ts';
 import { Button, tipAttributes } from '../../../ui/Button.tsx';
 import styles from './BranchBar.module.css';
-import { originText } from './origin-text.ts';
+import { branchOriginText } from './origin-text.ts';
 
 /**
  * Once there are several branches, shows them as a row of pills with a button that opens the tree.
@@ -42,7 +42,7 @@ const BranchBar = () => {
             aria-current={branch.id === tree.current}
             onClick={() => pageSession.switchTo(branch.id)}
             {...tipAttributes({
-              tip: `${branch.name}: ${originText(branch, branchOf(tree, branch.parent))}`,
+              tip: `${branch.name}: ${branchOriginText(branch, branchOf(tree, branch.parent))}`,
             })}
           >
             {depth > 0 && <CornerDownRight size={12} aria-hidden="true" />}

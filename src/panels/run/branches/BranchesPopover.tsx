@@ -12,7 +12,7 @@ import { Popover } from '../../../ui/Popover.tsx';
 import { ErrorMessage } from '../../common/ErrorMessage.tsx';
 import styles from './BranchesPopover.module.css';
 import { compareWithBranch } from './compare-branches.ts';
-import { originText } from './origin-text.ts';
+import { branchOriginText } from './origin-text.ts';
 import { useUndoRedo } from './use-undo-redo.ts';
 
 /** The maximum indentation depth. Deeper branches still name their parent. */
@@ -93,7 +93,7 @@ const BranchesPopover = () => {
             ) : (
               <Row
                 branch={branch}
-                origin={originText(branch, branchOf(tree, branch.parent))}
+                origin={branchOriginText(branch, branchOf(tree, branch.parent))}
                 isCurrent={branch.id === tree.current}
                 isOnly={placed.length === 1}
                 onRename={() => setRenaming(branch.id)}

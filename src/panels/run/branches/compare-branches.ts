@@ -1,7 +1,7 @@
 import type { Branch } from '../../../session/branches/branches.ts';
 import { currentBranch } from '../../../session/branches/branches.ts';
 import { pageSession } from '../../../session/store.ts';
-import { comparedUntil } from '../../analyse/comparison/compare-rule.ts';
+import { comparisonEndMicros } from '../../analyse/comparison/compare-rule.ts';
 
 const goTo = (branch: number, micros: number): void => {
   pageSession.switchTo(branch);
@@ -16,8 +16,8 @@ export const compareWithBranch = (other: Branch): void => {
   const shown = currentBranch(tree);
   const played = Math.max(run.nowMicros, run.knownUntilMicros);
   const untilMicros = Math.max(
-    comparedUntil(shown.scenario, played),
-    comparedUntil(other.scenario, played),
+    comparisonEndMicros(shown.scenario, played),
+    comparisonEndMicros(other.scenario, played),
   );
   pageSession.compare({
     title: `${shown.name} and ${other.name}`,

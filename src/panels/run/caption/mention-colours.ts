@@ -21,7 +21,7 @@ export type MentionColourInputs = Pick<SessionState, 'run' | 'revision' | 'subje
 export type ColouredMention = CaptionMention & { readonly colour: string | null };
 
 /** Returns the colours of the values on the stage. */
-export const paletteOf = (state: MentionColourInputs): ValueHues => {
+export const valueColoursOf = (state: MentionColourInputs): ValueHues => {
   const summary = clusterSummaryOf(state);
   return state.run && summary
     ? extendPalette(
@@ -41,7 +41,7 @@ export const colourMentions = (
   const summary = clusterSummaryOf(state);
   if (state.run === null || summary === null) return [];
   const { protocol, world } = state.run;
-  const palette = paletteOf(state);
+  const palette = valueColoursOf(state);
   const colourOf = (mention: CaptionMention): string | null => {
     if (mention.kind === 'verbatim') return null;
     if (mention.kind === 'epoch') return epochColour(mention.epoch);

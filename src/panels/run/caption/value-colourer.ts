@@ -2,7 +2,7 @@ import { scriptedWrites } from '../../../scenario/scripted-writes.ts';
 import { clusterSummaryOf, colourOfValue } from '../../../session/view/cluster-summary.ts';
 import { findMentions } from '../../../session/view/mentions.ts';
 import { cssColour } from '../../../ui/epoch.ts';
-import { type MentionColourInputs, paletteOf } from './mention-colours.ts';
+import { type MentionColourInputs, valueColoursOf } from './mention-colours.ts';
 
 /** Returns a function that gives the colour of the first value in a label, or null if colours follow epochs. */
 export const createValueColourer = (
@@ -10,7 +10,7 @@ export const createValueColourer = (
 ): ((label: string) => string | null) => {
   const summary = clusterSummaryOf(state);
   if (summary === null) return () => null;
-  const palette = paletteOf(state);
+  const palette = valueColoursOf(state);
   const known = {
     nodes: [],
     values: summary.colouredValues,

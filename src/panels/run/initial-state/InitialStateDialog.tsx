@@ -12,11 +12,16 @@ import { Field } from '../../../ui/Field.tsx';
 import { NumberField } from '../../../ui/NumberField.tsx';
 import { Status } from '../../../ui/Status.tsx';
 import styles from './InitialState.module.css';
-import { StateRow } from './StateRow.tsx';
-import { type FormProtocol, parseState, rowsOf, valuesOf } from './state-form.ts';
+import { InitialStateRow } from './InitialStateRow.tsx';
+import {
+  initialStateFormValuesOf,
+  type ProtocolWithStateForm,
+  parseInitialStateForm,
+  serversWithFormRowOf,
+} from './state-form.ts';
 
 interface StateFormProps {
-  readonly protocol: FormProtocol;
+  readonly protocol: ProtocolWithStateForm;
   readonly scenario: Scenario;
   /** Returns to the settings. */
   readonly onClose: () => void;
@@ -34,9 +39,13 @@ const StateForm = ({ protocol, scenario, onClose }: StateFormProps) => {
   );
   const { fields } = protocol.diskForm;
   const nodes = Number(edits['nodes'] ?? scenario.nodes);
-  const servers = rowsOf(scenario, nodes);
-  const values = { ...valuesOf(protocol, scenario), ...edits };
-  const { disks, errors, unreachable } = parseState(protocol, { ...scenario, nodes }, edits);
+  const servers = serversWithFormRowOf(scenario, nodes);
+  const values = { ...initialStateFormValuesOf(protocol, scenario), ...edits };
+  const { disks, errors, unreachable } = parseInitialStateForm(
+    protocol,
+    { ...scenario, nodes },
+    edits,
+  );
 
   const change = (name: string, value: string): void => {
     const next = { ...edits, [name]: value };
@@ -102,7 +111,7 @@ const StateForm = ({ protocol, scenario, onClose }: StateFormProps) => {
           }}
         >
           {servers.map((id) => (
-            <StateRow
+            <InitialStateRow
               key={id}
               {...{ id, servers, fields, values }}
               errors={showsErrors ? errors : {}}
@@ -120,7 +129,11 @@ const StateForm = ({ protocol, scenario, onClose }: StateFormProps) => {
 const InitialStateDialog = ({ onClose }: Pick<StateFormProps, 'onClose'>) => {
   const run = useSession((state) => state.run);
   return run?.protocol.diskForm === undefined ? null : (
-    <StateForm protocol={run.protocol as FormProtocol} scenario={run.scenario} onClose={onClose} /> // checked above
+    <StateForm
+      protocol={run.protocol as ProtocolWithStateForm}
+      scenario={run.scenario}
+      onClose={onClose}
+    /> // checked above
   );
 };
 

@@ -3,7 +3,7 @@ import { loadProtocol } from '../../../protocols/index.ts';
 import { readScenarioFile } from '../../../scenario/files/read-file.ts';
 import { unreachableReason } from '../../../sim/protocol/unreachable.ts';
 import { parametersOf, serverIds } from '../../../sim/world/nodes.ts';
-import { parseState, valuesOf } from './state-form.ts';
+import { initialStateFormValuesOf, parseInitialStateForm } from './state-form.ts';
 
 const pages = import.meta.glob<string>(
   ['../../../docs/stories.md', '../../../protocols/*/README.md'],
@@ -28,8 +28,11 @@ const fillIn = async (id: string, edits: Record<string, string>, disks?: object)
     untilMicros: 1,
     disks,
   };
-  const parsed = parseState(protocol, scenario, edits);
-  return { ...parsed, shown: () => valuesOf(protocol, { ...scenario, disks: parsed.disks }) };
+  const parsed = parseInitialStateForm(protocol, scenario, edits);
+  return {
+    ...parsed,
+    shown: () => initialStateFormValuesOf(protocol, { ...scenario, disks: parsed.disks }),
+  };
 };
 
 it('finds examples in the protocols’ pages', () => {
@@ -58,7 +61,11 @@ it.each(
 )('gives the same state when the fields of “%s” are typed again', async (_, text) => {
   const { protocol, scenario } = await readScenarioFile(text, loadProtocol);
   const blank = { ...scenario, disks: {} };
-  const { disks, errors } = parseState(protocol, blank, valuesOf(protocol, scenario));
+  const { disks, errors } = parseInitialStateForm(
+    protocol,
+    blank,
+    initialStateFormValuesOf(protocol, scenario),
+  );
   const setting = { servers: serverIds(scenario), parameters: parametersOf(protocol, scenario) };
   const read = (all = {}) =>
     JSON.stringify(
@@ -76,7 +83,10 @@ it.each(['raft', 'paxos', 'multi-paxos', 'primary-backup', 'gossip'])(
   async (id) => {
     const protocol = await loadProtocol(id);
     for (const { scenario } of [...protocol.scenarios, ...(protocol.ruleScenarios?.() ?? [])]) {
-      expect(parseState(protocol, scenario, valuesOf(protocol, scenario)).errors).toEqual({});
+      expect(
+        parseInitialStateForm(protocol, scenario, initialStateFormValuesOf(protocol, scenario))
+          .errors,
+      ).toEqual({});
       expect(unreachableReason(protocol, scenario)).toBeNull();
     }
   },

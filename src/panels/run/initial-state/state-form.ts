@@ -7,29 +7,35 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { parametersOf, serverIds } from '../../../sim/world/nodes.ts';
 
 /** A protocol whose initial state has a form. */
-export type FormProtocol = Protocol & { readonly diskForm: DiskForm };
+export type ProtocolWithStateForm = Protocol & { readonly diskForm: DiskForm };
 
 const MAX_CHARACTERS = 2_000;
 const MAX_ROWS = 25;
 
 /** Returns the name of the control for a server's field. */
-export const controlName = (id: NodeId, { name }: Pick<DiskField, 'name'>): string =>
+export const stateFieldControlName = (id: NodeId, { name }: Pick<DiskField, 'name'>): string =>
   `${id}.${name}`;
 
 /** Formats a scenario's initial state as the values of the form. */
-export const valuesOf = ({ diskForm }: FormProtocol, { disks = {} }: Scenario): FormValues =>
+export const initialStateFormValuesOf = (
+  { diskForm }: ProtocolWithStateForm,
+  { disks = {} }: Scenario,
+): FormValues =>
   Object.fromEntries(
     Object.entries(disks).flatMap(([id, json]) => {
       const given = diskForm.split(json);
       return diskForm.fields.map((field) => {
         const value = given[field.name] ?? null;
-        return [controlName(id, field), value === null ? '' : field.notation.format(value)];
+        return [
+          stateFieldControlName(id, field),
+          value === null ? '' : field.notation.format(value),
+        ];
       });
     }),
   );
 
 /** Lists the servers that get a row: the first few of a large cluster, and any that have a state. */
-export const rowsOf = ({ disks = {} }: Scenario, nodes: number): readonly NodeId[] =>
+export const serversWithFormRowOf = ({ disks = {} }: Scenario, nodes: number): readonly NodeId[] =>
   serverIds({ nodes }).filter((id, index) => index < MAX_ROWS || id in disks);
 
 /** Rewrites JSON paths for a reader of the form: `log[0].term must` becomes `Item 1 of log: term must`. */
@@ -58,7 +64,7 @@ type Errors = Readonly<Record<string, string>>;
 
 /** Parses one server's row. Its JSON is undefined if the row is blank. Unedited text keeps the JSON that it came from. */
 const parseRow = (
-  protocol: FormProtocol,
+  protocol: ProtocolWithStateForm,
   scenario: Scenario,
   id: NodeId,
   edits: FormValues,
@@ -69,17 +75,17 @@ const parseRow = (
   const given: Record<string, unknown> = {};
   const errors: Record<string, string> = {};
   for (const field of fields) {
-    const text = edits[controlName(id, field)]?.replace(/\s+/g, ' ').trim();
+    const text = edits[stateFieldControlName(id, field)]?.replace(/\s+/g, ' ').trim();
     try {
       if (text !== undefined && text.length > MAX_CHARACTERS)
         throw new Error('A field can have at most 2,000 characters.');
       const value = text === undefined ? before[field.name] : text && field.notation.parse(text);
       if (text !== '' && value !== undefined) given[field.name] = value;
     } catch (error) {
-      errors[controlName(id, field)] = messageOf(error);
+      errors[stateFieldControlName(id, field)] = messageOf(error);
     }
   }
-  const isEdited = fields.some((field) => controlName(id, field) in edits);
+  const isEdited = fields.some((field) => stateFieldControlName(id, field) in edits);
   const edited = Object.keys(given).length === 0 ? undefined : join(given);
   const json = isEdited ? edited : original;
   if (json === undefined || Object.keys(errors).length > 0) return { json, errors };
@@ -88,7 +94,7 @@ const parseRow = (
     protocol.readDisk?.(json, { id, servers: serverIds(scenario), parameters });
   } catch (error) {
     const message = messageOf(error);
-    errors[controlName(id, { name: fieldAtFault(fields, given, message) })] = message;
+    errors[stateFieldControlName(id, { name: fieldAtFault(fields, given, message) })] = message;
   }
   return { json, errors };
 };
@@ -103,8 +109,8 @@ interface ParsedState {
 }
 
 /** Applies the edited values of the form to a scenario's initial state. */
-export const parseState = (
-  protocol: FormProtocol,
+export const parseInitialStateForm = (
+  protocol: ProtocolWithStateForm,
   scenario: Scenario,
   edits: FormValues,
 ): ParsedState => {

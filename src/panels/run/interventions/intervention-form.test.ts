@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Intervention, InterventionKind } from '../../../sim/scenario/intervention.ts';
 import {
-  fieldsOf,
-  kindChoices,
+  interventionFieldsOf,
+  interventionFieldValuesOf,
+  interventionKindChoices,
   parseIntervention,
   parseTime,
-  valuesOf,
 } from './intervention-form.ts';
 
 const around = {
@@ -17,7 +17,7 @@ const around = {
     membership: 'open',
     behaviours: { liar: { does: 'lies', change: (effects) => effects } },
   },
-} satisfies Parameters<typeof kindChoices>[0];
+} satisfies Parameters<typeof interventionKindChoices>[0];
 
 const node = fc.constantFrom('n1', 'n2', 'n3');
 const message = fc.constantFrom('n1>n2#14', 'c1>n3#2+1');
@@ -86,9 +86,9 @@ describe('the form of an intervention', () => {
   it('round-trips every intervention', () => {
     fc.assert(
       fc.property(interventions, (intervention) => {
-        expect(parseIntervention(intervention.kind, valuesOf(intervention), around)).toEqual(
-          intervention,
-        );
+        expect(
+          parseIntervention(intervention.kind, interventionFieldValuesOf(intervention), around),
+        ).toEqual(intervention);
       }),
     );
   });
@@ -96,8 +96,10 @@ describe('the form of an intervention', () => {
   it('has a field for every value that it is filled with', () => {
     fc.assert(
       fc.property(interventions, (intervention) => {
-        const values = valuesOf(intervention);
-        const fields = fieldsOf(intervention.kind, values, around).map(({ name }) => name);
+        const values = interventionFieldValuesOf(intervention);
+        const fields = interventionFieldsOf(intervention.kind, values, around).map(
+          ({ name }) => name,
+        );
         for (const name of Object.keys(values)) expect(fields).toContain(name);
       }),
     );
@@ -105,10 +107,12 @@ describe('the form of an intervention', () => {
 
   it('offers only what the protocol and its clients can do', () => {
     const offered = (change: Partial<typeof around>) =>
-      kindChoices({ ...around, ...change }).map(({ value }) => value);
+      interventionKindChoices({ ...around, ...change }).map(({ value }) => value);
     expect(offered({})).toContain('betray');
     const fixed = { operations: [] };
-    const few = kindChoices({ ...around, clients: [], protocol: fixed }).map(({ value }) => value);
+    const few = interventionKindChoices({ ...around, clients: [], protocol: fixed }).map(
+      ({ value }) => value,
+    );
     expect(few).not.toContain('operation');
     expect(few).not.toContain('addNode');
     expect(few).not.toContain('betray');

@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { choicesFor, formOf, parseOperationForm, withKind } from './operation-form.ts';
+import {
+  operationChoicesFor,
+  operationFormOf,
+  parseOperationForm,
+  withOperationKind,
+} from './operation-form.ts';
 
 const typed = {
   kind: 'put',
@@ -69,7 +74,7 @@ describe('a typed operation', () => {
     for (const form of forms) {
       const operation = parseOperationForm(form);
       if ('wrong' in operation) throw new Error(operation.wrong);
-      expect(parseOperationForm(formOf(operation))).toEqual(operation);
+      expect(parseOperationForm(operationFormOf(operation))).toEqual(operation);
     }
     for (const value of ['a', '2', '=a']) {
       expect(parseOperationForm({ ...typed, kind: 'insertAt', value })).toHaveProperty('wrong');
@@ -92,7 +97,7 @@ describe('a typed operation', () => {
 describe('the operations offered', () => {
   it('are those that the protocol supports, split into reads and writes', () => {
     const kinds = (draft: 'write' | 'read') =>
-      choicesFor(draft, ['put', 'get', 'cas', 'transaction']).map(({ value }) => value);
+      operationChoicesFor(draft, ['put', 'get', 'cas', 'transaction']).map(({ value }) => value);
     expect(kinds('write')).toEqual(['put', 'cas', 'transaction']);
     expect(kinds('read')).toEqual(['get']);
   });
@@ -114,31 +119,33 @@ describe('the form', () => {
       { kind: 'cas', key: 'x', expected: null, value: '1' },
       { kind: 'add', key: 'x', amount: -2 },
     ] as const) {
-      expect(parseOperationForm(formOf(operation))).toEqual(operation);
+      expect(parseOperationForm(operationFormOf(operation))).toEqual(operation);
     }
   });
 
   it('converts between a value and a list when the kind changes', () => {
-    const put = formOf({ kind: 'put', key: 'x', value: '7' });
-    const list = withKind(put, 'transaction');
+    const put = operationFormOf({ kind: 'put', key: 'x', value: '7' });
+    const list = withOperationKind(put, 'transaction');
     expect(list.value).toBe('x=7');
-    expect(withKind(list, 'put')).toMatchObject({ key: 'x', value: '7' });
-    expect(withKind(put, 'append')).toMatchObject({ key: 'x', value: '7' });
-    const atPlace = withKind(put, 'insertAt');
+    expect(withOperationKind(list, 'put')).toMatchObject({ key: 'x', value: '7' });
+    expect(withOperationKind(put, 'append')).toMatchObject({ key: 'x', value: '7' });
+    const atPlace = withOperationKind(put, 'insertAt');
     expect(parseOperationForm(atPlace)).toEqual({
       kind: 'insertAt',
       key: 'x',
       index: 0,
       value: '7',
     });
-    expect(withKind(atPlace, 'put').value).toBe('7');
+    expect(withOperationKind(atPlace, 'put').value).toBe('7');
     const taken = { kind: 'deleteAt', key: 'x', index: 0 };
-    expect(parseOperationForm(withKind(atPlace, 'deleteAt'))).toEqual(taken);
+    expect(parseOperationForm(withOperationKind(atPlace, 'deleteAt'))).toEqual(taken);
   });
 });
 
 it('offers custom operations by name, with only the arguments in their signatures', () => {
-  expect(choicesFor('write', ['lock(key)'])).toEqual([{ value: 'lock(key)', label: 'lock' }]);
+  expect(operationChoicesFor('write', ['lock(key)'])).toEqual([
+    { value: 'lock(key)', label: 'lock' },
+  ]);
   expect(parseOperationForm({ ...typed, kind: 'lock(key)', value: '' })).toEqual({
     kind: 'lock(key)',
     key: 'x',

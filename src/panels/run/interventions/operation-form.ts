@@ -33,13 +33,13 @@ const words = {
 } as const satisfies Record<OperationKind, string>;
 
 /** An operation kind that the form supports. */
-export type FormKind = OperationKind;
+export type FormOperationKind = OperationKind;
 
 /** Lists a protocol's read or write operations. */
-export const choicesFor = (
+export const operationChoicesFor = (
   draft: 'write' | 'read',
   served: readonly OperationKind[],
-): readonly { readonly value: FormKind; readonly label: string }[] =>
+): readonly { readonly value: FormOperationKind; readonly label: string }[] =>
   served
     .filter((kind) => isRead(kind) === (draft === 'read'))
     .map((value) => ({
@@ -49,7 +49,7 @@ export const choicesFor = (
 
 /** The operation form's raw values. */
 export interface OperationForm {
-  readonly kind: FormKind;
+  readonly kind: FormOperationKind;
   readonly key: string;
   readonly value: string;
   /** The expected value of a compare-and-swap; empty for an absent key. */
@@ -59,22 +59,22 @@ export interface OperationForm {
 }
 
 /** Whether an operation of that kind carries a value. */
-export const carriesValue = (kind: FormKind): boolean =>
+export const carriesValue = (kind: FormOperationKind): boolean =>
   isCustomKind(kind)
     ? parseSignature(kind).hasValue
     : !isRead(kind) && kind !== 'delete' && kind !== 'sample';
 
 /** Whether the operation has a separate key field. */
-export const carriesKey = (kind: FormKind): boolean =>
+export const carriesKey = (kind: FormOperationKind): boolean =>
   isCustomKind(kind)
     ? parseSignature(kind).hasKey
     : kind !== 'transaction' && kind !== 'propose' && kind !== 'administer';
 
 /** Returns the label of the key field. */
-export const keyLabel = (kind: FormKind): string => (kind === 'getAll' ? 'Keys' : 'Key');
+export const keyLabel = (kind: FormOperationKind): string => (kind === 'getAll' ? 'Keys' : 'Key');
 
 /** Returns the label of the value field. */
-export const valueLabel = (kind: FormKind): string => {
+export const valueLabel = (kind: FormOperationKind): string => {
   switch (kind) {
     case 'transaction':
       return 'Writes';
@@ -160,7 +160,7 @@ export const parseOperationForm = ({
 };
 
 /** Converts an operation to form values. */
-export const formOf = (operation: Operation | null): OperationForm => {
+export const operationFormOf = (operation: Operation | null): OperationForm => {
   const empty: OperationForm = {
     kind: 'get',
     key: 'x',
@@ -196,9 +196,9 @@ const plain = ({ kind, key, value }: OperationForm): Pick<OperationForm, 'key' |
 };
 
 /** Changes a form's operation kind, keeping its key and value. */
-export const withKind = (form: OperationForm, kind: FormKind): OperationForm => {
+export const withOperationKind = (form: OperationForm, kind: FormOperationKind): OperationForm => {
   const { key, value } = plain(form);
-  const written: Partial<Record<FormKind, string>> = {
+  const written: Partial<Record<FormOperationKind, string>> = {
     transaction: `${key}=${value}`,
     insertAt: `0=${value}`,
     deleteAt: '0',

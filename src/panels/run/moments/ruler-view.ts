@@ -11,7 +11,7 @@ import { capitalised } from '../../../scenario/wording.ts';
 import type { ActionBeingMoved } from '../../../session/moments/state.ts';
 
 /** The cells and the words of a ruler, with the handle at one snap point. */
-export interface RulerView {
+export interface MoveActionRulerViewModel {
   readonly band: readonly MomentBandCell[];
   readonly ownIndex: number;
   readonly when: string;
@@ -27,10 +27,10 @@ const warnOf = ({ kind }: MovableAction, { busyClient, omitted }: JudgedSnapPoin
 };
 
 /** Returns what the ruler of a held action shows, or null until it is filled. */
-export const rulerViewOf = (
+export const moveActionRulerViewModelOf = (
   { action, index, ruler }: ActionBeingMoved,
   isWide: boolean,
-): RulerView | null => {
+): MoveActionRulerViewModel | null => {
   if (ruler === null) return null;
   const band = momentBandOf(ruler);
   const cell = momentBandCellAt(band, index);

@@ -14,11 +14,11 @@ import { isWaitTab } from '../../../session/view/wait-tab.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { usePending } from '../../../ui/pending.ts';
 import { useShownRun } from '../../common/use-shown-run.ts';
-import { LinkedText } from '../caption/LinkedText.tsx';
+import { CaptionWithMentions } from '../caption/CaptionWithMentions.tsx';
 
 const WaitCaption = lazyComponent<{ readonly text: string }>(
-  async () => (await import('../../inspect/wait/WaitCaption.tsx')).WaitCaption,
-  LinkedText,
+  async () => (await import('../../inspect/wait/RequestWaitCaption.tsx')).RequestWaitCaption,
+  CaptionWithMentions,
 );
 
 /**
@@ -55,7 +55,7 @@ export const OutcomeCaption = ({ fallback = '' }: { readonly fallback?: string }
   const showsWait = useSession(({ sideView }) => isPresenting && isWaitTab(sideView));
   return (
     <span data-outcome={outcome?.kind} aria-busy={isSeeking || isMoving || isComputing}>
-      {showsWait ? <WaitCaption text={text} /> : <LinkedText text={text} />}
+      {showsWait ? <WaitCaption text={text} /> : <CaptionWithMentions text={text} />}
       {isLoading && <span data-loading> Loading captions…</span>}
     </span>
   );

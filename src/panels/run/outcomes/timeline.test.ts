@@ -13,12 +13,12 @@ import { twoPhaseCommit } from '../../../protocols/two-phase-commit/index.ts';
 import { conformance } from '../../../protocols/two-phase-commit/testing/conformance.testing.ts';
 import {
   outcomeColour,
-  placeMarks,
-  shareOf,
-  spaceByOutcomes,
-  timeAt,
+  placeTimelineMarks,
+  spaceTimelineByOutcomes,
+  timeToWindowFraction,
   timeWindowOf,
-  withPhases,
+  windowFractionToTime,
+  withPhaseStops,
 } from './timeline.ts';
 
 const outcome = (kind, millis, label, isRoutine = false) => ({
@@ -30,7 +30,7 @@ const outcome = (kind, millis, label, isRoutine = false) => ({
 });
 const window = { fromMicros: 0, toMicros: 1_000_000 };
 const labelled = (outcomes, current) =>
-  placeMarks(outcomes, current, window, 1_000, () => 80).map((mark) => [
+  placeTimelineMarks(outcomes, current, window, 1_000, () => 80).map((mark) => [
     mark.outcome.label,
     mark.labelX !== null,
   ]);
@@ -105,12 +105,12 @@ test('the phases of a short write can each be clicked, and scrubbing to a positi
   const outcomes = [1_000, 1_012, 1_025, 1_031, 9_000].map((millis) =>
     outcome('step', millis, 'x'),
   );
-  const spaced = spaceByOutcomes({ fromMicros: 0, toMicros: 12_000_000 }, outcomes);
+  const spaced = spaceTimelineByOutcomes({ fromMicros: 0, toMicros: 12_000_000 }, outcomes);
   expect(
-    placeMarks(outcomes, null, spaced, 300, () => 9).filter(({ isTarget }) => isTarget),
+    placeTimelineMarks(outcomes, null, spaced, 300, () => 9).filter(({ isTarget }) => isTarget),
   ).toHaveLength(5);
   for (const micros of [0, 7, 1_000_000, 1_020_001, 5_000_000, 12_000_000])
-    expect(timeAt(spaced, shareOf(spaced, micros))).toBe(micros);
+    expect(windowFractionToTime(spaced, timeToWindowFraction(spaced, micros))).toBe(micros);
 });
 
 test('the votes of a transaction get a mark, and its commit only one', async () => {
@@ -119,7 +119,7 @@ test('the votes of a transaction get a mark, and its commit only one', async () 
     title: 'Commit',
     setup: ['c1 transaction b=1 c=1 to n1', { waitMillis: 200 }],
   });
-  const added = withPhases(narratedOutcomesOf(run), episodeOfLastActionAt(run).stops).map(
+  const added = withPhaseStops(narratedOutcomesOf(run), episodeOfLastActionAt(run).stops).map(
     ({ phase }) => phase?.step.id,
   );
   expect(added).toContain('vote-yes');

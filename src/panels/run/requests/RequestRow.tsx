@@ -14,21 +14,21 @@ import type { Micros } from '../../../sim/data/time.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import chips from '../../../ui/CopyChip.module.css';
 import { cssColour } from '../../../ui/epoch.ts';
-import { Prose } from '../../common/Prose.tsx';
-import { resultsOf } from '../../inspect/verdicts/results.ts';
-import { SafeguardButton } from '../../inspect/verdicts/Safeguard.tsx';
+import { SentenceWithValues } from '../../common/SentenceWithValues.tsx';
+import { badResultsOf } from '../../inspect/verdicts/results.ts';
+import { ReplayWithoutRuleButton } from '../../inspect/verdicts/Safeguard.tsx';
 import { WhyButton } from '../../inspect/verdicts/WhyButton.tsx';
-import { paletteOf } from '../caption/mention-colours.ts';
-import { ExpectedMark } from './ExpectedMark.tsx';
-import styles from './Requests.module.css';
-import { StepThroughCell } from './StepThrough.tsx';
-import { WaitButton } from './WaitButton.tsx';
+import { valueColoursOf } from '../caption/mention-colours.ts';
+import { ExpectedViolationBadge } from './ExpectedViolationBadge.tsx';
+import styles from './RecentRequestsPanel.module.css';
+import { StepThroughButtonCell } from './StepThrough.tsx';
+import { WaitBreakdownButton } from './WaitBreakdownButton.tsx';
 
 /**
  * The most servers that get a column each in the What happened table. A larger cluster has one column with a count,
  * such as "3 of 9".
  */
-export const MAX_COLUMNS = 7;
+export const MAX_SERVER_COLUMNS = 7;
 
 const HOLDER_WORDS = {
   held: 'holds it',
@@ -38,7 +38,7 @@ const HOLDER_WORDS = {
 } as const;
 
 /** The props shared by every kind of row in the What happened table. */
-export interface RowProps<Entry> {
+export interface HistoryRowProps<Entry> {
   readonly run: Run;
   readonly entry: Entry;
   readonly servers: readonly NodeId[];
@@ -51,22 +51,22 @@ interface CellProps {
 }
 
 /** Returns whether a request produces a value that servers store, so that its row shows which servers have it. */
-export const hasHolders = ({ copies, result }: RequestResultRow): boolean =>
+export const storesDataOnServers = ({ copies, result }: RequestResultRow): boolean =>
   Boolean(result.holders ?? copies[0]);
 
 /** Returns the number of columns that show which servers store a request's value. */
-export const holderColumnsOf = (servers: readonly NodeId[]): number =>
-  servers.length > MAX_COLUMNS ? 1 : servers.length;
+export const serverColumnCountOf = (servers: readonly NodeId[]): number =>
+  servers.length > MAX_SERVER_COLUMNS ? 1 : servers.length;
 
 const reveal = (element: HTMLElement | null): void =>
   void element?.scrollIntoView({ block: 'nearest' });
 
 const Explanation = ({ row: { request, text }, run }: CellProps) => {
-  const target = resultsOf(run, useVerdicts()).find((each) => each.request === request.id);
+  const target = badResultsOf(run, useVerdicts()).find((each) => each.request === request.id);
   return (
     <p ref={reveal} data-spoken>
       <span>
-        <Prose text={text} />
+        <SentenceWithValues text={text} />
       </span>{' '}
       {target && <WhyButton target={target.result.id} />}
     </p>
@@ -101,7 +101,7 @@ export const RequestRow = ({
   onStepThrough,
   run,
   servers,
-}: RowProps<RequestHistoryEntry>) => {
+}: HistoryRowProps<RequestHistoryEntry>) => {
   const { beganAtMicros, queued, row } = entry;
   const session = useContextSession();
   const [isOpen, setIsOpen] = useState(false);
@@ -112,7 +112,7 @@ export const RequestRow = ({
     const summary = clusterSummaryOf(state);
     return cssColour(
       (copy && summary && colourOfValue(summary, copy.label)) ?? 'neutral',
-      paletteOf(state),
+      valueColoursOf(state),
     );
   });
   const isLit = useSession(({ hoveredText }) => copies.some((each) => each.label === hoveredText));
@@ -125,7 +125,7 @@ export const RequestRow = ({
     session.setHoveredText(pointed);
     return () => session.setHoveredText(null);
   }, [session, pointed]);
-  const holderColumns = holderColumnsOf(servers);
+  const holderColumns = serverColumnCountOf(servers);
   return (
     <>
       <tr
@@ -135,7 +135,7 @@ export const RequestRow = ({
         onPointerEnter={() => point(true)}
         onPointerLeave={() => point(false)}
       >
-        <th scope="row" colSpan={hasHolders(row) ? undefined : 1 + holderColumns}>
+        <th scope="row" colSpan={storesDataOnServers(row) ? undefined : 1 + holderColumns}>
           <div className={styles['line']}>
             <button
               type="button"
@@ -159,17 +159,19 @@ export const RequestRow = ({
             <span className={styles['words']}>
               <b data-tone={tone}>
                 {label}
-                {tone === 'bad' && <ExpectedMark run={run} />}
+                {tone === 'bad' && <ExpectedViolationBadge run={run} />}
               </b>{' '}
               <span data-tone={result.reply === 'unknown' ? 'caution' : 'neutral'}>
-                <Prose text={formatReply(entry)} />
+                <SentenceWithValues text={formatReply(entry)} />
               </span>
             </span>
-            {harmOfClaim(row) !== 'damage' && <SafeguardButton actionMicros={beganAtMicros} />}
-            <WaitButton row={row} />
+            {harmOfClaim(row) !== 'damage' && (
+              <ReplayWithoutRuleButton actionMicros={beganAtMicros} />
+            )}
+            <WaitBreakdownButton row={row} />
           </div>
         </th>
-        {!hasHolders(row) ? null : servers.length > MAX_COLUMNS ? (
+        {!storesDataOnServers(row) ? null : servers.length > MAX_SERVER_COLUMNS ? (
           <td className={styles['count']}>
             {result.holders &&
               `${result.holders.running.length + result.holders.crashed.length} of ${servers.length}`}
@@ -177,7 +179,7 @@ export const RequestRow = ({
         ) : (
           servers.map((id) => <Holder key={id} id={id} row={row} run={run} />)
         )}
-        <StepThroughCell name={name} onClick={() => onStepThrough(beganAtMicros)} />
+        <StepThroughButtonCell name={name} onClick={() => onStepThrough(beganAtMicros)} />
       </tr>
       {isOpen && (
         <tr id={detailsId} className={styles['details']}>
@@ -185,7 +187,7 @@ export const RequestRow = ({
             <Explanation row={row} run={run} />
             {queued.length > 0 && (
               <p>
-                <Prose text={`Queued behind it: ${queued.join(', ')}.`} />
+                <SentenceWithValues text={`Queued behind it: ${queued.join(', ')}.`} />
               </p>
             )}
           </td>

@@ -2,7 +2,7 @@ import { pauseAt } from '../../../session/playback/step-through.ts';
 import { useContextSession } from '../../../session/store.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import { StepThroughIcon } from './history-icons.tsx';
-import styles from './Requests.module.css';
+import styles from './RecentRequestsPanel.module.css';
 
 /** Returns the command that pauses at a time and hands the focus to Next. */
 export const useStepThrough = (): ((atMicros: Micros) => void) => {
@@ -20,7 +20,7 @@ interface StepThroughProps {
 }
 
 /** The last cell of a row, with the button that leads back to its phases. */
-export const StepThroughCell = ({ name, onClick }: StepThroughProps) => (
+export const StepThroughButtonCell = ({ name, onClick }: StepThroughProps) => (
   <td className={styles['step']}>
     <button type="button" aria-label="Step through" aria-description={name} onClick={onClick}>
       <span>Step through</span>

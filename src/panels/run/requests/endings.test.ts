@@ -14,7 +14,7 @@ import { openFreePlay } from '../../../session/testing/open-free-play.ts';
 import { historyEntriesOf } from '../../../session/view/request-rows.ts';
 import { safetyLines } from '../../inspect/verdicts/summary.ts';
 import { pageVerdictsOf } from '../../testing/page-verdicts.ts';
-import { examineSession } from '../../testing/session-faults.ts';
+import { findSessionFaults } from '../../testing/session-faults.ts';
 
 /** Presses Result after a script's last action, and returns what the page then shows. */
 const resultOf = async (id: string, settings: string, ...script: string[]) => {
@@ -126,7 +126,7 @@ it.each([{ acknowledge: 'none' }, { acknowledge: 'one', failover: 'order' }])(
   async (mode) => {
     const protocol = await loadProtocol('primary-backup');
     const parameters = { ...freePlayOf(protocol).scenario.parameters, ...mode };
-    expect((await examineSession(protocol, 1, { parameters })).faults).toEqual([]);
+    expect((await findSessionFaults(protocol, 1, { parameters })).faults).toEqual([]);
   },
 );
 

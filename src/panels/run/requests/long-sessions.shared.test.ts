@@ -3,7 +3,7 @@ import { regressionSeedsOf } from '../../../protocols/testing/every-folder/confo
 import { randomSearch } from '../../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
-import { examineSession } from '../../testing/session-faults.ts';
+import { findSessionFaults } from '../../testing/session-faults.ts';
 
 export const appliesTo = isRegistered;
 
@@ -14,7 +14,7 @@ export const tests: SharedTests = (protocol) => {
     async (seeds, note) => {
       let [endings, repeats] = [0, 0];
       for (const seed of seeds) {
-        const { endingCount, faults, repeatCount } = await examineSession(protocol, seed);
+        const { endingCount, faults, repeatCount } = await findSessionFaults(protocol, seed);
         expect(faults).toEqual([]);
         [endings, repeats] = [endings + endingCount, repeats + repeatCount];
       }

@@ -3,20 +3,25 @@ import { act } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { pageSession } from '../../../session/store.ts';
 import { messageIdOf } from '../../../sim/run/record.ts';
-import { readPage } from '../../shell/assistance/read-page.ts';
-import { all, expectText, find, openPage } from '../../testing/open-page.tsx';
+import { readSpokenPageText } from '../../shell/assistance/read-page.ts';
+import {
+  expectText,
+  findEnabledByRole,
+  openPage,
+  queryAllByRole,
+} from '../../testing/open-page.tsx';
 
 it('shows a row from the first request on, which opens its sentence and Why?', async () => {
   const page = await openPage('#/two-phase-commit/free-play?t=1');
-  expect(all('table', 'What happened')).toEqual([]);
+  expect(queryAllByRole('table', 'What happened')).toEqual([]);
   pageSession.intervene({ kind: 'kill', node: 'n4' });
   await page.press(/^Transaction/, 'Result');
   await expectText('table', 'What happened').toContain('Aborted');
   await page.press(/^Explain b=1/);
   await expectText('table', 'What happened').toContain('no vote from n4');
-  await find('button', 'Why?', await find('table', 'What happened'));
+  await findEnabledByRole('button', 'Why?', await findEnabledByRole('table', 'What happened'));
   await page.press('Summary');
-  await find('table', 'What happened', await find('dialog', 'Summary'));
+  await findEnabledByRole('table', 'What happened', await findEnabledByRole('dialog', 'Summary'));
 });
 
 it('speaks the rows that an ending does not tell, after its headline', async () => {
@@ -25,7 +30,7 @@ it('speaks the rows that an ending does not tell, after its headline', async () 
   pageSession.intervene({ kind: 'kill', node: 'n4' });
   await page.press(/^Transaction/, 'Result');
   const spoken = () =>
-    readPage(pageSession.store.getState())
+    readSpokenPageText(pageSession.store.getState())
       .parts.map(({ text }) => text)
       .join(' ');
   await expect
@@ -38,20 +43,25 @@ it('speaks the rows that an ending does not tell, after its headline', async () 
 });
 
 it('tells a screen reader of a message’s fate, a chip’s server and a row’s result', async () => {
-  const spoken = () => readPage(pageSession.store.getState()).parts.map(({ text }) => text);
+  const spoken = () =>
+    readSpokenPageText(pageSession.store.getState()).parts.map(({ text }) => text);
   const page = await openPage('#/raft/free-play?t=1');
   await page.press(/^Write/, /^Next/);
   await expect.poll(() => spoken().join()).toContain('appends x=1');
   const [id = ''] =
     pageSession.store.getState().run?.world.messages().map(messageIdOf).slice(-1) ?? [];
   pageSession.select({ kind: 'message', id });
-  await find('button', 'Drop', await find('group', /^Selected message: AppendEntries x=1 from n3/));
+  await findEnabledByRole(
+    'button',
+    'Drop',
+    await findEnabledByRole('group', /^Selected message: AppendEntries x=1 from n3/),
+  );
   expect(spoken()).toContainEqual(expect.stringMatching(/stores index 2.*It replies/));
   pageSession.select(null);
   await page.press('Result');
-  await find('img', 'n1: x=1, index 2, term 1, committed here');
+  await findEnabledByRole('img', 'n1: x=1, index 2, term 1, committed here');
   await expectText('table', 'What happened').toContain('Committed');
-  const row = await find('button', 'Explain x=1');
+  const row = await findEnabledByRole('button', 'Explain x=1');
   expect(row.getAttribute('aria-description')).toMatch(/Committed; reply ok; held by/);
   await page.press('Explain x=1');
   await expect
@@ -62,10 +72,10 @@ it('tells a screen reader of a message’s fate, a chip’s server and a row’s
 it('marks the servers that have a chip: before delivery, and not after a crash wipes it', async () => {
   const page = await openPage('#/total-order-multicast/free-play?t=1');
   await page.press(/^(Broadcast|Multicast)/, /^Next/, /^Next/);
-  await expect.poll(() => all('img', 'holds it').length).toBeGreaterThan(0);
+  await expect.poll(() => queryAllByRole('img', 'holds it').length).toBeGreaterThan(0);
   await page.press('Result');
   pageSession.intervene({ kind: 'kill', node: 'n2' });
-  await find('img', 'had it only in memory, and is down');
+  await findEnabledByRole('img', 'had it only in memory, and is down');
 });
 
 it('calls a red result expected after a broken assumption', async () => {
@@ -101,7 +111,7 @@ it('speaks the result of each write once after Heal', async () => {
   await toResult(put('c1', 'n1', '1'));
   await toResult(put('c2', 'n3', '2'));
   await toResult({ kind: 'heal' });
-  const spoken = () => readPage(pageSession.store.getState()).parts[0].text;
+  const spoken = () => readSpokenPageText(pageSession.store.getState()).parts[0].text;
   await expect.poll(spoken).toMatch(/x=2 was never acknowledged, and is discarded.* now agrees/);
   expect(spoken().match(/x=\d/g)).toEqual(['x=2', 'x=1']);
 });

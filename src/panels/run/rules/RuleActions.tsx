@@ -2,10 +2,10 @@ import { pageSession, useSession } from '../../../session/store.ts';
 import type { Rule } from '../../../sim/protocol/paper.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { Button } from '../../../ui/Button.tsx';
-import { compareRule } from '../../analyse/comparison/compare-rule.ts';
+import { openRuleComparison } from '../../analyse/comparison/compare-rule.ts';
 import styles from './RuleActions.module.css';
-import { ShowWhy } from './ShowWhy.tsx';
-import { seeRuleBreak } from './see-rule-break.ts';
+import { ShowWhyRuleMattersButton } from './ShowWhyRuleMattersButton.tsx';
+import { playRuleCounterexample } from './see-rule-break.ts';
 
 interface RuleActionsProps {
   readonly protocol: Protocol;
@@ -21,7 +21,7 @@ export const RuleActions = ({ protocol, rule, onLeave }: RuleActionsProps) => {
   const compareHere = (): void => {
     const { run } = pageSession.store.getState();
     if (run === null) return;
-    compareRule(protocol, run.scenario, rule.id, run.knownUntilMicros);
+    openRuleComparison(protocol, run.scenario, rule.id, run.knownUntilMicros);
     onLeave?.();
   };
   return (
@@ -34,7 +34,7 @@ export const RuleActions = ({ protocol, rule, onLeave }: RuleActionsProps) => {
       >
         Compare this run
       </Button>
-      <ShowWhy protocol={protocol} rule={rule} onLeave={onLeave} />
+      <ShowWhyRuleMattersButton protocol={protocol} rule={rule} onLeave={onLeave} />
       {made !== undefined && (
         <Button
           variant="link"
@@ -43,7 +43,7 @@ export const RuleActions = ({ protocol, rule, onLeave }: RuleActionsProps) => {
           onClick={() => {
             onLeave?.();
             pageSession.closeDialog();
-            seeRuleBreak(protocol, made);
+            playRuleCounterexample(protocol, made);
           }}
         >
           Play without this rule

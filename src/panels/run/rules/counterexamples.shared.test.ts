@@ -8,8 +8,8 @@ import { withComputedStops } from '../../../session/story/added-stops.ts';
 import { storyNavigation } from '../../../session/story/story.ts';
 import { propertyNameOf } from '../../../session/verdicts/criteria.ts';
 import { withoutAssumption } from '../../../sim/protocol/assumptions.ts';
-import { bandContentOf } from '../story/band-content.ts';
-import { seeRuleBreak } from './see-rule-break.ts';
+import { captionBandContentOf } from '../story/band-content.ts';
+import { playRuleCounterexample } from './see-rule-break.ts';
 
 const REMEDY =
   'Word the deciding step in the protocol’s teaching/without-rule.json, and measure again. See "Adding a rule" in src/protocols/README.md';
@@ -17,7 +17,7 @@ const REMEDY =
 const MAX_STOPS = 40;
 
 const look = () => ({
-  ...bandContentOf(pageSession.store.getState()),
+  ...captionBandContentOf(pageSession.store.getState()),
   atMicros: pageSession.playback.theRun().nowMicros,
 });
 
@@ -41,7 +41,7 @@ export const tests: SharedTests = (protocol) => {
   it.each(entries)(
     'tells the deciding step without $rule, and then what breaks, once',
     async (entry) => {
-      seeRuleBreak(protocol, entry);
+      playRuleCounterexample(protocol, entry);
       await storyNavigation.loadCommentary();
       if (look().isAtStop) expect(pageSession.playback.player.getSnapshot().value).toBe('waiting');
       const seen = hurry();

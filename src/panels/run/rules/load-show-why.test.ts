@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { presimulateRun } from '../../../session/comparison/record-run.ts';
-import { loadShowWhy } from './load-show-why.ts';
+import { loadRunsWithAndWithoutRule } from './load-show-why.ts';
 
 const playWithout = async (rule) => {
   const protocol = await loadProtocol(rule.split('/')[0]);
   const stored = protocol.ruleScenarios().find((each) => each.rule === rule);
-  const { sides, untilMicros } = await loadShowWhy(protocol, stored);
+  const { sides, untilMicros } = await loadRunsWithAndWithoutRule(protocol, stored);
   expect(sides[1].scenario.script).not.toEqual(stored.scenario.script);
   return (await presimulateRun(protocol, sides[1].scenario, untilMicros)).run;
 };

@@ -24,7 +24,7 @@ const loadPreferred = async (protocol: Protocol): Promise<readonly RuleScenario[
  * Returns a rule's story with and without it, ending on the harm, before a repair can hide that. If the harm is that
  * something never happens, the story keeps its end.
  */
-export const loadShowWhy = async (
+export const loadRunsWithAndWithoutRule = async (
   protocol: Protocol,
   counterexample: RuleScenario,
   signal?: AbortSignal,

@@ -8,7 +8,7 @@ import { decodeLink } from '../../../scenario/links/link.ts';
 import { withRuleExplained } from '../../../session/comparison/describe-comparison.ts';
 import { openComparison } from '../../../session/comparison/open-comparison.ts';
 import { presimulateRun } from '../../../session/comparison/record-run.ts';
-import { loadShowWhy } from './load-show-why.ts';
+import { loadRunsWithAndWithoutRule } from './load-show-why.ts';
 
 /** The last step may wait this many message delays for the clients' replies. */
 const REPLY_DELAYS = 4;
@@ -17,7 +17,7 @@ export const appliesTo = ({ rules }) => rules.length > 0;
 
 export const tests: SharedTests = (protocol) => {
   it.each(protocol.ruleScenarios())('ends Show why on the harm without $rule', async (entry) => {
-    const comparison = await loadShowWhy(protocol, entry);
+    const comparison = await loadRunsWithAndWithoutRule(protocol, entry);
     const { sides, untilMicros } = comparison;
     const { branches } = decodeLink(comparisonLink(comparison).hash).tree;
     const linked = { ...comparison, title: '', about: '', sides: branches };

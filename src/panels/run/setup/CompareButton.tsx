@@ -5,7 +5,7 @@ import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import styles from './SetupLine.module.css';
 
 const DesignChooser = lazyComponent(
-  async () => (await import('./DesignChooser.tsx')).DesignChooser,
+  async () => (await import('./SecondClusterChooser.tsx')).SecondClusterChooser,
 );
 
 /** Adds a second cluster to free play. */

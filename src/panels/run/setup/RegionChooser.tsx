@@ -43,7 +43,7 @@ const Choices = ({
 );
 
 /** Chooses the region of the first leader. */
-export const LeaderChooser = ({
+export const LeaderRegionChooser = ({
   protocol,
   scenario,
   setting: { label, value },

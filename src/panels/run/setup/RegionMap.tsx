@@ -1,6 +1,6 @@
 import type { ComponentProps, ReactNode } from 'react';
 import type { WorldRegion } from '../../../sim/scenario/world-regions.ts';
-import { SITES } from './map-geometry.ts';
+import { REGION_CSS_OFFSETS } from './map-geometry.ts';
 import outline from './outline.json' with { type: 'json' };
 
 interface RegionMapProps extends ComponentProps<'div'> {
@@ -32,7 +32,7 @@ export const RegionMap = ({
       {overlay}
     </svg>
     {children}
-    {SITES.map(({ isAbove, offsets, region }) => (
+    {REGION_CSS_OFFSETS.map(({ isAbove, offsets, region }) => (
       <div
         key={region}
         className={classes['site']}

@@ -5,15 +5,15 @@ import outline from './outline.json' with { type: 'json' };
 const ABOVE: readonly WorldRegion[] = ['virginia', 'tokyo'];
 
 /** Converts a point of the outline to CSS offsets. */
-export const offsetsOf = ({ x, y }: { readonly x: number; readonly y: number }) => ({
+export const mapPointToCssOffsets = ({ x, y }: { readonly x: number; readonly y: number }) => ({
   left: `${(100 * x) / outline.width}%`,
   top: `${(100 * y) / outline.height}%`,
 });
 
 /** Each region's dot, as CSS offsets. */
-export const SITES = WORLD_REGIONS.map((region) => ({
+export const REGION_CSS_OFFSETS = WORLD_REGIONS.map((region) => ({
   region,
-  offsets: offsetsOf(outline.sites[region]),
+  offsets: mapPointToCssOffsets(outline.sites[region]),
   isAbove: ABOVE.includes(region),
 }));
 
@@ -25,5 +25,7 @@ export const regionAt = (map: Element, x: number, y: number): WorldRegion | unde
   };
   const distances = [...map.querySelectorAll('[data-above]')].map(distanceTo);
   const least = Math.min(...distances);
-  return least > 0 && distanceTo(map) > 0 ? undefined : SITES[distances.indexOf(least)]?.region;
+  return least > 0 && distanceTo(map) > 0
+    ? undefined
+    : REGION_CSS_OFFSETS[distances.indexOf(least)]?.region;
 };

@@ -1,5 +1,5 @@
 import { Button } from '../../../ui/Button.tsx';
-import styles from './Steps.module.css';
+import styles from './CaptionStepButtons.module.css';
 import type { StepButtonSpec } from './step-choices.ts';
 
 /** A longer label takes two lines of smaller type. */

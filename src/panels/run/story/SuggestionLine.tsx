@@ -17,7 +17,9 @@ import { MenuButton } from '../../../ui/MenuButton.tsx';
 import { screenPart } from '../../../ui/screen.tsx';
 import styles from './SuggestionLine.module.css';
 
-const ByHandLine = screenPart(async () => (await import('./ByHandLine.tsx')).ByHandLine);
+const ByHandLine = screenPart(
+  async () => (await import('./ByHandStatusLine.tsx')).ByHandStatusLine,
+);
 
 /** Further messages appear as these are delivered. */
 const MAX_LISTED = 40;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { RunQuestionSolution } from '../../../scenario/stories/run-question.ts';
 import type { AnsweredQuestion } from '../../../session/story/predictions.ts';
-import { answersFile, countRight } from './answers-file.ts';
+import { answersFile, countCorrectAnswers } from './answers-file.ts';
 
 const predicted = (question: string, chosen: number | null): AnsweredQuestion => ({
   ask: {
@@ -23,8 +23,8 @@ const solutions = new Map<string, RunQuestionSolution>([
 ]);
 
 it('counts answers that match the run, but only if they were predictions', () => {
-  expect(countRight(all, solutions)).toBe(1);
-  expect(countRight(all, new Map())).toBe(0);
+  expect(countCorrectAnswers(all, solutions)).toBe(1);
+  expect(countCorrectAnswers(all, new Map())).toBe(0);
 });
 
 it('is written with its link, question by question', () => {

@@ -3,7 +3,7 @@ import type { AnsweredQuestion } from '../../../session/story/predictions.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 
 /** Counts the correct predictions. */
-export const countRight = (
+export const countCorrectAnswers = (
   all: readonly AnsweredQuestion[],
   solutions: ReadonlyMap<string, RunQuestionSolution>,
 ): number =>
@@ -26,7 +26,7 @@ export const answersFile = (
       protocol,
       title: title ?? null,
       link,
-      right: countRight(all, solutions),
+      right: countCorrectAnswers(all, solutions),
       asked: all.length,
       answers: all.map(({ ask, chosen, prediction = chosen }) => {
         const solution = solutions.get(ask.question);

@@ -15,10 +15,10 @@ import { performFreePlayStep } from '../../../session/free-play/take-step.ts';
 import { createSession, pageSession } from '../../../session/store.ts';
 import { storyNavigation } from '../../../session/story/story.ts';
 import { Run } from '../../../sim/run/run.ts';
-import { bandContentOf } from './band-content.ts';
+import { captionBandContentOf } from './band-content.ts';
 
 const run = () => pageSession.store.getState().run;
-const text = () => bandContentOf(pageSession.store.getState())?.text;
+const text = () => captionBandContentOf(pageSession.store.getState())?.text;
 
 beforeEach(() => {
   const playground = raft.scenarios.find(({ id }) => id === 'playground');
@@ -43,7 +43,7 @@ it('does not introduce the protocol while a link’s caption is being computed',
   const fresh = Run.start(raft, { ...run().scenario, seed: 9 });
   fresh.advanceTo(1_100_000);
   setDrivenByFrameLoop(fresh, true);
-  expect(bandContentOf({ ...pageSession.store.getState(), run: fresh }).text).toBe('');
+  expect(captionBandContentOf({ ...pageSession.store.getState(), run: fresh }).text).toBe('');
 });
 
 it('has a caption in every frame of Play while a long run’s results are computed', async () => {
@@ -135,7 +135,7 @@ describe('the band above the stage', () => {
       untilMicros: 1_000,
     };
     pageSession.open(raft, scenario, 1_000, { isPausePressed: true });
-    expect(bandContentOf(pageSession.store.getState())).toMatchObject({
+    expect(captionBandContentOf(pageSession.store.getState())).toMatchObject({
       kind: 'end',
       text: `The end. Start. Open “${title}”.`,
       next: title,
@@ -189,7 +189,7 @@ describe('a user’s protocol that nobody has touched', () => {
   const playUntil = (isThere: () => boolean): void => {
     for (let frame = 0; frame < 2_000 && !isThere(); frame++) session.frame(50);
   };
-  const shown = () => bandContentOf(session.store.getState());
+  const shown = () => captionBandContentOf(session.store.getState());
 
   it('invites an action only until its first step', async () => {
     await define();

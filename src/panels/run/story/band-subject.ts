@@ -2,13 +2,13 @@ import { currentCaptionStop } from '../../../narration/index.ts';
 import { parseSubject } from '../../../scenario/stories/subject.ts';
 import { freePlayStepOfCaption } from '../../../session/story/story-state.ts';
 import type { CaptionSubjectSource } from '../../../session/view/follow-subject.ts';
-import { bandContentOf } from './band-content.ts';
+import { captionBandContentOf } from './band-content.ts';
 
 /** Returns the subject of the band's caption. In a drag, the last one stays until the next moment is reached. */
-export const bandSubjectOf: CaptionSubjectSource = (state) => {
+export const captionBandSubjectOf: CaptionSubjectSource = (state) => {
   const { mode, pendingSeek, run, subject } = state;
   if (mode === 'scrubbing' && pendingSeek !== null) return subject;
-  const content = bandContentOf(state);
+  const content = captionBandContentOf(state);
   if (run === null || content === null || content.kind === 'invitation') return undefined;
   if (content.kind === 'stop') return content.subject;
   if (content.kind === 'end') {

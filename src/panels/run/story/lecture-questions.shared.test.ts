@@ -11,7 +11,7 @@ import { pageSession } from '../../../session/store.ts';
 import { questionWithFeedbackAt, visibleQuestionsAt } from '../../../session/story/predictions.ts';
 import { storyNavigation } from '../../../session/story/story.ts';
 import { storyPositionOf } from '../../../session/story/story-state.ts';
-import { bandContentOf } from './band-content.ts';
+import { captionBandContentOf } from './band-content.ts';
 
 export const appliesTo = isRegistered;
 
@@ -27,7 +27,7 @@ const walk = async (direction) => {
     await storyNavigation.loadCommentary();
     while (getState().pendingSeek !== null || getState().mode === 'playing') pageSession.frame(100);
     const position = storyPositionOf(run());
-    const { isGenerated, text } = bandContentOf(getState());
+    const { isGenerated, text } = captionBandContentOf(getState());
     screens.push({
       text,
       isGenerated,

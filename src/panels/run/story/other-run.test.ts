@@ -10,7 +10,7 @@ import {
 } from '../../../session/branches/other-run.ts';
 import { pauseAndShowCaption } from '../../../session/branches/tell-in-caption.ts';
 import { createSession } from '../../../session/store.ts';
-import { bandContentOf } from './band-content.ts';
+import { captionBandContentOf } from './band-content.ts';
 
 it.each(['two-phase-commit', 'two-generals', 'byzantine-generals'])(
   'leaves a story of %s for another run, and returns to its caption',
@@ -20,7 +20,7 @@ it.each(['two-phase-commit', 'two-generals', 'byzantine-generals'])(
     const session = createSession();
     const readCaption = (): string => {
       while (session.store.getState().pendingSeek) session.frame(100);
-      return bandContentOf(session.store.getState()).text;
+      return captionBandContentOf(session.store.getState()).text;
     };
     let suggestions = 0;
     for (const { scenario } of protocol.scenarios)

@@ -21,5 +21,5 @@ export const splitAtStoryTitles = (
   });
 
 /** Names the next story after a closing text, unless that text quotes it. */
-export const withNextStory = (text: string, title: string | null): string =>
+export const withNextStoryMention = (text: string, title: string | null): string =>
   title === null || text.includes(`“${title}”`) ? text : `${text} Next story: “${title}”`;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { pbft } from '../../../protocols/pbft/index.ts';
 import { openFreePlay } from '../../../session/testing/open-free-play.ts';
-import { bandContentOf } from './band-content.ts';
+import { captionBandContentOf } from './band-content.ts';
 
 it('tells a violation at which a story opens between two stops', async () => {
   const { scenario } = [...pbft.scenarios, ...pbft.ruleScenarios()].find((each) =>
@@ -13,7 +13,7 @@ it('tells a violation at which a story opens between two stops', async () => {
   const { atMicros, monitor, violation } = run().broken.at(-1);
   session.open(pbft, scenario, atMicros, { isPausePressed: true });
   settle();
-  expect(bandContentOf(session.store.getState()).text).toBe(
+  expect(captionBandContentOf(session.store.getState()).text).toBe(
     `“${monitor.title}” is violated. ${violation.sentence}`,
   );
 });

@@ -27,7 +27,7 @@ const keysOf = (run: Run, steps: readonly NamedOperation[]): readonly string[] =
 };
 
 /** Offers a client's next step: those with a key, those without, and forms for other arguments. */
-export const stepMenu = (run: Run, client: NodeId): MenuGroups => {
+export const transactionStepMenu = (run: Run, client: NodeId): MenuGroups => {
   const steps = namedOperationsOf(run.protocol).filter(({ isStep }) => isStep);
   const asked = { client, server: null };
   const item = (label: string, operation: Operation) => ({

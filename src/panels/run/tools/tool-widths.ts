@@ -19,14 +19,14 @@ const LETTERS = {
 const MONO_FACTOR = 1.2;
 
 /** Returns the width of an operation's field, in its own letters. */
-export const fieldLetters = ({ kind }: NamedOperation): number =>
+export const fieldWidthInCharacters = ({ kind }: NamedOperation): number =>
   kind === 'transaction' ? 15 : 12;
 
 /** Estimates the toolbar's full width, as a multiple of the usual one. The first frame is drawn without measuring. */
-export const relativeWidth = (run: Run, { buttons, field }: ToolbarArrangement): number => {
+export const relativeToolbarWidth = (run: Run, { buttons, field }: ToolbarArrangement): number => {
   const { protocol } = run;
   const dataLetters = (named: NamedOperation): number => {
-    if (named === field) return MONO_FACTOR * fieldLetters(named);
+    if (named === field) return MONO_FACTOR * fieldWidthInCharacters(named);
     // A number that grows must not rearrange the toolbar.
     const { length } = argumentText(operationForButton(run, named, null), named).replace(
       /\d+/g,

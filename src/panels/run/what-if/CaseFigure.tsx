@@ -6,9 +6,9 @@ import { freePlayOf } from '../../../protocols/free-play.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { useAsync } from '../../common/use-async.ts';
 import { useInView } from '../../common/use-in-view.ts';
-import { CaseMap } from './CaseMap.tsx';
-import { Cases } from './Cases.tsx';
-import { createTableJob } from './table-job.ts';
+import { createWhatIfTableJob } from './table-job.ts';
+import { WhatIfCases } from './WhatIfCases.tsx';
+import { WhatIfPlacementMap } from './WhatIfPlacementMap.tsx';
 
 interface CaseFigureProps {
   readonly id: string;
@@ -32,7 +32,7 @@ const CaseFigure = ({ id, opening, problemId }: CaseFigureProps) => {
   const { error, value: setup } = useAsync(
     useCallback(() => loadSetup(id, problemId), [id, problemId]),
   );
-  const [job] = useState(createTableJob);
+  const [job] = useState(createWhatIfTableJob);
   const [question, onAsk] = useState(decodeQuestion(opening) ?? DEFAULT_WHAT_IF_QUESTION);
   const [revealed, onReveal] = useState<readonly number[] | undefined>([]);
   if (error !== undefined)
@@ -40,9 +40,11 @@ const CaseFigure = ({ id, opening, problemId }: CaseFigureProps) => {
   return (
     <div ref={frame}>
       {setup && (
-        <Cases
+        <WhatIfCases
           {...{ ...setup, isOutline, job, onAsk, onReveal, question, revealed }}
-          renderMap={(table) => <CaseMap protocol={setup.protocol} scenario={table.setup} />}
+          renderMap={(table) => (
+            <WhatIfPlacementMap protocol={setup.protocol} scenario={table.setup} />
+          )}
         />
       )}
     </div>
@@ -53,6 +55,6 @@ const CaseFigure = ({ id, opening, problemId }: CaseFigureProps) => {
  * Returns a component that shows a What if table in a chapter, for one question about protocol `id`. The table uses the
  * free-play setup, or the starting design of problem `problemId`. Its answers start hidden.
  */
-export const createCaseFigure =
+export const createWhatIfTableFigure =
   (id: string, question: string, problemId?: string): ComponentType =>
   () => <CaseFigure id={id} opening={question} problemId={problemId} />;

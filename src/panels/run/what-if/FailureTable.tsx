@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import type { WhatIfQuestion, WhatIfTrial } from '../../../narration/what-if.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import { Cases } from './Cases.tsx';
-import { createTableJob } from './table-job.ts';
+import { createWhatIfTableJob } from './table-job.ts';
+import { WhatIfCases } from './WhatIfCases.tsx';
 
 interface FailureTableProps extends Pick<Run, 'protocol' | 'scenario'> {
   readonly question: WhatIfQuestion;
@@ -14,8 +14,13 @@ interface FailureTableProps extends Pick<Run, 'protocol' | 'scenario'> {
 
 /** The table of a placed store's failures, without the other questions. It needs no open run. */
 export const FailureTable = ({ onPlay, ...props }: FailureTableProps) => {
-  const [job] = useState(createTableJob);
+  const [job] = useState(createWhatIfTableJob);
   return (
-    <Cases {...props} job={job} hasOneQuestion onPlay={(_, { trials }) => onPlay(trials[0])} />
+    <WhatIfCases
+      {...props}
+      job={job}
+      hasOneQuestion
+      onPlay={(_, { trials }) => onPlay(trials[0])}
+    />
   );
 };

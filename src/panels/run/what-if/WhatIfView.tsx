@@ -15,12 +15,12 @@ import { revealedCells } from '../../../session/routing/shown-view.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { isPlaced } from '../../../sim/scenario/regions.ts';
-import styles from './Cases.module.css';
-import { Cases } from './Cases.tsx';
-import { TableControls } from './TableControls.tsx';
-import { createTableJob } from './table-job.ts';
+import { createWhatIfTableJob } from './table-job.ts';
+import styles from './WhatIfCases.module.css';
+import { WhatIfCases } from './WhatIfCases.tsx';
+import { WhatIfTableControls } from './WhatIfTableControls.tsx';
 
-const job = registerGlobal(createTableJob());
+const job = registerGlobal(createWhatIfTableJob());
 const REGION_FAILS = regionOrServerFailureQuestion('region');
 
 /**
@@ -48,7 +48,7 @@ export const WhatIfView = memo(({ protocol, scenario }: Pick<Run, 'protocol' | '
     session.store.setState({ whatIf: encodeQuestion(next) });
   return (
     <section className={styles['view']} aria-label="What if">
-      <Cases
+      <WhatIfCases
         {...{ job, protocol, question, revealed, scenario }}
         onAsk={ask}
         onReveal={(cells) => {
@@ -61,8 +61,8 @@ export const WhatIfView = memo(({ protocol, scenario }: Pick<Run, 'protocol' | '
           pageLayoutActions.showOnPhone('stage');
         }}
       >
-        {(table) => <TableControls table={table} protocol={protocol} revealed={revealed} />}
-      </Cases>
+        {(table) => <WhatIfTableControls table={table} protocol={protocol} revealed={revealed} />}
+      </WhatIfCases>
     </section>
   );
 });

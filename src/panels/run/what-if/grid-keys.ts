@@ -5,7 +5,7 @@ const controlsIn = (parent: Element | null | undefined): readonly HTMLElement[] 
 ];
 
 /** Moves the focus among a table's controls with the arrow keys. */
-export const moveInGrid = (event: KeyboardEvent<HTMLTableElement>): void => {
+export const moveFocusInGrid = (event: KeyboardEvent<HTMLTableElement>): void => {
   const step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
   const all = controlsIn(event.currentTarget);
   const from = all.find((each) => each === event.target);

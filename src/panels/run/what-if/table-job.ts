@@ -5,10 +5,10 @@ import type {
 } from '../../../narration/what-if.ts';
 import { createJob, type SingleInputJob } from '../../../workers/job.ts';
 
-export type TableJob = SingleInputJob<WhatIfTableRequest, WhatIfTable, WhatIfTable>;
+export type WhatIfTableJob = SingleInputJob<WhatIfTableRequest, WhatIfTable, WhatIfTable>;
 
 /** Creates a job that fills a table in a worker, cell by cell. */
-export const createTableJob = (): TableJob =>
+export const createWhatIfTableJob = (): WhatIfTableJob =>
   createJob((request, { report, startWorker }) =>
     startWorker<WhatIfWorkerApi>().call('fillTable', request, report),
   );

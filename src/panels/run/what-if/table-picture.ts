@@ -104,7 +104,7 @@ const describeSetup = (protocol: Protocol, { setup }: WhatIfTable): string => {
  * Returns a completed What if table as a picture for export. Answers that are still hidden are omitted from both the
  * picture and its description.
  */
-export const tablePicture = (
+export const whatIfTablePicture = (
   table: WhatIfTable,
   protocol: Protocol,
   revealed: readonly number[] | undefined,

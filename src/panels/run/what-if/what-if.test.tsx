@@ -10,7 +10,7 @@ import { applySetup } from '../../../session/setup/apply-setup.ts';
 import { SessionProvider, useSession } from '../../../session/store.ts';
 import { openFreePlay } from '../../../session/testing/open-free-play.ts';
 import { mount, stubWorkers } from '../../testing/mount.tsx';
-import { InterruptPopover } from '../tools/InterruptPopover.tsx';
+import { InterruptBroadcastPopover } from '../tools/InterruptBroadcastPopover.tsx';
 import { WhatIfView } from './WhatIfView.tsx';
 
 const protocol = await loadProtocol('two-phase-commit');
@@ -145,7 +145,7 @@ describe('a crash that interrupts a broadcast', () => {
     const anchor = mount(<button type="button">Open</button>).getByText('Open');
     const page = mount(
       <SessionProvider value={session}>
-        <InterruptPopover node="n1" anchor={anchor} onClose={() => {}} />
+        <InterruptBroadcastPopover node="n1" anchor={anchor} onClose={() => {}} />
       </SessionProvider>,
     );
     await page.user.click(await page.findByRole('checkbox', { name: 'n3' }));
@@ -159,7 +159,7 @@ describe('a crash that interrupts a broadcast', () => {
     next();
     const page = mount(
       <SessionProvider value={session}>
-        <InterruptPopover node="n1" anchor={document.body} onClose={() => {}} />
+        <InterruptBroadcastPopover node="n1" anchor={document.body} onClose={() => {}} />
       </SessionProvider>,
     );
     await page.user.click(await page.findByRole('checkbox', { name: 'n3' }));

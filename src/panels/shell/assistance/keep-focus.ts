@@ -11,7 +11,7 @@ const RESULTS = '[data-takes-focus="always"]';
 const WAIT_MILLIS = 100;
 
 /** Whether the last input was a key, pressed while a control had the focus. */
-export const wasKeyOnControl = (): boolean =>
+export const wasLastInputKeyOnControl = (): boolean =>
   document.documentElement.dataset['keyOnControl'] === 'true';
 
 const isShown = (element: HTMLElement): boolean =>
@@ -58,7 +58,7 @@ const claimantAmong = (records: readonly MutationRecord[]): HTMLElement | undefi
  * Moves the focus on when the control that has it is removed or disabled, as browsers would drop it on the body.
  * A mouse or a finger needs no focus, so it is left alone after they act. Returns a function that stops this.
  */
-export const keepFocus = (): (() => void) => {
+export const recoverLostFocus = (): (() => void) => {
   let focused: { readonly element: Element; readonly ancestors: readonly HTMLElement[] } | null =
     null;
   let isPointing = false;
@@ -101,7 +101,8 @@ export const keepFocus = (): (() => void) => {
     firstShown(document, RESULTS)?.focus({ preventScroll: true });
   noteFocus();
   // An element outside the page stands for the control that an earlier key removed.
-  if (wasKeyOnControl()) focused ??= { element: document.createElement('button'), ancestors: [] };
+  if (wasLastInputKeyOnControl())
+    focused ??= { element: document.createElement('button'), ancestors: [] };
   restoreLater();
   window.addEventListener('focusin', noteFocus, options);
   window.addEventListener(

@@ -1,6 +1,6 @@
 import { linkNoteAtCurrentMoment, replayedQuestion } from '../../../session/routing/link-note.ts';
 import type { SessionState } from '../../../session/state.ts';
-import type { PageText } from './speech.ts';
+import type { SpokenPageText } from './speech.ts';
 
 const SENTENCE_TAGS: ReadonlySet<string> = new Set(['P', 'LI', 'H1', 'H2', 'H3']);
 
@@ -19,7 +19,7 @@ const textOf = (node: Node): string => {
  * `on-change`, an element is not spoken when it first appears, unless the user is already working in its figure.
  * With `once`, it is spoken only the first time.
  */
-export const readPage = (state: SessionState): PageText => {
+export const readSpokenPageText = (state: SessionState): SpokenPageText => {
   const { actionError, announcement, ended, mode, note } = state;
   const alerts = actionError === null ? [] : [...document.querySelectorAll('[role="alert"]')];
   const isAlerted = alerts.some(({ textContent }) => textContent === actionError?.text);

@@ -1,7 +1,7 @@
 import type { SessionState } from '../../../session/state.ts';
 
 /** An element marked `data-spoken`, and its text. */
-export interface SpokenPart {
+export interface SpokenElement {
   readonly element: object;
   readonly text: string;
   /** Whether it is silent until it changes, like a figure that scrolls into view. */
@@ -13,13 +13,13 @@ export interface SpokenPart {
 }
 
 /** Everything that speech is derived from. */
-export interface PageText
+export interface SpokenPageText
   extends Pick<SessionState, 'announcement' | 'note' | 'actionError' | 'mode' | 'ended'> {
-  readonly parts: readonly SpokenPart[];
+  readonly parts: readonly SpokenElement[];
 }
 
 /** The page before anything is shown. */
-export const EMPTY_PAGE: PageText = {
+export const EMPTY_SPOKEN_PAGE: SpokenPageText = {
   parts: [],
   announcement: '',
   note: null,
@@ -29,7 +29,7 @@ export const EMPTY_PAGE: PageText = {
 };
 
 /** Returns a page as it has been heard: it keeps the earlier hints, so that they are never new again. */
-export const withEarlierHints = (before: PageText, now: PageText): PageText => ({
+export const withEarlierHints = (before: SpokenPageText, now: SpokenPageText): SpokenPageText => ({
   ...now,
   parts: [
     ...now.parts,
@@ -43,7 +43,7 @@ export const withEarlierHints = (before: PageText, now: PageText): PageText => (
  * Returns what to say when the page has changed: feedback on the user's action, then each part whose text is new.
  * If a paused run has neither, the latest announcement confirms an action that has no caption.
  */
-export const speechFor = (before: PageText, now: PageText): string => {
+export const announcementFor = (before: SpokenPageText, now: SpokenPageText): string => {
   const feedback = (['note', 'actionError'] as const).flatMap((kind) =>
     now[kind] === before[kind] ? [] : (now[kind]?.text ?? []),
   );

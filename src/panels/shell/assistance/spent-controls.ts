@@ -1,4 +1,4 @@
-import { wasKeyOnControl } from './keep-focus.ts';
+import { wasLastInputKeyOnControl } from './keep-focus.ts';
 
 /** A busy control will work again in a moment. */
 const SPENT = '[aria-disabled="true"]:not([aria-busy="true"])';
@@ -16,9 +16,10 @@ const restFor = (control: HTMLElement): HTMLElement | null =>
  * Takes the focus off a control that a key has disabled, such as Heal or the last Undo. It rests on the control's
  * group, and Tab goes on from the control. Returns a function that stops this.
  */
-export const leaveSpentControls = (): (() => void) => {
+export const blurDisabledControls = (): (() => void) => {
   const { activeElement } = document;
-  let used = wasKeyOnControl() && activeElement instanceof HTMLElement ? activeElement : null;
+  let used =
+    wasLastInputKeyOnControl() && activeElement instanceof HTMLElement ? activeElement : null;
   let rest: HTMLElement | null = null;
   let timer = 0;
   const leave = (): void => {

@@ -12,14 +12,14 @@ import { Select } from '../../../ui/Select.tsx';
 import {
   carriesKey,
   carriesValue,
-  choicesFor,
-  type FormKind,
-  formOf,
+  type FormOperationKind,
   keyLabel,
   type OperationForm,
+  operationChoicesFor,
+  operationFormOf,
   parseOperationForm,
   valueLabel,
-  withKind,
+  withOperationKind,
 } from '../../run/interventions/operation-form.ts';
 import styles from './OperationDialog.module.css';
 
@@ -57,9 +57,11 @@ const TextField = ({ label, explanation, value, field, onChange }: TextFieldProp
 
 const DraftDialog = ({ run, draft }: { readonly run: Run; readonly draft: OperationDraft }) => {
   const session = useContextSession();
-  const kinds = choicesFor(draft.kind, run.protocol.operations);
+  const kinds = operationChoicesFor(draft.kind, run.protocol.operations);
   const [form, setForm] = useState<OperationForm>(() =>
-    formOf(draft.operation ?? (draft.kind === 'write' ? defaultWrite(run) : nextDefaultRead(run))),
+    operationFormOf(
+      draft.operation ?? (draft.kind === 'write' ? defaultWrite(run) : nextDefaultRead(run)),
+    ),
   );
   const [client, setClient] = useState(draft.asked.client ?? ANYONE);
   const [to, setTo] = useState(draft.asked.server ?? ANYONE);
@@ -107,10 +109,10 @@ const DraftDialog = ({ run, draft }: { readonly run: Run; readonly draft: Operat
               choices={kinds}
               value={form.kind}
               onChange={(kind) => {
-                const chosen: FormKind | undefined = kinds.find(
+                const chosen: FormOperationKind | undefined = kinds.find(
                   ({ value }) => value === kind,
                 )?.value;
-                if (chosen !== undefined) change(withKind(form, chosen));
+                if (chosen !== undefined) change(withOperationKind(form, chosen));
               }}
             />
           </Field>

@@ -6,7 +6,7 @@ import styles from './Failure.module.css';
 const reload = (): void => location.reload();
 
 /** Shown instead of a blank page after an uncaught rendering error. Another address starts the page afresh. */
-export const PageFailure = ({ message }: { readonly message: string }) => {
+export const PageErrorFallback = ({ message }: { readonly message: string }) => {
   useEffect(() => {
     window.addEventListener('hashchange', reload);
     return () => window.removeEventListener('hashchange', reload);
@@ -34,7 +34,7 @@ interface PartFailureProps {
 }
 
 /** Replaces a panel that failed to render, while the rest of the page keeps working. */
-export const PanelFailure = ({ part, message, onRetry }: PartFailureProps) => (
+export const PanelErrorFallback = ({ part, message, onRetry }: PartFailureProps) => (
   <div className={styles['part']}>
     <p>
       {part} cannot be shown: {message}

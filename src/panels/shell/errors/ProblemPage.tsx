@@ -1,10 +1,10 @@
 import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
 import type { LinkProblem } from '../../../scenario/links/link-problem.ts';
 import { INTRODUCTION_STORY_ID, storyAddress } from '../../../session/routing/page-links.ts';
-import { catalogue } from '../../common/catalogue.ts';
+import { protocolCatalogue } from '../../common/catalogue.ts';
 import { ErrorMessage } from '../../common/ErrorMessage.tsx';
-import { PasteLink } from '../../common/PasteLink.tsx';
-import { ProtocolEntry } from '../../learn/protocol/ProtocolEntry.tsx';
+import { PasteLinkField } from '../../common/PasteLinkField.tsx';
+import { ProtocolStoryLinks } from '../../learn/protocol/ProtocolStoryLinks.tsx';
 import { TopBar } from '../top-bar/TopBar.tsx';
 import styles from './ProblemPage.module.css';
 
@@ -30,17 +30,17 @@ const ProblemPage = ({ problem }: { readonly problem: LinkProblem }) => (
           text={problem.sentence}
           detail={problem.detail}
         />
-        <PasteLink />
+        <PasteLinkField />
         <p className={styles['offer']}>Open something from the library instead:</p>
         <ul className={styles['protocols']} aria-label="Protocols">
-          {catalogue.map((protocol) => (
+          {protocolCatalogue.map((protocol) => (
             <li key={protocol.id}>
               <a href={introductionAddress(protocol)}>{protocol.title}</a>
             </li>
           ))}
         </ul>
-        {catalogue.slice(0, 1).map((protocol) => (
-          <ProtocolEntry key={protocol.id} protocol={protocol} />
+        {protocolCatalogue.slice(0, 1).map((protocol) => (
+          <ProtocolStoryLinks key={protocol.id} protocol={protocol} />
         ))}
       </div>
     </main>

@@ -3,12 +3,12 @@
 import { beforeEach, expect, it } from 'vitest';
 import { stubWorkers } from '../../testing/mount.tsx';
 import {
-  all,
-  eventually,
+  expectEventually,
   expectFocus,
   expectText,
-  find,
+  findEnabledByRole,
   openPage,
+  queryAllByRole,
 } from '../../testing/open-page.tsx';
 
 const open = () => openPage('#/raft/wrong-side?t=1.284');
@@ -16,8 +16,8 @@ const namesOf = (selector) =>
   [...document.querySelectorAll(`#branches ${selector}`)]
     .map((each) => each.textContent)
     .join(', ');
-const expectBranches = () => eventually(() => namesOf('[aria-current]'));
-const expectCurrent = () => eventually(() => namesOf('[aria-current="true"]'));
+const expectBranches = () => expectEventually(() => namesOf('[aria-current]'));
+const expectCurrent = () => expectEventually(() => namesOf('[aria-current="true"]'));
 const UNDO = '{Control>}z{/Control}';
 
 const fork = async () => {
@@ -29,7 +29,7 @@ const fork = async () => {
 };
 
 const pressEnterOn = async (page, name) => {
-  (await find('button', name)).focus();
+  (await findEnabledByRole('button', name)).focus();
   await page.keys('{Enter}');
 };
 
@@ -42,7 +42,7 @@ it('forks at an action in the past, and returns to the old future with one press
   await page.user.click(document.querySelector('#branches [aria-current]'));
   await expectCurrent().toBe('main');
   await page.keys('\\');
-  await find('button', /^Crash/, await find('region', 'Inside n3'));
+  await findEnabledByRole('button', /^Crash/, await findEnabledByRole('region', 'Inside n3'));
 });
 
 it('undoes and redoes an action', async () => {
@@ -72,10 +72,10 @@ it('keeps what is typed into a row of the script when a row above it is deleted'
   const page = await open();
   await page.keys('y');
   await page.press(/^1\.000\s?c2: put x=9/);
-  page.fill(await find('textbox', 'Value'), '77');
+  page.fill(await findEnabledByRole('textbox', 'Value'), '77');
   await page.press(/^Delete: c1: put x=3/);
   await expectText('region', 'Script').not.toContain('c1: put x=3');
   await page.press('Change');
   await expectFocus('button', /^1\.000\s?c2: put x=77/);
-  expect(all('button', /^1\.080\s?fire n1/)).toHaveLength(1);
+  expect(queryAllByRole('button', /^1\.080\s?fire n1/)).toHaveLength(1);
 });

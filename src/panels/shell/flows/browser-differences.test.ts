@@ -11,7 +11,7 @@ import { useStoragePersistence } from '../../../session/storage/persistence.ts';
 import { pageSession } from '../../../session/store.ts';
 import { isBrowserSupported } from '../../../standalone/browser-support.ts';
 import { whenIdle } from '../../../ui/when-idle.ts';
-import { eventually, openPage } from '../../testing/open-page.tsx';
+import { expectEventually, openPage } from '../../testing/open-page.tsx';
 import { watchForUpdates } from '../update/updates.ts';
 
 it.each([
@@ -63,14 +63,14 @@ it('reloads after a failed import, unless a page is shown or the user is leaving
     for (const each of [type, 'vite:preloadError']) window.dispatchEvent(new Event(each));
   };
   failAfter('beforeunload');
-  await eventually(status.getState).toBe('missing-file');
+  await expectEventually(status.getState).toBe('missing-file');
   expect(reload).not.toHaveBeenCalled();
   failAfter('pageshow');
-  await eventually(() => reload.mock.calls.length).toBe(1);
+  await expectEventually(() => reload.mock.calls.length).toBe(1);
   status.setState(null);
   pageSession.navigate({ kind: 'help', page: 'index', anchor: '' });
   failAfter('pageshow');
-  await eventually(status.getState).toBe('missing-file');
+  await expectEventually(status.getState).toBe('missing-file');
   expect(reload).toHaveBeenCalledOnce();
 });
 

@@ -15,7 +15,12 @@ import { mustReopenSlide, openSlide, slidesOf } from '../../../session/lecture/s
 import { listLectures } from '../../../session/lecture/stored-lectures.ts';
 import { pageSession } from '../../../session/store.ts';
 import { lockQuestions } from '../../../session/story/lock-questions.ts';
-import { all, eventually, find, openPage } from '../../testing/open-page.tsx';
+import {
+  expectEventually,
+  findEnabledByRole,
+  openPage,
+  queryAllByRole,
+} from '../../testing/open-page.tsx';
 
 const lectures = listBuiltInLectures();
 const state = pageSession.store.getState;
@@ -28,19 +33,19 @@ afterEach(() => {
 
 const present = async ({ title }) => {
   const page = await openPage('#/course/teach');
-  await page.click('button', 'Present', await find('region', title));
-  await find('navigation', 'Lecture');
+  await page.click('button', 'Present', await findEnabledByRole('region', title));
+  await findEnabledByRole('navigation', 'Lecture');
   return page;
 };
 
 const show = async (index) => {
   const { loadCount } = state();
   openSlide(index);
-  await eventually(() => mustReopenSlide() || state().isOpeningLink).toBe(false);
+  await expectEventually(() => mustReopenSlide() || state().isOpeningLink).toBe(false);
   expect(state().route.kind).toBe('run');
-  await eventually(() => state().loadCount !== loadCount && state().pendingSeek === null).toBe(
-    true,
-  );
+  await expectEventually(
+    () => state().loadCount !== loadCount && state().pendingSeek === null,
+  ).toBe(true);
 };
 
 /** Returns the first stop with a question whose outcome the item also plays. */
@@ -72,13 +77,15 @@ it.each(lectures)('asks before it shows in every run of $title', async (lecture)
     const stop = findQuestion();
     if (stop) {
       pageSession.seekTo(stop.atMicros);
-      await eventually(() => textOf('[aria-label="Question"] h2')).toContain(stop.ask.question);
+      await expectEventually(() => textOf('[aria-label="Question"] h2')).toContain(
+        stop.ask.question,
+      );
     } else if (question === 'region-fails')
       // The class predicts the row below “No failure”. Other rows may be given.
       for (const cell of [2, 3]) expect(state().hiddenCases.revealed, title).not.toContain(cell);
     else if (tab === 'what-if') expect(state().hiddenCases.revealed, title).toEqual([]);
     else
-      await eventually(() =>
+      await expectEventually(() =>
         ['[aria-label="Lecture"] b', '[aria-label="Story"] p', '[aria-label="Question"] h2']
           .map(textOf)
           .join(),
@@ -88,9 +95,9 @@ it.each(lectures)('asks before it shows in every run of $title', async (lecture)
       title,
     ).toEqual([]);
     if (!title.startsWith('Over to the class')) continue;
-    await eventually(() => textOf('[aria-label="Story"] p')).toMatch(/^Over to the class/);
+    await expectEventually(() => textOf('[aria-label="Story"] p')).toMatch(/^Over to the class/);
     expect(state().run.scenario.script).toEqual([]);
-    await find('button', /^Partition/);
+    await findEnabledByRole('button', /^Partition/);
   }
   expect(
     slides.some(({ address, title }) =>
@@ -121,9 +128,9 @@ it('asks the class afresh after a rehearsal', async () => {
       if (findQuestion()) break;
     }
     pageSession.seekTo(findQuestion().atMicros);
-    return find('region', 'Question');
+    return findEnabledByRole('region', 'Question');
   };
-  await page.user.click(all('button', undefined, await ask())[0]);
+  await page.user.click(queryAllByRole('button', undefined, await ask())[0]);
   expect(Object.keys(state().answers)).toHaveLength(1);
   lockQuestions(state().run);
   const question = await ask();
@@ -136,7 +143,7 @@ it('keeps each copy as a lecture of its own', async () => {
   const page = await openPage('#/course/teach');
   for (const title of [lecture.title, `${lecture.title} (2)`]) {
     await page.press('Make a copy');
-    expect((await find('textbox', 'Title')).value).toBe(title);
+    expect((await findEnabledByRole('textbox', 'Title')).value).toBe(title);
     expect(formatCourse(listLectures()[0].course)).toBe(formatCourse({ ...lecture, title }));
     await page.go('#/course/teach');
   }

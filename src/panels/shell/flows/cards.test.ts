@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { pageSession } from '../../../session/store.ts';
 import { operationText } from '../../../sim/clients/operation.ts';
-import { all, find, openPage } from '../../testing/open-page.tsx';
+import { findEnabledByRole, openPage, queryAllByRole } from '../../testing/open-page.tsx';
 
 const requests = () =>
   pageSession.playback
@@ -12,7 +12,7 @@ const requests = () =>
     );
 
 const type = async (page, keys: string): Promise<void> => {
-  await page.user.clear(await find('textbox', 'Data to send'));
+  await page.user.clear(await findEnabledByRole('textbox', 'Data to send'));
   await page.keys(keys);
 };
 
@@ -27,9 +27,9 @@ it('writes on both sides from the clients’ menus, by keyboard', async () => {
   });
   await type(page, 'tea');
   for (const client of [/^client c1/, /^client c2/]) {
-    (await find('button', client)).focus();
+    (await findEnabledByRole('button', client)).focus();
     await page.keys('{Enter}');
-    await find('toolbar', /^Actions for c/);
+    await findEnabledByRole('toolbar', /^Actions for c/);
     await page.keys('{Enter}');
   }
   expect(requests()).toMatchObject([
@@ -41,10 +41,10 @@ it('writes on both sides from the clients’ menus, by keyboard', async () => {
 it('shows only the tools of the chosen object, which all act on it', async () => {
   const page = await openPage('#/crdt/free-play?t=1');
   const choose = async (object: string) =>
-    page.user.selectOptions(await find('combobox', /^Object/), object);
+    page.user.selectOptions(await findEnabledByRole('combobox', /^Object/), object);
   await page.press(/^Increment/);
   await choose('cart');
-  expect(all('button', /^(Increment|Insert|Write)/)).toEqual([]);
+  expect(queryAllByRole('button', /^(Increment|Insert|Write)/)).toEqual([]);
   await page.press('Read cart', /^Add eggs/, /^Add flour/);
   await type(page, 'eggs');
   await page.press('Remove eggs');

@@ -4,7 +4,7 @@ import { sendDefaultWrite } from '../../../session/actions/instant-requests.ts';
 import { pageSession } from '../../../session/store.ts';
 import { createRandomPicker } from '../../../session/testing/walks.ts';
 import { stubWorkers } from '../../testing/mount.tsx';
-import { eventually, find, openPage } from '../../testing/open-page.tsx';
+import { expectEventually, findEnabledByRole, openPage } from '../../testing/open-page.tsx';
 
 const OPENERS = '[aria-haspopup], [aria-expanded], [aria-pressed], [role="tab"]';
 const OVERLAYS = '[role="dialog"], [role="menu"], [role="listbox"], [data-open="true"]';
@@ -31,7 +31,7 @@ it.each([
   vi.spyOn(pageSession.playback, 'advanceFrame').mockImplementation(() => {});
   sendDefaultWrite(undefined, pageSession);
   if (mode === 'playing') await page.press('Play');
-  await find('table', 'What happened');
+  await findEnabledByRole('table', 'What happened');
   const visited = [];
   const click = async (element) => {
     visited.push(nameOf(element));
@@ -41,7 +41,7 @@ it.each([
   const close = async () => {
     // Share holds the run at once, but may be drawn a little after its code has loaded.
     if (pageSession.store.getState().dialog === 'share')
-      await eventually(() => select(OVERLAYS).length).toBeGreaterThan(0);
+      await expectEventually(() => select(OVERLAYS).length).toBeGreaterThan(0);
     for (let left = 3; left > 0 && select(OVERLAYS).length > 0; left--) await page.keys('{Escape}');
     expect(select(OVERLAYS).map(nameOf), visited.join(', ')).toEqual([]);
     if (document.getElementById('setup')) await page.press('Close Setup');
@@ -53,7 +53,7 @@ it.each([
   };
 
   await page.keys('m');
-  await eventually(() => pageSession.store.getState().mode).toBe('paused');
+  await expectEventually(() => pageSession.store.getState().mode).toBe('paused');
   await page.press('Close the panel');
   await close();
   // Whole run’s space-time diagram needs a canvas.

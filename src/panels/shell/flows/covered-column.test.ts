@@ -2,17 +2,22 @@
 import { fireEvent } from '@testing-library/react';
 import { it } from 'vitest';
 import { stubWorkers } from '../../testing/mount.tsx';
-import { all, eventually, find, openPage } from '../../testing/open-page.tsx';
+import {
+  expectEventually,
+  findEnabledByRole,
+  openPage,
+  queryAllByRole,
+} from '../../testing/open-page.tsx';
 
 it('uncovers Whole run with its button, and closes it only when it is in view', async () => {
   stubWorkers({ findTwin: () => null });
   const page = await openPage('#/raft/free-play?t=1&open=statistics');
-  await find('tab', 'Statistics');
+  await findEnabledByRole('tab', 'Statistics');
   fireEvent.click(document.querySelector('[data-node="n2"]'));
-  await find('region', 'Inside n2');
+  await findEnabledByRole('region', 'Inside n2');
   await page.click('button', /^Whole run/);
-  await eventually(() => all('region', 'Inside n2').length).toBe(0);
-  await find('tab', 'Statistics');
+  await expectEventually(() => queryAllByRole('region', 'Inside n2').length).toBe(0);
+  await findEnabledByRole('tab', 'Statistics');
   await page.click('button', /^Whole run/);
-  await eventually(() => all('tab', 'Statistics').length).toBe(0);
+  await expectEventually(() => queryAllByRole('tab', 'Statistics').length).toBe(0);
 });

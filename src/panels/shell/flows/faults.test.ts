@@ -3,7 +3,13 @@ import { fireEvent, within } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
 import { pageSession } from '../../../session/store.ts';
 import { stubWorkers } from '../../testing/mount.tsx';
-import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
+import {
+  expectEventually,
+  expectText,
+  findEnabledByRole,
+  openPage,
+  queryAllByRole,
+} from '../../testing/open-page.tsx';
 
 const open = (hash = '#/raft/playground?t=1.5') => openPage(`${hash}&open=events`);
 const expectEvents = () => {
@@ -11,7 +17,7 @@ const expectEvents = () => {
   return expectText('region', 'Events');
 };
 const shownSeconds = () =>
-  Number.parseFloat(all('region', 'Time')[0]?.querySelector('time')?.textContent);
+  Number.parseFloat(queryAllByRole('region', 'Time')[0]?.querySelector('time')?.textContent);
 
 // An open panel asks a worker for another run.
 beforeEach(() => void stubWorkers({ findTwin: () => null }));
@@ -19,9 +25,9 @@ beforeEach(() => void stubWorkers({ findTwin: () => null }));
 it('crashes and restarts a server by key', async () => {
   const page = await open();
   await page.keys('1k');
-  await find('button', /^n1, down/);
+  await findEnabledByRole('button', /^n1, down/);
   await page.keys('k');
-  await find('button', /^n1, follower, term 1, up/);
+  await findEnabledByRole('button', /^n1, follower, term 1, up/);
 });
 
 it('makes a general Byzantine towards chosen targets', async () => {
@@ -30,26 +36,26 @@ it('makes a general Byzantine towards chosen targets', async () => {
   await page.choose('More for n1', 'Make Byzantine…');
   await page.click('combobox', 'Behaviour of n1');
   await page.click('option', /^liar/);
-  await find('button', /^n1, .*Byzantine/);
-  await page.click('button', 'n3', await find('group', 'Targets of n1'));
+  await findEnabledByRole('button', /^n1, .*Byzantine/);
+  await page.click('button', 'n3', await findEnabledByRole('group', 'Targets of n1'));
   await expectEvents().toContain('liar towards n2 and n4');
 });
 
 it('selects a message in flight and drops it', async () => {
   const page = await open('#/raft/playground?t=1.545');
   await page.keys('m');
-  await find('heading', /\S/, await find('region', /^Inside /));
+  await findEnabledByRole('heading', /\S/, await findEnabledByRole('region', /^Inside /));
   await page.keys('x');
   await expectEvents().toContain('is dropped');
 });
 
 it('steps through events in both directions', async () => {
   const page = await open('#/raft/leader-killed?t=1');
-  await eventually(shownSeconds).toBe(1);
+  await expectEventually(shownSeconds).toBe(1);
   await page.keys('.....');
-  await eventually(shownSeconds).toBeGreaterThan(1);
+  await expectEventually(shownSeconds).toBeGreaterThan(1);
   await page.keys(',,,,,');
-  await eventually(shownSeconds).toBeLessThanOrEqual(1);
+  await expectEventually(shownSeconds).toBeLessThanOrEqual(1);
 });
 
 it('cuts one direction of a link from its panel, and heals it', async () => {
@@ -65,7 +71,7 @@ it('makes a disk lose writes and sets a clock back in a server’s panel', async
   const page = await open('#/raft/playground?t=0.1');
   await page.keys('1\\');
   await page.choose('More for n1', 'Clock and disk…');
-  const panel = await find('region', 'Inside n1');
+  const panel = await findEnabledByRole('region', 'Inside n1');
   await page.user.click(await within(panel).findByText(/^Write settings: /));
   page.fill(await within(panel).findByLabelText('Lost writes, disk of n1 (%)'), '50');
   await page.click('button', 'Apply', panel);
@@ -78,7 +84,7 @@ it('makes a disk lose writes and sets a clock back in a server’s panel', async
 it('drops a selected link when Setup replaces its panel, so that no menu takes its place', async () => {
   const page = await openPage('#/raft/free-play?t=1.5');
   pageSession.selectOnStage({ kind: 'link', from: 'n1', to: 'n2' });
-  await find('button', 'Close the panel');
+  await findEnabledByRole('button', 'Close the panel');
   await page.press(/^Setup:/);
   expect(pageSession.store.getState().selection).toBeNull();
 });

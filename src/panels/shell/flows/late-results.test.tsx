@@ -7,10 +7,10 @@ import { addItem } from '../../../course/edits.ts';
 import { loadProtocol, protocols } from '../../../protocols/index.ts';
 import { pageSession } from '../../../session/store.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
-import { requestImport } from '../../author/script/request-import.ts';
+import { importFilesUnlessSuperseded } from '../../author/script/request-import.ts';
 import { CapProof, useCapSettings } from '../../learn/lessons/cap/CapProof.tsx';
 import { mount } from '../../testing/mount.tsx';
-import { eventually, find, openPage } from '../../testing/open-page.tsx';
+import { expectEventually, findEnabledByRole, openPage } from '../../testing/open-page.tsx';
 import { stubSearch } from '../../testing/stub-search.ts';
 
 const INSTRUCTIONS = /^Instructions for students/;
@@ -39,9 +39,9 @@ it('keeps what is typed after the picker closes on a slow item', async () => {
 
   const page = await openPage('#/course/edit');
   await page.press(/^Add story/);
-  page.fill(await find('searchbox'), link);
+  page.fill(await findEnabledByRole('searchbox'), link);
   await page.press(/^Add this link/, /^Close/);
-  const field = await find('textbox', INSTRUCTIONS);
+  const field = await findEnabledByRole('textbox', INSTRUCTIONS);
   page.fill(field, 'Due on Friday.');
   release();
   // The same addition, begun later, ends after the picker's.
@@ -56,7 +56,7 @@ it.each([
 ])('drops a %s that is still opening when the user goes elsewhere', async (_, text) => {
   const page = await openPage('#/course/mark');
   const files = page.go('#/course/edit').then(() => [new File([text], 'earlier.txt')]);
-  await requestImport(files);
+  await importFilesUnlessSuperseded(files);
   expect(location.hash).toMatch(/^#\/course\/edit/);
   expect(pageSession.store.getState()).toMatchObject({ run: null, fileError: null });
 });
@@ -64,17 +64,17 @@ it.each([
 it('ignores input while a link opens, and accepts it again afterwards', async () => {
   const release = await holdBack('abd');
   const page = await openPage('#/course/edit');
-  const field = await find('textbox', INSTRUCTIONS);
+  const field = await findEnabledByRole('textbox', INSTRUCTIONS);
   field.focus();
   const opening = page.go('#/abd/no-such-story');
-  await eventually(() => pageSession.store.getState().isOpeningLink).toBe(true);
+  await expectEventually(() => pageSession.store.getState().isOpeningLink).toBe(true);
   await page.user.keyboard('lost');
   expect(field).toHaveProperty('value', '');
-  await eventually(() => field.closest('[inert]') !== null).toBe(true);
+  await expectEventually(() => field.closest('[inert]') !== null).toBe(true);
   release();
   await opening;
   await page.go('#/course/edit');
-  const next = await find('textbox', INSTRUCTIONS);
+  const next = await findEnabledByRole('textbox', INSTRUCTIONS);
   await page.user.type(next, 'ok');
   expect(next).toHaveProperty('value', 'ok');
 });

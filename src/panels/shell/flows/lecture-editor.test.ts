@@ -5,7 +5,13 @@ import { itemBlocksOf } from '../../../course/course.ts';
 import { parseCourse } from '../../../course/course-text.ts';
 import { readDrafts } from '../../../session/course/drafts.ts';
 import { copyLecture, listLectures } from '../../../session/lecture/stored-lectures.ts';
-import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
+import {
+  expectEventually,
+  expectText,
+  findEnabledByRole,
+  openPage,
+  queryAllByRole,
+} from '../../testing/open-page.tsx';
 
 const lecture = (title) =>
   parseCourse(`# Course: ${title}\n- abd/first-visit\n- abd/free-play?t=1\n- abd/free-play?t=2`);
@@ -17,8 +23,8 @@ it('deletes a lecture with all its versions, and Undo brings them back', async (
   await page.press('Remove step 1.1');
   const stored = readDrafts();
   await page.go('#/course/teach');
-  const tile = await find('region', 'Two');
-  await page.user.dblClick(await find('button', 'Delete', tile));
+  const tile = await findEnabledByRole('region', 'Two');
+  await page.user.dblClick(await findEnabledByRole('button', 'Delete', tile));
   expect(readDrafts().map(({ title }) => title)).toEqual(['One']);
   await page.keys('{Enter}');
   expect(titles()).toEqual(['Two', 'One']);
@@ -27,20 +33,20 @@ it('deletes a lecture with all its versions, and Undo brings them back', async (
 
 it('removes one slide at a double click', async () => {
   const page = await openPage(courseAddress(copyLecture(lecture('One')), 'edit'));
-  await page.user.dblClick(await find('button', 'Remove step 1.1'));
+  await page.user.dblClick(await findEnabledByRole('button', 'Remove step 1.1'));
   expect(itemBlocksOf(listLectures()[0].course)).toHaveLength(2);
 });
 
 it('numbers a title that another lecture has, and says so', async () => {
   const [, second] = ['One', 'Two'].map((title) => copyLecture(lecture(title)));
   const page = await openPage(courseAddress(second, 'edit'));
-  page.fill(await find('textbox', 'Title'), 'One');
+  page.fill(await findEnabledByRole('textbox', 'Title'), 'One');
   await expectText('alert').toContain('saved as “One (2)”');
-  await eventually(() => readCourseAddress(location.hash).title).toBe('One (2)');
+  await expectEventually(() => readCourseAddress(location.hash).title).toBe('One (2)');
   expect(titles()).toEqual(['One (2)', 'One']);
-  page.fill(await find('textbox', 'Title'), 'One more');
+  page.fill(await findEnabledByRole('textbox', 'Title'), 'One more');
   expect(titles()).toEqual(['One more', 'One']);
-  expect(all('alert')).toEqual([]);
+  expect(queryAllByRole('alert')).toEqual([]);
 });
 
 it('counts free play as a slide only if it was opened as one', async () => {
@@ -50,7 +56,7 @@ it('counts free play as a slide only if it was opened as one', async () => {
   for (const hash of ['#/', '#/raft/free-play', '#/raft/free-play?t=1']) {
     await page.go(address);
     await page.go(hash);
-    await find('link', 'Library');
-    expect(all('link', /Next slide|Finish/), hash).toEqual([]);
+    await findEnabledByRole('link', 'Library');
+    expect(queryAllByRole('link', /Next slide|Finish/), hash).toEqual([]);
   }
 });

@@ -5,7 +5,7 @@ import { parseCourse } from '../../../course/course-text.ts';
 import { currentLeader } from '../../../narration/cluster.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
 import { pageSession } from '../../../session/store.ts';
-import { pageThrough, presentLecture, press } from '../../testing/remote.tsx';
+import { presentLecture, pressRemoteKey, pressUntilLectureEnds } from '../../testing/remote.tsx';
 
 afterEach(() => useCourseContext.setState(NO_COURSE));
 
@@ -15,8 +15,8 @@ const captionsOf = (screens) => screens.map((each) => each.replace(/ \| Count: .
 /** Plays a lecture's only run to its last caption, and crashes the leader there. */
 const crashAtTheEnd = async (link) => {
   await presentLecture(courseAddress(parseCourse(`# Course: L\n- ${link}\n\n## The end\nThanks.`)));
-  await pageThrough('PageDown');
-  await press('PageUp');
+  await pressUntilLectureEnds('PageDown');
+  await pressRemoteKey('PageUp');
   pageSession.intervene({ kind: 'kill', node: currentLeader(run()).id });
 };
 
@@ -31,9 +31,9 @@ it.each([
     atMicros: run().nowMicros,
     intervention: { kind: 'kill' },
   });
-  const screens = await pageThrough('PageDown');
+  const screens = await pressUntilLectureEnds('PageDown');
   expect(screens.at(-2)).toMatch(/n\d leads term|new leader/);
-  const back = await pageThrough('PageUp');
+  const back = await pressUntilLectureEnds('PageUp');
   expect(captionsOf(back.slice(0, screens.length))).toEqual(captionsOf(screens.toReversed()));
   expect(run().scenario.script).toEqual(script);
 });
@@ -41,6 +41,6 @@ it.each([
 it('goes back to a slide as it was saved once the crash is undone', async () => {
   await crashAtTheEnd('raft/first-election?t=0&tab=messages&end=0.178');
   pageSession.undo();
-  await pageThrough('PageDown');
-  expect(await press('PageUp')).toContain('becomes the leader of term 1');
+  await pressUntilLectureEnds('PageDown');
+  expect(await pressRemoteKey('PageUp')).toContain('becomes the leader of term 1');
 });

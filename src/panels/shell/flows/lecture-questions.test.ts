@@ -6,8 +6,8 @@ import { loadProtocol } from '../../../protocols/index.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
 import { readWorkTable } from '../../../session/course/storage.ts';
 import { pageSession } from '../../../session/store.ts';
-import { all, eventually, find } from '../../testing/open-page.tsx';
-import { pageThrough, presentLecture } from '../../testing/remote.tsx';
+import { expectEventually, findEnabledByRole, queryAllByRole } from '../../testing/open-page.tsx';
+import { presentLecture, pressUntilLectureEnds } from '../../testing/remote.tsx';
 
 afterEach(() => useCourseContext.setState(NO_COURSE));
 
@@ -19,8 +19,10 @@ const give = async (link) => {
   await presentLecture(
     courseAddress(parseCourse(`# Course: Week 7\n- ${link} | Spoiler\n\n## The end\nThank you.`)),
   );
-  const screens = await pageThrough('PageDown');
-  expect(withoutCounts(await pageThrough('PageUp')).toReversed()).toEqual(withoutCounts(screens));
+  const screens = await pressUntilLectureEnds('PageDown');
+  expect(withoutCounts(await pressUntilLectureEnds('PageUp')).toReversed()).toEqual(
+    withoutCounts(screens),
+  );
   expect([...readWorkTable('answers'), ...readWorkTable('predictions')]).toEqual([]);
   expect(screens.join()).not.toMatch(/\bYour /);
   for (const screen of screens.filter((each) => each.includes('Question:')))
@@ -85,8 +87,8 @@ it('reveals neighbouring cases with one reason together', async () => {
   await presentLecture(
     courseAddress(parseCourse('# Course: Week 7\n- raft/free-play?tab=what-if&answers=hidden')),
   );
-  const screens = await pageThrough('PageDown');
-  expect((await pageThrough('PageUp')).toReversed()).toEqual(screens);
+  const screens = await pressUntilLectureEnds('PageDown');
+  expect((await pressUntilLectureEnds('PageUp')).toReversed()).toEqual(screens);
   expect(screens.filter((each) => each.includes('Leader Completeness'))).toEqual([
     expect.stringContaining('like the 3 cases before it'),
   ]);
@@ -96,16 +98,16 @@ it('hides free play’s aids until the lecturer acts', async () => {
   await presentLecture(
     courseAddress(parseCourse('# Course: Week 7\n- raft/free-play?try=crash-the-leader')),
   );
-  await pageThrough('PageDown');
+  await pressUntilLectureEnds('PageDown');
   const listAids = () => [
-    ...all('button', /^(Summary|Step through|Result|Compare with…)$/),
-    ...all('tab', 'Try this'),
-    ...all('region', 'What happened'),
+    ...queryAllByRole('button', /^(Summary|Step through|Result|Compare with…)$/),
+    ...queryAllByRole('tab', 'Try this'),
+    ...queryAllByRole('region', 'What happened'),
   ];
   expect(listAids()).toEqual([]);
   pageSession.intervene({ kind: 'kill', node: 'n1' });
-  await find('button', 'Summary');
-  await eventually(() => listAids().length).toBeGreaterThanOrEqual(5);
+  await findEnabledByRole('button', 'Summary');
+  await expectEventually(() => listAids().length).toBeGreaterThanOrEqual(5);
 });
 
 it('ends a pair that shows a request’s waits on a caption about them', async () => {

@@ -4,7 +4,7 @@ import { courseAddress } from '../../../course/address.ts';
 import { listBuiltInLectures } from '../../../course/lecture/library.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
 import { slugOf } from '../../../text/slug.ts';
-import { pageThrough, presentLecture } from '../../testing/remote.tsx';
+import { presentLecture, pressUntilLectureEnds } from '../../testing/remote.tsx';
 
 afterEach(() => useCourseContext.setState(NO_COURSE));
 
@@ -14,7 +14,7 @@ it.each(listBuiltInLectures())(
   { timeout: 600_000 },
   async (lecture) => {
     await presentLecture(courseAddress(lecture));
-    const screens = await pageThrough('PageDown');
+    const screens = await pressUntilLectureEnds('PageDown');
     await expect(`${screens.join('\n')}\n`).toMatchFileSnapshot(
       `../../../course/lecture/transcripts/${slugOf(lecture.title)}.txt`,
     );

@@ -9,12 +9,12 @@ import { storyNavigation } from '../../../session/story/story.ts';
 import { IncrementalHistoryChecker } from '../../../session/verdicts/history-judge.ts';
 import { stubWorkers } from '../../testing/mount.tsx';
 import {
-  all,
-  eventually,
+  expectEventually,
   expectFocus,
   expectText,
-  find,
+  findEnabledByRole,
   openPage,
+  queryAllByRole,
 } from '../../testing/open-page.tsx';
 import { stubSearch } from '../../testing/stub-search.ts';
 
@@ -22,34 +22,37 @@ const openLibrary = async (hash = '#/raft/playground?t=1.5') => {
   await stubSearch();
   const page = await openPage(hash);
   await page.keys('o');
-  const library = await find('dialog', 'Library');
-  const search = await find('searchbox', undefined, library);
+  const library = await findEnabledByRole('dialog', 'Library');
+  const search = await findEnabledByRole('searchbox', undefined, library);
   await expectFocus('searchbox');
   return { ...page, library, search };
 };
 
-const expectClosed = () => eventually(() => all('dialog', 'Library').length).toBe(0);
+const expectClosed = () =>
+  expectEventually(() => queryAllByRole('dialog', 'Library').length).toBe(0);
 const expectMarked = () =>
-  eventually(() => document.querySelector('[role="dialog"] a[aria-current="true"]')?.hash);
+  expectEventually(() => document.querySelector('[role="dialog"] a[aria-current="true"]')?.hash);
 
 it('opens the library by a key and from the title, at the running scenario', async () => {
   const page = await openLibrary();
-  await find('heading', 'Raft', page.library);
+  await findEnabledByRole('heading', 'Raft', page.library);
   await expectMarked().toBe('#/raft/playground');
   await expectText('table', 'Revision sheet').toMatch(/2f\s\+\s1/);
   await page.keys('{Escape}');
   await expectClosed();
   await page.press(/Open another story/);
-  await find('dialog', 'Library');
+  await findEnabledByRole('dialog', 'Library');
 });
 
 it('searches while the user types, follows the arrow keys, and opens a result with Enter', async () => {
   const { fill, keys, library, search } = await openLibrary();
   fill(search, 'two proposers paxos');
-  await eventually(() => library.querySelector('a[data-scenario]')?.textContent).toMatch(/paxos/i);
-  expect(all('heading', 'Raft', library)).toEqual([]);
+  await expectEventually(() => library.querySelector('a[data-scenario]')?.textContent).toMatch(
+    /paxos/i,
+  );
+  expect(queryAllByRole('heading', 'Raft', library)).toEqual([]);
   fill(search, 'figure 8');
-  await eventually(() => library.querySelector('mark')?.textContent).toBe('Figure');
+  await expectEventually(() => library.querySelector('mark')?.textContent).toBe('Figure');
   await keys('{ArrowDown}{ArrowDown}');
   expect(document.activeElement.hash).toBe('#/raft/figure-8-e');
   await keys('{ArrowUp}{ArrowUp}');
@@ -63,7 +66,11 @@ it('searches while the user types, follows the arrow keys, and opens a result wi
 it('gives each entry a link that opens its scenario', async () => {
   const page = await openLibrary();
   await page.press('Paxos, single decree');
-  const { hash } = all('link', undefined, await find('region', /^Stories of Paxos/)).at(1);
+  const { hash } = queryAllByRole(
+    'link',
+    undefined,
+    await findEnabledByRole('region', /^Stories of Paxos/),
+  ).at(1);
   expect(hash).toMatch(/^#\/paxos\/[a-z0-9-]+$/);
   await page.go(hash);
   await expectClosed();
@@ -76,7 +83,7 @@ it('has no results for an uncovered topic', async () => {
   fill(search, 'zebra');
   await expectText('dialog', 'Library').toContain('No results');
   await keys('{Enter}');
-  expect(all('dialog', 'Library')).toHaveLength(1);
+  expect(queryAllByRole('dialog', 'Library')).toHaveLength(1);
 });
 
 it.each([
@@ -84,11 +91,11 @@ it.each([
   ['markup', '#/<img src=x onerror=alert(1)>'],
 ])('says what is wrong with a link with %s, and offers the library', async (_, hash) => {
   const page = await openPage(hash);
-  const story = await find('link', /A leader in the minority partition/);
+  const story = await findEnabledByRole('link', /A leader in the minority partition/);
   expect(document.querySelector('main p').textContent.length).toBeGreaterThan(20);
   expect(document.querySelector('img[onerror]')).toBeNull();
   await page.user.click(story);
-  await find('group', /^The cluster/);
+  await findEnabledByRole('group', /^The cluster/);
 });
 
 it('leads from a typed question to the run that breaks without the rule', async () => {
@@ -96,7 +103,7 @@ it('leads from a typed question to the run that breaks without the rule', async 
   const page = await openPage('#/library?q=why+does+raft+need+pre-vote+rule');
   await page.click('link', /^Rule · Raft/);
   await page.press('Play without this rule');
-  await eventually(() => pageSession.store.getState().run?.scenario.rulesOff).toEqual([
+  await expectEventually(() => pageSession.store.getState().run?.scenario.rulesOff).toEqual([
     'raft/pre-vote',
   ]);
 });
@@ -115,8 +122,8 @@ it('narrates a counterexample, ends with what broke, and plays the run with the 
   pageSession.seekTo(run.scenario.untilMicros);
   await expectText('region', 'Story').toMatch(/The end.*needs the rule/);
   await page.press('Play with the rule');
-  await find('group', 'With the rule');
-  await find('group', 'Without it');
+  await findEnabledByRole('group', 'With the rule');
+  await findEnabledByRole('group', 'Without it');
   const [on, off] = pageSession.store.getState().compared.sides.map(({ scenario }) => scenario);
   expect([on.rulesOff, off.rulesOff]).toEqual([undefined, ['zab/accept-in-order']]);
   expect(on.script).toEqual(run.scenario.script);
@@ -124,9 +131,9 @@ it('narrates a counterexample, ends with what broke, and plays the run with the 
 
 it('ends a library’s counterexample with one button, and links to the next story', async () => {
   await openPage('#/paxos/own-value?t=99');
-  await find('button', 'Play with the rule');
-  expect(all('button', /^(Next story|With the rule)/)).toEqual([]);
-  await find('link', /^“/, await find('region', 'Story'));
+  await findEnabledByRole('button', 'Play with the rule');
+  expect(queryAllByRole('button', /^(Next story|With the rule)/)).toEqual([]);
+  await findEnabledByRole('link', /^“/, await findEnabledByRole('region', 'Story'));
 });
 
 it('names the condition of a question and its reply if a rule is off', async () => {
@@ -136,7 +143,7 @@ it('names the condition of a question and its reply if a rule is off', async () 
   pageSession.open(protocol, { ...scenario, rulesOff: ['raft/commit-only-own-term'] }, atMicros, {
     isPausePressed: true,
   });
-  await find('heading', `With the rule on: ${ask.question}`);
+  await findEnabledByRole('heading', `With the rule on: ${ask.question}`);
   await page.keys('1');
   pageSession.seekTo(scenario.captions.find((each) => each.atMicros > atMicros).atMicros);
   await expectText('region', 'Feedback').toMatch(/You chose “.*”\. With the rule on: .*Answer/);
@@ -152,7 +159,7 @@ it('opens a chapter’s question with its answer', async () => {
   await stubSearch();
   const page = await openPage('#/library?q=why+is+a+mistaken+timeout+dangerous+in+3PC');
   await page.click('link', /^Question/);
-  await eventually(
+  await expectEventually(
     () => document.activeElement?.querySelector('details[open]')?.textContent,
   ).toContain('Majorities intersect');
 });
@@ -160,7 +167,7 @@ it('opens a chapter’s question with its answer', async () => {
 it('leads from a protocol’s last story to its page', async () => {
   const page = await openPage('#/fast-paxos/too-few-for-fast?t=99');
   await page.press('Learn more');
-  await eventually(() => location.hash).toBe('#/library?page=fast-paxos');
+  await expectEventually(() => location.hash).toBe('#/library?page=fast-paxos');
 });
 
 it('dates the last caption when the picture has moved on from it', async () => {

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, it, onTestFinished } from 'vitest';
 import { pageLayoutActions, storedLayout } from '../../../session/page/layout.ts';
-import { eventually, openPage } from '../../testing/open-page.tsx';
+import { expectEventually, openPage } from '../../testing/open-page.tsx';
 
 const FIGURE_8 = '#/raft/figure-8?t=0.43';
 const FREE_PLAY = '#/raft/free-play?t=1';
@@ -35,9 +35,9 @@ const DEFAULT_TABS = [
 ];
 
 const expectTab = (name) =>
-  eventually(() => document.querySelector('[role=tab][aria-selected=true]')?.textContent).toBe(
-    name,
-  );
+  expectEventually(
+    () => document.querySelector('[role=tab][aria-selected=true]')?.textContent,
+  ).toBe(name);
 
 it.each(STORED_LAYOUTS)('opens each link at its own tab with %s', async (text, remembered) => {
   localStorage.setItem('quorate.layout', text);

@@ -9,8 +9,13 @@ import { loadProtocol } from '../../../protocols/index.ts';
 import { createDraftSaver, listDrafts } from '../../../session/course/drafts.ts';
 import { createLabSession } from '../../../session/labs/lab-session.ts';
 import { pageSession } from '../../../session/store.ts';
-import { keepStoryDrafts, listStoryDrafts } from '../../author/authoring/story-drafts.ts';
-import { all, eventually, expectText, openPage } from '../../testing/open-page.tsx';
+import { autosaveStoryDrafts, listStoryDrafts } from '../../author/authoring/story-drafts.ts';
+import {
+  expectEventually,
+  expectText,
+  openPage,
+  queryAllByRole,
+} from '../../testing/open-page.tsx';
 
 afterEach(() => {
   localStorage.clear();
@@ -36,10 +41,10 @@ it('offers the newer lecture at an old address, and then follows the stored one'
   await expectText('region', 'There is a newer version').toContain('has 1 slide that this page');
   expect(listDrafts()[0].text).toBe(formatCourse(versions[1]));
   await page.press('Open newer version');
-  await eventually(() => location.hash).toBe(courseAddress(versions[1], 'edit'));
+  await expectEventually(() => location.hash).toBe(courseAddress(versions[1], 'edit'));
   save(versions[2]);
-  await eventually(() => location.hash).toBe(courseAddress(versions[2], 'edit'));
-  expect(all('region', /version/)).toEqual([]);
+  await expectEventually(() => location.hash).toBe(courseAddress(versions[2], 'edit'));
+  expect(queryAllByRole('region', /version/)).toEqual([]);
 });
 
 it('keeps the address current after the browser has refused a change', async () => {
@@ -49,7 +54,7 @@ it('keeps the address current after the browser has refused a change', async () 
   });
   vi.mocked(history.replaceState).mockImplementationOnce(refuse);
   pageSession.intervene({ kind: 'kill', node: 'n1' });
-  await eventually(() => location.hash).not.toMatch(/free-play\?/);
+  await expectEventually(() => location.hash).not.toMatch(/free-play\?/);
   expect(refuse).toHaveBeenCalledOnce();
 });
 
@@ -68,7 +73,7 @@ it('loses no caption or action of a story to edits, Back, reloads and two tabs',
     const edits = [];
     let current = 0;
     pageSession.open(protocol, tabs[0], 0, { isPausePressed: true });
-    let stop = keepStoryDrafts();
+    let stop = autosaveStoryDrafts();
     try {
       expect(listStoryDrafts()).toEqual([]);
       for (const [index, [action, tab]] of steps.entries()) {
@@ -92,7 +97,7 @@ it('loses no caption or action of a story to edits, Back, reloads and two tabs',
           stop();
           current = tab;
           pageSession.open(protocol, { ...tabs[tab] }, 0, { isPausePressed: true });
-          stop = keepStoryDrafts();
+          stop = autosaveStoryDrafts();
         }
         tabs[current] = shown();
         if (action === 'caption' || action === 'action') edits.push(atMicros);

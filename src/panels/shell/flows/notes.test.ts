@@ -3,12 +3,19 @@ import { describe, expect, it } from 'vitest';
 import { packNote } from '../../../scenario/links/note.ts';
 import { toggleCrash } from '../../../session/actions/commands.ts';
 import { pageSession } from '../../../session/store.ts';
-import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
-import { readPage } from '../assistance/read-page.ts';
+import {
+  expectEventually,
+  expectText,
+  findEnabledByRole,
+  openPage,
+  queryAllByRole,
+} from '../../testing/open-page.tsx';
+import { readSpokenPageText } from '../assistance/read-page.ts';
 
 const QUESTION = 'Why <b>n4</b>?';
 const state = pageSession.store.getState;
-const expectNote = (text) => eventually(() => document.querySelector('q')?.textContent).toBe(text);
+const expectNote = (text) =>
+  expectEventually(() => document.querySelector('q')?.textContent).toBe(text);
 const moment = () => [state().run.nowMicros, state().run.fingerprint()];
 
 const playOn = () => {
@@ -19,7 +26,7 @@ const crashAndWait = async () => {
   toggleCrash(pageSession);
   pageSession.pause();
   pageSession.seekTo(state().run.nowMicros + 600_000);
-  await eventually(() => state().pendingSeek).toBeNull();
+  await expectEventually(() => state().pendingSeek).toBeNull();
 };
 
 /** Shares a page with a note, and opens the link. */
@@ -27,9 +34,9 @@ const receive = async (hash, act, text) => {
   const page = await openPage(hash);
   await act?.();
   await page.press('Share');
-  page.fill(await find('textbox', 'Note or question'), text);
-  const link = await find('textbox', 'Link to this moment');
-  await eventually(() => link.value).toContain('&note=');
+  page.fill(await findEnabledByRole('textbox', 'Note or question'), text);
+  const link = await findEnabledByRole('textbox', 'Link to this moment');
+  await expectEventually(() => link.value).toContain('&note=');
   expect(location.hash).not.toContain('note=');
   const sent = moment();
   await page.go(new URL(link.value).hash);
@@ -50,25 +57,25 @@ describe.each([
     await page.press('Watch from the start');
     pageSession.pressPause();
     expect(state().run.nowMicros).toBeLessThan(sent[0]);
-    await find('button', 'Show captions');
+    await findEnabledByRole('button', 'Show captions');
     await expectNote(QUESTION);
-    expect(readPage({ ...state(), announcement: 'n4 wins.' }).announcement).toBe('');
+    expect(readSpokenPageText({ ...state(), announcement: 'n4 wins.' }).announcement).toBe('');
     expect(location.hash).toContain('note=');
     expect(pageSession.currentPlace().view.note).toBeUndefined();
     pageSession.play();
     playOn();
-    await find('button', 'Watch again');
+    await findEnabledByRole('button', 'Watch again');
     expect(moment()).toEqual(sent);
     await page.press('Show caption');
     await expectNote(undefined);
-    await eventually(() => location.hash).not.toContain('note=');
+    await expectEventually(() => location.hash).not.toContain('note=');
   });
 
   it('puts a note away at an action, and brings it back with Undo or the replay', async () => {
     const page = await receive(hash, act, 'Look at n4.');
     const expectShown = async (text) => {
       await expectNote(text);
-      await eventually(() => location.hash.includes('note=')).toBe(text !== undefined);
+      await expectEventually(() => location.hash.includes('note=')).toBe(text !== undefined);
     };
     await crashAndWait();
     await expectShown(undefined);
@@ -76,7 +83,7 @@ describe.each([
     await expectShown('Look at n4.');
     await crashAndWait();
     await expectShown(undefined);
-    await page.click('button', 'Watch from the start', await find('banner'));
+    await page.click('button', 'Watch from the start', await findEnabledByRole('banner'));
     expect(document.querySelector('q')).toBeNull();
     playOn();
     await expectNote('Look at n4.');
@@ -87,19 +94,21 @@ it('ends the replay at the note, even if a jump passes it', async () => {
   const page = await openPage(`#/raft/free-play?t=1&note=${packNote(QUESTION)}`);
   await page.press('Watch from the start');
   pageSession.seekTo(2_000_000);
-  await find('button', 'Watch again');
+  await findEnabledByRole('button', 'Watch again');
   expect(state().run.nowMicros).toBe(1_000_000);
 });
 
 it('lets the reader edit or clear a note before sharing it onward', async () => {
   const page = await openPage(`#/raft/figure-8?t=0.43&note=${packNote(QUESTION)}`);
   await page.press('Share');
-  const field = await find('textbox', 'Note or question');
+  const field = await findEnabledByRole('textbox', 'Note or question');
   expect(field.value).toBe(QUESTION);
   page.fill(field, 'x'.repeat(152));
   await expectText('alert').toContain('Remove 12 characters.');
   page.fill(field, '');
-  await eventually(() => all('textbox', 'Link to this moment')[0]?.value).toMatch(/t=0.43$/);
+  await expectEventually(() => queryAllByRole('textbox', 'Link to this moment')[0]?.value).toMatch(
+    /t=0.43$/,
+  );
 });
 
 it('opens the run of a note that was cut off, with a notice', async () => {

@@ -12,7 +12,7 @@ import { applySetup } from '../../../session/setup/apply-setup.ts';
 import { pageSession } from '../../../session/store.ts';
 import { setSecondCluster } from '../../../session/two-clusters/choose-second-cluster.ts';
 import { lectureItem } from '../../author/share/lecture-item.ts';
-import { eventually, find, openPage } from '../../testing/open-page.tsx';
+import { expectEventually, findEnabledByRole, openPage } from '../../testing/open-page.tsx';
 
 /** These tests read only the captions, so they draw no stage. */
 const open = (hash, layout) =>
@@ -33,7 +33,7 @@ const fingerprints = () =>
   [state().run, state().companion.clock.secondRun()].map((run) => run.fingerprint());
 
 const settle = () =>
-  eventually(() => {
+  expectEventually(() => {
     pageSession.frame(100);
     return mustReopenSlide() || state().isOpeningLink || pageSession.isBusy();
   }).toBe(false);
@@ -46,7 +46,7 @@ const press = async (direction) => {
 const expectCaptions = async (direction, texts) => {
   for (const text of texts) {
     await press(direction);
-    await eventually(caption).toBe(text);
+    await expectEventually(caption).toBe(text);
   }
 };
 
@@ -60,7 +60,7 @@ const lecture = async (address) => {
   useCourseContext.setState({ course: { title: 'Pairs', address: '#/course', steps } });
   openSlide(0);
   await settle();
-  await eventually(() => state().companion !== null).toBe(true);
+  await expectEventually(() => state().companion !== null).toBe(true);
 };
 
 const present = () => open('#/raft/free-play?t=1.5', { isPresenting: true });
@@ -70,7 +70,7 @@ const leaveAndReturn = async () => {
   await press('next');
   expect(useCourseContext.getState().opened).toBe(1);
   await press('back');
-  await eventually(showsTable).toBe(true);
+  await expectEventually(showsTable).toBe(true);
   await settle();
   expect(fingerprints()).toEqual(before);
 };
@@ -81,7 +81,7 @@ it.each(Object.keys(PREPARED_PAIR_CAPTIONS))(
     const texts = textsOf(id);
     await present();
     await lecture(`#/pair/${id}`);
-    await eventually(caption).toBe(texts[0]);
+    await expectEventually(caption).toBe(texts[0]);
     await expectCaptions('next', texts.slice(1, -1));
     expect(showsTable()).toBe(false);
     await expectCaptions('back', [texts.at(-3)]);
@@ -109,16 +109,16 @@ it('outside a lecture the main button takes the repair, which Undo and links fol
   const page = await open('#/pair/who-answers?t=4.3');
   await page.press('Heal the network');
   await settle();
-  await eventually(caption).toBe(answer);
+  await expectEventually(caption).toBe(answer);
   const { hash } = await linkToLocation(pageSession.currentPlace());
   await expectCaptions('back', [question]);
   for (const run of [state().run, state().companion.clock.secondRun()])
     expect(run.world.cutLinks()).not.toEqual([]);
   pageSession.undo();
-  await find('button', 'Heal the network');
+  await findEnabledByRole('button', 'Heal the network');
   expect(state().run.scenario.script).toHaveLength(6);
   await page.go(`${hash}&tab=figure`);
-  await eventually(caption).toBe(answer);
+  await expectEventually(caption).toBe(answer);
 });
 
 it.each([
@@ -131,22 +131,22 @@ it.each([
   await expectCaptions('next', texts.slice(1, 3));
   change();
   await settle();
-  await eventually(() => texts.includes(caption())).toBe(false);
+  await expectEventually(() => texts.includes(caption())).toBe(false);
   await press('next');
   expect(texts).not.toContain(caption());
   pageSession.undo();
   await settle();
-  await eventually(caption).toBe(texts[2]);
+  await expectEventually(caption).toBe(texts[2]);
 });
 
 it('a rehearsed part has its introduction, but neither the repair nor the conclusion', async () => {
   const texts = textsOf('who-answers');
   await open('#/pair/who-answers?t=4.3', { isPresenting: true });
   await lecture((await lectureItem('until-now', sharedViewOf(pageSession))).link);
-  await eventually(caption).toBe(texts[0]);
+  await expectEventually(caption).toBe(texts[0]);
   await expectCaptions('next', texts.slice(1, -2));
   await press('next');
-  await eventually(showsTable).toBe(true);
+  await expectEventually(showsTable).toBe(true);
   expect(caption()).toBe(texts.at(-3));
   await leaveAndReturn();
 });

@@ -19,7 +19,13 @@ import {
   listPossibleMoves,
   moveLabelOf,
 } from '../../../session/challenge/move-menu.ts';
-import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
+import {
+  expectEventually,
+  expectText,
+  findEnabledByRole,
+  openPage,
+  queryAllByRole,
+} from '../../testing/open-page.tsx';
 
 const TIME_BUTTONS = { step: 'Next', finish: 'Run to end' };
 
@@ -29,15 +35,17 @@ const play = async (page, { challenge, run }, text) => {
   if (!isIntervention(move)) return page.press(TIME_BUTTONS[text] ?? capitalised(text));
   const action = resolveMessage(run.world, move);
   const index = challenge.allowances.findIndex((each) => permits(run.world, each, action));
-  const toolbar = await find('toolbar', 'Allowed moves');
-  await page.user.click(all('button', undefined, toolbar)[index]);
+  const toolbar = await findEnabledByRole('toolbar', 'Allowed moves');
+  await page.user.click(queryAllByRole('button', undefined, toolbar)[index]);
   if (allowsOnlyOneRequest(challenge.allowances[index])) return;
   const twins = listPossibleMoves(run, challenge.allowances[index]).filter(
     (each) => moveLabelOf(run, each) === moveLabelOf(run, action),
   );
-  await find('menuitem', moveLabelOf(run, action));
+  await findEnabledByRole('menuitem', moveLabelOf(run, action));
   await page.user.click(
-    all('menuitem', moveLabelOf(run, action))[twins.findIndex((each) => sameData(each, action))],
+    queryAllByRole('menuitem', moveLabelOf(run, action))[
+      twins.findIndex((each) => sameData(each, action))
+    ],
   );
 };
 
@@ -53,21 +61,23 @@ it.each(builtInChallenges)('wins $id through the controls', async ({ id, par, te
 });
 
 const answerRightly = (page, question, { label, answer, options, quantities }) => {
-  const [group] = all('group', label, question);
+  const [group] = queryAllByRole('group', label, question);
   if (options.length > 0) return page.click('radio', answer, group);
   for (const [index, text] of (quantities ? answer.split(', ') : [answer]).entries())
-    page.fill(all('textbox', undefined, group)[index], text);
+    page.fill(queryAllByRole('textbox', undefined, group)[index], text);
 };
 
 it('marks a paper of version 1 without recording its score', async () => {
   const page = await openPage('#/exercise/check/system-models?version=1&seed=7');
   const { questions } = await drawReleasedPaper('system-models', 7, readChapter);
   for (const [index, { exercise, options }] of questions.entries()) {
-    const question = await find('region', `Question ${index + 1}`);
+    const question = await findEnabledByRole('region', `Question ${index + 1}`);
     if (exercise) for (const field of exercise.fields) await answerRightly(page, question, field);
     else
       await page.user.click(
-        all('radio', undefined, question)[options.findIndex(({ isCorrect }) => isCorrect)],
+        queryAllByRole('radio', undefined, question)[
+          options.findIndex(({ isCorrect }) => isCorrect)
+        ],
       );
   }
   await page.press('Check answers');
@@ -85,6 +95,6 @@ it('names only the first blank field of a paper', async () => {
       ?.split(' ')
       .map((id) => document.getElementById(id)?.textContent)
       .join(' ');
-  await eventually(description).toMatch(/^(Enter|Choose) a/);
-  expect(all('alert')).toEqual([]);
+  await expectEventually(description).toMatch(/^(Enter|Choose) a/);
+  expect(queryAllByRole('alert')).toEqual([]);
 });

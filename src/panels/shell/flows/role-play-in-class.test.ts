@@ -16,7 +16,13 @@ import { useOpenedRolePlay } from '../../../session/role-play/opened.ts';
 import { loadPrintedDecisions } from '../../../session/role-play/print.ts';
 import { forgetChoices } from '../../../session/role-play/progress.ts';
 import { pageSession } from '../../../session/store.ts';
-import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
+import {
+  expectEventually,
+  expectText,
+  findEnabledByRole,
+  openPage,
+  queryAllByRole,
+} from '../../testing/open-page.tsx';
 
 const VOTE = '#/two-phase-commit/be-a-server?decision=2';
 
@@ -31,10 +37,14 @@ const lectureOf = (links) =>
   parseCourse(`# Course: Votes\n${links.map((link) => `- ${link.slice(2)}\n`).join('')}`);
 
 const untilShown = () =>
-  eventually(() => {
+  expectEventually(() => {
     const { isOpeningLink, route } = pageSession.store.getState();
     const isOpening = isOpeningLink || useCourseContext.getState().requested !== undefined;
-    return !isOpening && route.kind === 'role-play' && all('heading', /^Be a server/).length > 0;
+    return (
+      !isOpening &&
+      route.kind === 'role-play' &&
+      queryAllByRole('heading', /^Be a server/).length > 0
+    );
   }).toBe(true);
 
 const present = async (...links) => {
@@ -63,7 +73,7 @@ const walk = async (direction) => {
   return screens;
 };
 
-const sharedHash = async () => new URL((await find('textbox', /^Link/)).value).hash;
+const sharedHash = async () => new URL((await findEnabledByRole('textbox', /^Link/)).value).hash;
 
 it('asks one decision, shows a harm and the answer, and goes on', async () => {
   await present(`${VOTE}&last=2`, '#/two-phase-commit/be-a-server?decision=4&last=5');
@@ -86,7 +96,7 @@ it('plays the class’s vote in place of the harm, and goes on by the button', a
   const page = await present(`${VOTE}&last=2`, `${VOTE}&last=2&show=2`);
   await page.keys('3');
   await page.press('Next');
-  await eventually(screenNow).toBe('2: 2 question');
+  await expectEventually(screenNow).toBe('2: 2 question');
   await page.press('Next');
   expect(stateNow().shown.option).toBe(stateNow().question.decision.options[1]);
   await page.press('Show answer');
@@ -157,19 +167,19 @@ it('shares a result with a note, which stays text and is not the reader’s choi
   const page = await openPage(VOTE);
   await page.press('Share');
   expect(await sharedHash()).toBe(VOTE);
-  expect(all('button', /Diagram/).map(({ disabled }) => disabled)).toEqual([true]);
+  expect(queryAllByRole('button', /Diagram/).map(({ disabled }) => disabled)).toEqual([true]);
   await page.keys('{Escape}');
   await page.keys('1');
   const { heading, text } = stateNow().shown;
   await page.press('Share');
-  await Promise.all([find('button', /Picture/), find('button', /HTML/)]);
-  page.fill(await find('textbox', 'Note or question'), note);
+  await Promise.all([findEnabledByRole('button', /Picture/), findEnabledByRole('button', /HTML/)]);
+  page.fill(await findEnabledByRole('textbox', 'Note or question'), note);
   const hash = await sharedHash();
   await page.go('#/slide/1');
   // The reader's browser does not have the sender's choice.
   forgetChoices('two-phase-commit');
   await page.go(hash);
-  await eventually(() => document.querySelector('q')?.textContent).toBe(note);
+  await expectEventually(() => document.querySelector('q')?.textContent).toBe(note);
   expect(stateNow()).toMatchObject({ index: 1, isMoving: false, shown: { heading, text } });
   expect(stateNow().firstChoices[1]).toBe('revealed');
   act(() => playerNow().ask(2));

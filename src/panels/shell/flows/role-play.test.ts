@@ -11,15 +11,23 @@ import { shouldSuggestRolePlay } from '../../../session/role-play/invitation.ts'
 import { useOpenedRolePlay } from '../../../session/role-play/opened.ts';
 import { pageSession } from '../../../session/store.ts';
 import { shownQuorums } from '../../../stage/quorums/shown-quorums.ts';
-import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
-import { readPage } from '../assistance/read-page.ts';
+import {
+  expectEventually,
+  expectText,
+  findEnabledByRole,
+  openPage,
+  queryAllByRole,
+} from '../../testing/open-page.tsx';
+import { readSpokenPageText } from '../assistance/read-page.ts';
 
 const RAFT = '#/raft/be-a-server';
 
 const playerNow = () => useOpenedRolePlay.getState().player;
 const stateNow = () => playerNow().store.getState();
-const spokenNow = () => readPage(pageSession.store.getState()).parts.map(({ text }) => text);
-const untilAsked = () => eventually(() => document.querySelector('[data-unknown]')).not.toBeNull();
+const spokenNow = () =>
+  readSpokenPageText(pageSession.store.getState()).parts.map(({ text }) => text);
+const untilAsked = () =>
+  expectEventually(() => document.querySelector('[data-unknown]')).not.toBeNull();
 
 const openRolePlay = async (hash = RAFT, layout = {}) => {
   const page = await openPage(hash, layout);
@@ -47,7 +55,7 @@ it.each(ROLE_PLAYS)(
   async ({ protocol }) => {
     await openRolePlay(`#/${protocol}/be-a-server`);
     const player = playerNow();
-    const main = await find('main');
+    const main = await findEnabledByRole('main');
     for (const [index, { at, goal, options, recap, scene }] of player.decisions.entries()) {
       act(() => player.ask(index));
       const { question } = stateNow();
@@ -100,7 +108,7 @@ it('labels a deadlock on the stage, but no anomaly that the choice did not cause
   const harmNow = () => playerNow().session.store.getState().harm;
   const page = await openRolePlay('#/mutual-exclusion/be-a-server');
   await page.press('Defer the reply');
-  await eventually(harmNow).toMatchObject({
+  await expectEventually(harmNow).toMatchObject({
     label: 'Deadlock',
     evidence: [{ node: 'n1' }, { node: 'n2' }],
   });
@@ -134,7 +142,7 @@ it.each([
 it('points at the client of a lost write, and not at the no-op in its place', async () => {
   const page = await openRolePlay('#/primary-backup/be-a-server?decision=3');
   await page.press('Store x=3');
-  await eventually(() => playerNow().session.store.getState().harm?.evidence).toEqual([
+  await expectEventually(() => playerNow().session.store.getState().harm?.evidence).toEqual([
     { node: 'c1' },
   ]);
 });
@@ -179,7 +187,9 @@ it('explains the user’s own choices at the end, names the correct ones, and co
   await page.press('Send ABORT');
   act(playerNow().next);
   await expectText('main').toContain('correct in 3 of 6 decisions, and safe but at a cost in 2.');
-  const cards = [...(await find('region', 'Your first choices')).querySelectorAll('li')];
+  const cards = [
+    ...(await findEnabledByRole('region', 'Your first choices')).querySelectorAll('li'),
+  ];
   const texts = cards.map(({ textContent }) => textContent);
   expect(texts[0]).toMatch(/✓ Vote NO: Also correct A participant is free to vote NO.*not counted/);
   expect(texts[4]).toMatch(/! Keep waiting: Safe, but at a cost Waiting.*Correct choice: Abort$/);
@@ -192,8 +202,8 @@ it.each([
 ])('marks the stale read of %s as wrong, also on the stage', async (protocol, label) => {
   const page = await openRolePlay(`#/${protocol}/be-a-server`);
   await page.press(label);
-  expect((await find('button', label)).textContent).toBe(`✕${label}`);
-  await eventually(() => playerNow().session.store.getState().harm).toMatchObject({
+  expect((await findEnabledByRole('button', label)).textContent).toBe(`✕${label}`);
+  await expectEventually(() => playerNow().session.store.getState().harm).toMatchObject({
     isMild: false,
   });
 });
@@ -201,18 +211,18 @@ it.each([
 it('gives the focus to each question, and to the way on after a choice', async () => {
   const focused = () => document.activeElement.textContent;
   const page = await openRolePlay(`${RAFT}?decision=2`);
-  await eventually(focused).toBe('What do you do?');
+  await expectEventually(focused).toBe('What do you do?');
   await page.keys('{Tab}');
   expect(focused()).toMatch(/Vote for n3/);
   await page.keys('{Enter}');
-  await eventually(focused).toBe('Try again');
+  await expectEventually(focused).toBe('Try again');
   await page.keys('{Enter}');
-  await eventually(focused).toBe('What do you do?');
+  await expectEventually(focused).toBe('What do you do?');
 });
 
 it('waits with the user’s run, and returns to it on Leave', async () => {
   const page = await openPage('#/raft/free-play?t=1');
-  expect((await find('link', /^Be a server/)).getAttribute('href')).toBe(RAFT);
+  expect((await findEnabledByRole('link', /^Be a server/)).getAttribute('href')).toBe(RAFT);
   await page.press(/^Crash leader/);
   const { atMicros, scenario } = pageSession.currentPlace();
   await page.go(RAFT);
@@ -220,7 +230,7 @@ it('waits with the user’s run, and returns to it on Leave', async () => {
   await page.go('#/paxos/be-a-server');
   await page.press('Leave');
   expect(pageSession.currentPlace()).toMatchObject({ atMicros, scenario });
-  await eventually(() => location.hash).toMatch(/^#\/raft\/s\//);
+  await expectEventually(() => location.hash).toMatch(/^#\/raft\/s\//);
 });
 
 it.each([
@@ -229,18 +239,18 @@ it.each([
   ['the chapter', '#/chapter/raft', 'Be a server: Raft'],
 ])('is linked from %s', async (_, hash, name) => {
   await openPage(hash);
-  expect((await find('link', name)).getAttribute('href')).toBe(RAFT);
+  expect((await findEnabledByRole('link', name)).getAttribute('href')).toBe(RAFT);
 });
 
 it('is offered once, after the user’s first election', async () => {
   const OFFER = 'Vote in an election yourself';
   const page = await openPage('#/raft/free-play?t=1');
-  expect(all('link', OFFER)).toEqual([]);
+  expect(queryAllByRole('link', OFFER)).toEqual([]);
   await page.press(/^Crash leader/, 'Result');
-  expect((await find('link', OFFER)).getAttribute('href')).toBe(RAFT);
+  expect((await findEnabledByRole('link', OFFER)).getAttribute('href')).toBe(RAFT);
   await page.press(/^Crash leader/, 'Result');
   await expectText('region', 'Story').toContain('leads term');
-  expect(all('link', OFFER)).toEqual([]);
+  expect(queryAllByRole('link', OFFER)).toEqual([]);
   // A later visit has a new session.
   expect(shouldSuggestRolePlay(pageSession.playback.theRun(), null)).toBe(false);
 });
@@ -252,7 +262,7 @@ it('says so when a protocol has no role play', async () => {
 
 it('takes next and back from the page around an embed', async () => {
   await openRolePlay(RAFT, { isEmbedded: true });
-  expect(all('button', 'Share')).toEqual([]);
+  expect(queryAllByRole('button', 'Share')).toEqual([]);
   const host = { postMessage: () => {} };
   const messages = ['next', 'next', 'next', 'back'].map((quorate) => ({
     source: host,

@@ -4,20 +4,20 @@ import { expect, it } from 'vitest';
 import { linkToCurrentMoment } from '../../../session/routing/address.ts';
 import { pageSession } from '../../../session/store.ts';
 import {
-  all,
-  eventually,
+  expectEventually,
   expectFocus,
   expectText,
-  find,
+  findEnabledByRole,
   openPage,
+  queryAllByRole,
 } from '../../testing/open-page.tsx';
 
 it('changes a quorum in place, refuses an impossible one, and undoes the change', async () => {
   const page = await openPage('#/dynamo/free-play?t=1.5');
   await page.press(/^Write x/, /^Setup/);
-  await page.click('button', '5', await find('group', 'Write quorum (W)'));
-  await find('alert', undefined, await find('region', 'Setup'));
-  await page.click('button', '1', await find('group', 'Write quorum (W)'));
+  await page.click('button', '5', await findEnabledByRole('group', 'Write quorum (W)'));
+  await findEnabledByRole('alert', undefined, await findEnabledByRole('region', 'Setup'));
+  await page.click('button', '1', await findEnabledByRole('group', 'Write quorum (W)'));
   await page.keys('{Escape}');
   await expectText('region', 'Story').toContain('replayed with W = 1');
   await page.press('Undo');
@@ -34,7 +34,7 @@ it('offers manual timeouts in Setup, and names them on its line only once they a
   const page = await openPage('#/raft/free-play?t=1.5');
   await expectText('button', /^Setup/).not.toContain('Timeouts');
   await page.press(/^Setup/);
-  await page.click('button', /manual/i, await find('group', 'Timeouts'));
+  await page.click('button', /manual/i, await findEnabledByRole('group', 'Timeouts'));
   await page.keys('{Escape}');
   await expectText('button', /^Setup/).toMatch(/Timeouts.*manual/);
 });
@@ -42,14 +42,14 @@ it('offers manual timeouts in Setup, and names them on its line only once they a
 it('lists the rule of an option only once that option is on', async () => {
   const page = await openPage('#/raft/free-play?t=1.5');
   await page.press('All rules on');
-  await find('switch', 'Majority quorums');
-  expect(all('switch', /pre-vote/)).toEqual([]);
+  await findEnabledByRole('switch', 'Majority quorums');
+  expect(queryAllByRole('switch', /pre-vote/)).toEqual([]);
   await page.click('tab', 'Protocol');
   await page.click('switch', /^CheckQuorum/);
   await page.press('Close Setup');
   await expectText('button', /^Setup/).toContain('CheckQuorum on');
   await page.press('All rules on');
-  await find('switch', /^Leader stickiness/);
+  await findEnabledByRole('switch', /^Leader stickiness/);
 });
 
 /** Returns the link to a transaction whose coordinator crashed, after a change of size. */
@@ -59,8 +59,8 @@ const shareChangedRun = async () => {
   pageSession.seekTo(1_015_000);
   pageSession.intervene({ kind: 'kill', node: 'n1' });
   await page.press('Result', /^Setup/);
-  await page.click('button', '3', await find('group', 'Servers'));
-  await eventually(() => pageSession.store.getState().setupChange).not.toBeNull();
+  await page.click('button', '3', await findEnabledByRole('group', 'Servers'));
+  await expectEventually(() => pageSession.store.getState().setupChange).not.toBeNull();
   const { hash } = await linkToCurrentMoment();
   await page.go('#/two-phase-commit/free-play?t=2');
   return { hash, page };
@@ -70,9 +70,9 @@ it('tells the reader of a link what was done, and how it ended before the setup 
   const { hash, page } = await shareChangedRun();
   await page.go(hash);
   await expectText('table', 'What happened').toContain('n1 crashed');
-  await find('button', 'Watch from the start');
+  await findEnabledByRole('button', 'Watch from the start');
   await expectText('region', 'Story').toContain('With 3 servers, ');
-  await find('button', 'Play both');
+  await findEnabledByRole('button', 'Play both');
   expect(pageSession.store.getState().notices).toEqual([]);
 });
 
@@ -85,7 +85,7 @@ it('opens a link whose earlier run is cut short, and says so', async () => {
 
 it('takes an experiment’s turn with Result', async () => {
   const page = await openPage('#/paxos/free-play?try=crash-a-proposer-halfway');
-  await find('button', 'Do it for me');
+  await findEnabledByRole('button', 'Do it for me');
   await page.press('Result');
   await expectText('region', 'Story').toContain('among the promises and had to propose it');
 });
@@ -98,35 +98,35 @@ it('shows the differences from a real system one click from its cluster', async 
 
 it('names and changes a real system’s settings in its own words', async () => {
   const page = await openPage('#/primary-backup/free-play?system=kafka');
-  await find('button', /^Setup: Kafka.*acks=all/);
+  await findEnabledByRole('button', /^Setup: Kafka.*acks=all/);
   await page.press(/^Setup: Kafka/);
   await expectText('group', 'Minimum ISR size').toContain('In Kafka: min.insync.replicas=2.');
   await expectText('group', 'Writes wait for').toContain('acks=0 is not modelled');
   await page.press('acks=1');
-  await find('button', /^Setup: Kafka, modified.*acks=1/);
+  await findEnabledByRole('button', /^Setup: Kafka, modified.*acks=1/);
 });
 
 it('resets a prepared pair to its own conditions', async () => {
   const page = await openPage('#/pair/who-blocks');
-  await find('button', /^Setup/);
+  await findEnabledByRole('button', /^Setup/);
   const scenario = () => pageSession.store.getState().run.scenario;
   const { network, nodes } = scenario();
-  await page.user.click(all('button', /^Setup/)[1]);
-  await page.click('button', '3', await find('group', 'Servers'));
-  await eventually(() => scenario().nodes).toBe(3);
+  await page.user.click(queryAllByRole('button', /^Setup/)[1]);
+  await page.click('button', '3', await findEnabledByRole('group', 'Servers'));
+  await expectEventually(() => scenario().nodes).toBe(3);
   await page.press('Reset all');
-  await eventually(scenario).toMatchObject({ network, nodes });
-  await eventually(() => all('button', 'Reset all')[0].disabled).toBe(true);
+  await expectEventually(scenario).toMatchObject({ network, nodes });
+  await expectEventually(() => queryAllByRole('button', 'Reset all')[0].disabled).toBe(true);
 });
 
 it('lists a setting only in the mode that it needs', async () => {
   const page = await openPage('#/raft/free-play?t=1.5');
   await page.press(/^Setup/);
   await page.click('tab', 'Protocol');
-  await find('switch', 'Snapshots');
-  const count = all('textbox').length;
+  await findEnabledByRole('switch', 'Snapshots');
+  const count = queryAllByRole('textbox').length;
   await page.click('switch', 'Snapshots');
-  await eventually(() => all('textbox').length).toBe(count + 1);
+  await expectEventually(() => queryAllByRole('textbox').length).toBe(count + 1);
 });
 
 it.each([
@@ -139,5 +139,5 @@ it.each([
   await page.click('textbox', /^Minimum latency/);
   await page.keys(`{Control>}a{/Control}${typed}`);
   await page.press('Close Setup');
-  await eventually(() => pageSession.store.getState().notices.join()).toContain(reason);
+  await expectEventually(() => pageSession.store.getState().notices.join()).toContain(reason);
 });

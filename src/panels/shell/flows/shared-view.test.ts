@@ -18,9 +18,9 @@ import { messageIdOf } from '../../../sim/run/record.ts';
 import { loadPrintout } from '../../author/print/load-printout.ts';
 import { embedLinksOf } from '../../author/share/embed-links.ts';
 import { lectureItem } from '../../author/share/lecture-item.ts';
-import { shareLink } from '../../author/share/share-link.ts';
+import { createShareLink } from '../../author/share/share-link.ts';
 import { stubWorkers } from '../../testing/mount.tsx';
-import { eventually, openPage } from '../../testing/open-page.tsx';
+import { expectEventually, openPage } from '../../testing/open-page.tsx';
 
 const WHOLE_RUN_OPEN = '{"version":3,"dockPanel":"events","isDockOpen":true}';
 const run = pageSession.playback.theRun;
@@ -92,7 +92,7 @@ const openSeededRun = async (id, seed) => {
 /** Expects the link, the embed and the lecture's slide to open as the page is now, whatever layout their reader had. */
 const expectToArrive = async (page) => {
   const [sent, shared] = [screen(), sharedViewOf(pageSession)];
-  const { hash } = await shareLink(shared, 'moment');
+  const { hash } = await createShareLink(shared, 'moment');
   expect((await embedLinksOf(shared, 'moment')).paused).toBe(hash);
   const { link: item } = await lectureItem('still', shared);
   for (const [link, layout] of [
@@ -104,7 +104,7 @@ const expectToArrive = async (page) => {
     localStorage.setItem('quorate.layout', layout);
     pageLayoutActions.restore();
     await page.go(link);
-    await eventually(screen).toEqual(sent);
+    await expectEventually(screen).toEqual(sent);
   }
 };
 

@@ -4,13 +4,19 @@ import { formatRequest } from '../../../session/actions/parse-request.ts';
 import { keepMovableActionsUpdated } from '../../../session/moments/follow.ts';
 import { pageSession } from '../../../session/store.ts';
 import { createQueue } from '../../../workers/queue.ts';
-import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
+import {
+  expectEventually,
+  expectText,
+  findEnabledByRole,
+  openPage,
+  queryAllByRole,
+} from '../../testing/open-page.tsx';
 
 const actions = () =>
   pageSession.playback.theRun().scenario.script.map(({ intervention }) => intervention);
 const sent = () =>
   actions().flatMap(({ operation }) => (operation ? formatRequest(operation) : []));
-const field = () => find('textbox', 'Data to send');
+const field = () => findEnabledByRole('textbox', 'Data to send');
 
 const type = async (page, keys: string): Promise<void> => {
   await page.user.clear(await field());
@@ -21,7 +27,7 @@ it('sends words typed in a row, shows their queue, and reads their key', async (
   const page = await openPage('#/raft/free-play?t=1');
   await type(page, 'drink=tea{Enter}milk{Enter}cocoa{Enter}');
   expect(sent()).toEqual(['drink=tea', 'drink=milk', 'drink=cocoa']);
-  await find('button', /^client c1, put drink=tea, .* 1 more queued/);
+  await findEnabledByRole('button', /^client c1, put drink=tea, .* 1 more queued/);
   await page.press('Read drink');
   expect(actions().at(-1).operation).toEqual({ kind: 'get', key: 'drink' });
 });
@@ -35,14 +41,14 @@ it('keeps refused text with its reason, until Escape or another run', async () =
   expect((await field()).value).toBe('b=1, c=1, d=1');
   await type(page, 'tea');
   await page.go('#/raft/free-play?t=1');
-  await eventually(() => all('textbox', 'Data to send')[0]?.value).toBe('x=1');
+  await expectEventually(() => queryAllByRole('textbox', 'Data to send')[0]?.value).toBe('x=1');
 });
 
 it('sends a long transaction whole from the form', async () => {
   const page = await openPage('#/two-phase-commit/free-play?t=1');
   await page.press('More');
   await page.click('menuitem', /^Custom operation/);
-  await page.user.clear(await find('textbox', 'Writes'));
+  await page.user.clear(await findEnabledByRole('textbox', 'Writes'));
   await page.user.paste('checking=900, savings=100, fee=250');
   await page.press('Send');
   expect(sent()).toEqual(['checking=900, savings=100, fee=250']);
@@ -70,7 +76,9 @@ it('passes a message along with the first tool of logical clocks', async () => {
 it('offers Crash first in a failure detector, and no verdict until then', async () => {
   const page = await openPage('#/swim/free-play?t=1');
   await expectText('region', 'Verdicts').toBe('');
-  await page.user.click(all('button', undefined, await find('toolbar', 'Tools'))[0]);
+  await page.user.click(
+    queryAllByRole('button', undefined, await findEnabledByRole('toolbar', 'Tools'))[0],
+  );
   expect(actions()).toMatchObject([{ kind: 'kill' }]);
   await expectText('region', 'Verdicts').toMatch(/Available/);
 });
@@ -86,7 +94,10 @@ it('says why a fault cannot be moved, until there is a request before one', asyn
   );
   pageSession.intervene({ kind: 'kill', node: 'n1' });
   await page.press('More');
-  const item = await find('menuitem', /^Move an action\s+Send a request before the fault/);
+  const item = await findEnabledByRole(
+    'menuitem',
+    /^Move an action\s+Send a request before the fault/,
+  );
   expect(item.getAttribute('aria-disabled')).toBe('true');
   await page.user.click(item);
   expect([item.isConnected, pageSession.store.getState().held]).toEqual([true, null]);
@@ -94,6 +105,6 @@ it('says why a fault cannot be moved, until there is a request before one', asyn
   await type(page, 'tea{Enter}');
   pageSession.intervene({ kind: 'kill', node: 'n2' });
   await page.press('More');
-  const enabled = await find('menuitem', /^Move an action\s+earlier or later/);
+  const enabled = await findEnabledByRole('menuitem', /^Move an action\s+earlier or later/);
   expect(enabled.getAttribute('aria-disabled')).not.toBe('true');
 });

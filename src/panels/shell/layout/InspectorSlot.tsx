@@ -1,10 +1,10 @@
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import type { InspectorProps } from '../../inspect/inspector/Inspector.tsx';
-import { PanelBoundary } from '../errors/PanelBoundary.tsx';
+import { PanelErrorBoundary } from '../errors/PanelErrorBoundary.tsx';
 import styles from './InspectorSlot.module.css';
 
 /** The selection's panel, without its slot. */
-export const Inspector = lazyComponent(
+export const LazyInspector = lazyComponent(
   async () => (await import('../../inspect/inspector/Inspector.tsx')).Inspector,
 );
 
@@ -14,8 +14,8 @@ export const InspectorSlot = ({
   ...props
 }: InspectorProps & { readonly isFloating?: boolean }) => (
   <div className={styles['slot']} data-floating={isFloating}>
-    <PanelBoundary name="The selection’s panel">
-      <Inspector {...props} />
-    </PanelBoundary>
+    <PanelErrorBoundary name="The selection’s panel">
+      <LazyInspector {...props} />
+    </PanelErrorBoundary>
   </div>
 );

@@ -1,7 +1,7 @@
 import { secondClusterOf } from '../../../session/branches/branches.ts';
 import { useSession } from '../../../session/store.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
-import { useArrangement, useHasWideLayout } from '../../common/use-arrangement.ts';
+import { useHasWideLayout, usePageArrangement } from '../../common/use-page-arrangement.ts';
 import { PhoneLayout } from './PhoneLayout.tsx';
 import type { LayoutProps } from './run-parts.tsx';
 import { WideLayout } from './WideLayout.tsx';
@@ -13,7 +13,7 @@ const PairLayout = lazyComponent(
 
 /** The simulator, in the layout that suits the window. */
 export const RunPage = (props: LayoutProps) => {
-  const arrangement = useArrangement();
+  const arrangement = usePageArrangement();
   const isWide = useHasWideLayout();
   const isPair = useSession(({ run, tree }) => run !== null && secondClusterOf(tree) !== undefined);
   if (isPair) return <PairLayout {...props} isWide={isWide} />;

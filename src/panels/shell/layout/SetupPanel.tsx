@@ -1,12 +1,14 @@
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
-import { PanelBoundary } from '../errors/PanelBoundary.tsx';
-import type { SetupProps } from '../settings/Setup.tsx';
+import { PanelErrorBoundary } from '../errors/PanelErrorBoundary.tsx';
+import type { SetupEditorPanelProps } from '../settings/SetupEditorPanel.tsx';
 
-const Setup = lazyComponent(async () => (await import('../settings/Setup.tsx')).Setup);
+const Setup = lazyComponent(
+  async () => (await import('../settings/SetupEditorPanel.tsx')).SetupEditorPanel,
+);
 
 /** Setup, which loads when it opens. */
-export const SetupPanel = (props: SetupProps) => (
-  <PanelBoundary name="Setup">
+export const SetupPanel = (props: SetupEditorPanelProps) => (
+  <PanelErrorBoundary name="Setup">
     <Setup {...props} />
-  </PanelBoundary>
+  </PanelErrorBoundary>
 );

@@ -5,7 +5,7 @@ import { standalone } from '../../../standalone/page.ts';
 import { mayBeMetered } from '../../../ui/metered.ts';
 import { whenSettled } from '../../../ui/when-idle.ts';
 import { useAsync } from '../../common/use-async.ts';
-import { Inspector } from './InspectorSlot.tsx';
+import { LazyInspector } from './InspectorSlot.tsx';
 
 const prefetch = async (protocol: Protocol | undefined, signal: AbortSignal): Promise<void> => {
   if (protocol === undefined || standalone) return;
@@ -13,7 +13,7 @@ const prefetch = async (protocol: Protocol | undefined, signal: AbortSignal): Pr
   if (signal.aborted || mayBeMetered()) return;
   // The panel shows a failure when it opens.
   await Promise.allSettled([
-    Inspector.preload(),
+    LazyInspector.preload(),
     import('../../inspect/inspector/Inspector.tsx').then(({ loadPanelData }) =>
       loadPanelData(protocol),
     ),

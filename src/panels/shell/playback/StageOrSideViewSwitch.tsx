@@ -1,7 +1,7 @@
 import { sideViewCommands } from '../../../session/commands/side-view.ts';
 import { VISIBLE_VIEW_CHOICES, type VisibleViews } from '../../../session/page/layout.ts';
 import { Button } from '../../../ui/Button.tsx';
-import styles from './PlayerBar.module.css';
+import styles from './PresenterPlaybackBar.module.css';
 
 interface StageOrSideViewSwitchProps {
   readonly labels: Readonly<Record<VisibleViews, string>>;

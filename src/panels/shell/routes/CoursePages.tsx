@@ -5,7 +5,7 @@ import { StageContext } from '../../learn/slides/stage-context.ts';
 import { lazyPage } from './lazy-page.tsx';
 
 const EditorPage = lazyPage(
-  async () => (await import('../../learn/course/editor/EditorPage.tsx')).EditorPage,
+  async () => (await import('../../learn/course/editor/CourseEditorPage.tsx')).CourseEditorPage,
 );
 const MarkingPage = lazyPage(
   async () => (await import('../../learn/course/marking/MarkingPage.tsx')).MarkingPage,
@@ -17,16 +17,15 @@ const HistoryPage = lazyPage(
   async () => (await import('../../analyse/history-page/HistoryPage.tsx')).HistoryPage,
 );
 const IsolationPage = lazyPage(
-  async () => (await import('../../analyse/history-page/IsolationPage.tsx')).IsolationPage,
+  async () =>
+    (await import('../../analyse/history-page/IsolationLevelsPage.tsx')).IsolationLevelsPage,
 );
 const ExercisePage = lazyPage(
   async () => (await import('../../learn/course/exercises/ExercisePage.tsx')).ExercisePage,
 );
-const CheckPage = lazyPage(
-  async () => (await import('../../learn/checks/CheckPage.tsx')).CheckPage,
-);
+const CheckPage = lazyPage(async () => (await import('../../learn/checks/QuizPage.tsx')).QuizPage);
 const ReviewPage = lazyPage(
-  async () => (await import('../../learn/checks/ReviewPage.tsx')).ReviewPage,
+  async () => (await import('../../learn/checks/MissedQuestionsPage.tsx')).MissedQuestionsPage,
 );
 
 const ChapterPage = lazyPage(

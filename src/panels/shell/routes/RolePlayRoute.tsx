@@ -1,7 +1,7 @@
 import { useOpenedRolePlay } from '../../../session/role-play/opened.ts';
 import { RolePlayPage } from '../../learn/role-play/RolePlayPage.tsx';
-import { PresentButtons } from '../../run/playback/Presentation.tsx';
-import { PanelBoundary } from '../errors/PanelBoundary.tsx';
+import { PresentButtons } from '../../run/playback/PresentationMode.tsx';
+import { PanelErrorBoundary } from '../errors/PanelErrorBoundary.tsx';
 import { FullPageLink, type LayoutProps } from '../layout/run-parts.tsx';
 import { FrameLoop } from '../playback/FrameLoop.tsx';
 
@@ -15,10 +15,10 @@ export const RolePlayRoute = ({ mode, stage }: LayoutProps) => {
       mode={mode}
       wayOut={mode === 'presenting' ? <PresentButtons /> : <FullPageLink />}
       stage={(showsClients) => (
-        <PanelBoundary name="The stage" isUrgent>
+        <PanelErrorBoundary name="The stage" isUrgent>
           {stage({ head: null, showsClients, isPicture: true })}
           <FrameLoop />
-        </PanelBoundary>
+        </PanelErrorBoundary>
       )}
     />
   );

@@ -1,9 +1,9 @@
 import { Field } from '../../../ui/Field.tsx';
 import { NumberField } from '../../../ui/NumberField.tsx';
 import { Select } from '../../../ui/Select.tsx';
-import { latencyDistributions, linkFaults, percentOf } from '../../common/setting-choices.ts';
+import { latencyDistributions, linkFaultChoices, percentOf } from '../../common/setting-choices.ts';
 import { MillisField } from './MillisField.tsx';
-import styles from './Setup.module.css';
+import styles from './SetupEditorPanel.module.css';
 import type { SetupEditor } from './use-setup-editor.ts';
 
 /** The latency and the faults of all links. */
@@ -38,7 +38,7 @@ export const NetworkSection = ({ form, change }: SetupEditor) => {
           onChange={(spread) => change({ network: { ...network, spread } })}
         />
       </Field>
-      {linkFaults.map(({ name, label }) => (
+      {linkFaultChoices.map(({ name, label }) => (
         <Field key={name} label={label}>
           <NumberField
             label={label}

@@ -1,20 +1,20 @@
 import { Field } from '../../../ui/Field.tsx';
 import { ParameterControl } from '../../common/ParameterControl.tsx';
-import { ProductName } from '../../run/setup/ProductName.tsx';
-import styles from './Setup.module.css';
-import { listParameters } from './settings-form.ts';
+import { RealSystemParameterName } from '../../run/setup/RealSystemParameterName.tsx';
+import styles from './SetupEditorPanel.module.css';
+import { listEffectiveParameters } from './settings-form.ts';
 import type { SetupEditor } from './use-setup-editor.ts';
 
 /** The protocol's parameters that have an effect in the chosen modes. */
 export const ProtocolSection = ({ form, change, protocol, scenario }: SetupEditor) => (
   <section className={styles['section']}>
-    {listParameters(protocol, form).map((specification) => (
+    {listEffectiveParameters(protocol, form).map((specification) => (
       <Field
         key={specification.name}
         label={specification.label}
         explanation={
           <>
-            <ProductName
+            <RealSystemParameterName
               protocol={protocol}
               scenario={{ ...scenario, parameters: form.parameters }}
               parameter={specification.name}

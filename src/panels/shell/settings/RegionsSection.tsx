@@ -1,9 +1,9 @@
 import { MAX_REGIONS, supportsRegionPlacement } from '../../../narration/setup.ts';
 import { Field } from '../../../ui/Field.tsx';
 import { Select } from '../../../ui/Select.tsx';
-import { LeaderChooser, RegionChooser } from '../../run/setup/RegionChooser.tsx';
+import { LeaderRegionChooser, RegionChooser } from '../../run/setup/RegionChooser.tsx';
 import { MillisField } from './MillisField.tsx';
-import styles from './Setup.module.css';
+import styles from './SetupEditorPanel.module.css';
 import type { SetupEditor } from './use-setup-editor.ts';
 
 const regionChoices = [
@@ -49,7 +49,7 @@ export const RegionsSection = (editor: SetupEditor) => {
   return (
     <>
       <RegionChooser {...editor} />
-      {leader && <LeaderChooser {...editor} setting={leader} />}
+      {leader && <LeaderRegionChooser {...editor} setting={leader} />}
       <details className={styles['fold']}>
         <summary>Custom regions</summary>
         <CustomRegions {...editor} />

@@ -6,12 +6,12 @@ import { raft } from '../../../protocols/raft/index.ts';
 import { describedIn, runOf, scenarioOf } from '../../../protocols/testing/scenario-runs.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import {
-  changesOf,
-  editOf,
-  formOf,
+  scenarioChangesOf,
+  settingsFormOf,
   updateForm,
   validateSettings,
-  withClients,
+  validScenarioChangesOf,
+  withClientCount,
 } from './settings-form.ts';
 
 const scenario: Scenario = {
@@ -25,7 +25,7 @@ const scenario: Scenario = {
   network: { loss: 0.1 },
 };
 
-const form = formOf(raft, scenario);
+const form = settingsFormOf(raft, scenario);
 
 describe('the run settings', () => {
   it('show every parameter, the scenario’s own where it has one', () => {
@@ -40,16 +40,16 @@ describe('the run settings', () => {
   });
 
   it('store only what differs from the defaults', () => {
-    expect(changesOf(raft, form)).toMatchObject({
+    expect(scenarioChangesOf(raft, form)).toMatchObject({
       parameters: { heartbeatInterval: 40_000 },
       network: { loss: 0.1 },
     });
     const again = { ...form, network: { ...form.network, loss: 0 } };
-    expect(changesOf(raft, again).network).toEqual({});
+    expect(scenarioChangesOf(raft, again).network).toEqual({});
   });
 
   it('put servers into regions of equal size, and leave the regions of a scenario as they are', () => {
-    const { regions } = changesOf(raft, { ...form, regions: 2, farMicros: 50_000 });
+    const { regions } = scenarioChangesOf(raft, { ...form, regions: 2, farMicros: 50_000 });
     expect(regions?.names).toEqual([
       { name: 'east', nodes: ['n1', 'n2', 'n3'] },
       { name: 'west', nodes: ['n4', 'n5'] },
@@ -58,35 +58,41 @@ describe('the run settings', () => {
       [8_000, 14_000],
       [50_000, 55_000],
     ]);
-    expect(changesOf(raft, { ...form, regions: 'kept' }).regions).toBeUndefined();
+    expect(scenarioChangesOf(raft, { ...form, regions: 'kept' }).regions).toBeUndefined();
   });
 
   it('change disks, processors and clients, and leave an unedited scenario unchanged', () => {
-    const { clientSettings, ...changes } = changesOf(raft, {
+    const { clientSettings, ...changes } = scenarioChangesOf(raft, {
       ...form,
       diskMicros: [1_000, 9_000],
       clientSettings: { ...form.clientSettings, attempts: 2 },
     });
     expect(clientSettings).toEqual({ attempts: 2 });
     expect(applySettingsToScenario(scenario, changes).diskMicros).toEqual([1_000, 9_000]);
-    expect(applySettingsToScenario(scenario, changesOf(raft, form))).toEqual(scenario);
+    expect(applySettingsToScenario(scenario, scenarioChangesOf(raft, form))).toEqual(scenario);
     const uneven: Scenario = {
       ...scenario,
       network: { spread: 'pareto' },
       clientSettings: { nextServer: 'random' },
     };
-    expect(applySettingsToScenario(uneven, changesOf(raft, formOf(raft, uneven)))).toEqual(uneven);
+    expect(
+      applySettingsToScenario(uneven, scenarioChangesOf(raft, settingsFormOf(raft, uneven))),
+    ).toEqual(uneven);
   });
 
   it('apply one setting to all disks, and keep a scenario’s disks if they differ', () => {
-    const failing = changesOf(raft, { ...form, nodes: 2, disks: { queue: true, failure: 0.1 } });
+    const failing = scenarioChangesOf(raft, {
+      ...form,
+      nodes: 2,
+      disks: { queue: true, failure: 0.1 },
+    });
     const each = { failure: 0.1, queue: true };
     const rebuilt = applySettingsToScenario(scenario, failing);
     expect(rebuilt.diskSettings).toEqual({ n1: each, n2: each });
-    expect(formOf(raft, rebuilt).disks).toEqual(each);
+    expect(settingsFormOf(raft, rebuilt).disks).toEqual(each);
     const uneven: Scenario = { ...scenario, diskSettings: { n2: { queue: true }, n5: each } };
-    expect(formOf(raft, uneven).disks).toBe('kept');
-    const fewer = changesOf(raft, { ...formOf(raft, uneven), nodes: 3 });
+    expect(settingsFormOf(raft, uneven).disks).toBe('kept');
+    const fewer = scenarioChangesOf(raft, { ...settingsFormOf(raft, uneven), nodes: 3 });
     expect(applySettingsToScenario(uneven, fewer).diskSettings).toEqual({ n2: { queue: true } });
   });
 
@@ -105,9 +111,9 @@ describe('the run settings', () => {
 
   it('give added clients the last one’s workload, and remove clients from the end', () => {
     const workload = { everyMicros: [1, 2], keys: ['x'], operations: ['put'] } as const;
-    expect(withClients([{}, { workload }], 3)).toEqual([{}, { workload }, { workload }]);
-    expect(withClients([{ workload }, {}], 1)).toEqual([{ workload }]);
-    expect(withClients([], 2)).toEqual([{}, {}]);
+    expect(withClientCount([{}, { workload }], 3)).toEqual([{}, { workload }, { workload }]);
+    expect(withClientCount([{ workload }, {}], 1)).toEqual([{ workload }]);
+    expect(withClientCount([], 2)).toEqual([{}, {}]);
   });
 });
 
@@ -119,8 +125,8 @@ it.each([
   { seed: 7 },
 ])('draws one region around each data centre after the change %j', (change) => {
   const playground = { ...scenarioOf(cops, 'playground'), untilMicros: 1_000 };
-  const edited = updateForm(cops, formOf(cops, playground), change);
-  const run = runOf(cops, applySettingsToScenario(playground, changesOf(cops, edited)));
+  const edited = updateForm(cops, settingsFormOf(cops, playground), change);
+  const run = runOf(cops, applySettingsToScenario(playground, scenarioChangesOf(cops, edited)));
   for (let server = 1; server <= edited.nodes; server++) {
     const region = run.scenario.regions?.names.findIndex(({ nodes }) =>
       nodes.includes(`n${server}`),
@@ -130,7 +136,7 @@ it.each([
 });
 
 it('takes the number of servers from a list of identifiers, and checks them', () => {
-  const form = formOf(chord, chord.scenarios[0].scenario);
+  const form = settingsFormOf(chord, chord.scenarios[0].scenario);
   const typing = (identifiers: string) =>
     updateForm(chord, form, { parameters: { ...form.parameters, identifiers } });
   expect(typing('1, 8, 14').nodes).toBe(3);
@@ -140,9 +146,12 @@ it('takes the number of servers from a list of identifiers, and checks them', ()
 
 it('reads its own regions back, and leaves them alone in another edit', () => {
   const [{ scenario: usual }] = raft.scenarios;
-  const before = formOf(raft, usual);
+  const before = settingsFormOf(raft, usual);
   const edit = { regions: 2, farMicros: 70_000 };
-  const form = formOf(raft, { ...usual, ...editOf(raft, before, { ...before, ...edit }) });
+  const form = settingsFormOf(raft, {
+    ...usual,
+    ...validScenarioChangesOf(raft, before, { ...before, ...edit }),
+  });
   expect(form).toMatchObject(edit);
-  expect(editOf(raft, form, { ...form, seed: 1 })).not.toHaveProperty('regions');
+  expect(validScenarioChangesOf(raft, form, { ...form, seed: 1 })).not.toHaveProperty('regions');
 });

@@ -9,22 +9,22 @@ import { isSameValue } from '../../../sim/data/same-value.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { useDeferredSetup } from '../../run/setup/use-deferred-setup.ts';
 import {
-  editOf,
-  formOf,
-  type SettingsForm,
+  type SettingsFormValues,
+  settingsFormOf,
   updateForm,
   validateSettings,
+  validScenarioChangesOf,
 } from './settings-form.ts';
 
 /** The values that Setup shows, and the ways to change them. */
 export interface SetupEditor extends Pick<Run, 'protocol' | 'scenario'> {
   /** The settings of the setup line, and a real system's main ones. */
   readonly settings: readonly ShownSetting[];
-  readonly form: SettingsForm;
+  readonly form: SettingsFormValues;
   /** Why the last edit has not taken effect. */
   readonly problem: string | null;
   /** Edits the form. Like `onType`, it takes effect after a pause in typing. */
-  readonly change: (changes: Partial<SettingsForm>) => void;
+  readonly change: (changes: Partial<SettingsFormValues>) => void;
   readonly onType: (changes: ScenarioChanges) => void;
   /** Applies changes at once, as one edit. */
   readonly onChoose: (...changes: readonly ScenarioChanges[]) => void;
@@ -41,8 +41,10 @@ export const useSetupEditor = (run: Run): SetupEditor => {
     () => withRealSystemSettings(protocol, scenario, shownSetupOf(protocol, scenario).settings),
     [protocol, scenario],
   );
-  const applied = formOf(protocol, scenario);
-  const [draft, setDraft] = useState<Readonly<Record<'base' | 'form', SettingsForm>> | null>(null);
+  const applied = settingsFormOf(protocol, scenario);
+  const [draft, setDraft] = useState<Readonly<Record<'base' | 'form', SettingsFormValues>> | null>(
+    null,
+  );
   // Undo can change the setup while this form is open. What was typed for the old setup is then dropped.
   if (draft && !isSameValue(draft.base, applied)) setDraft(null);
   const form = draft?.form ?? applied;
@@ -61,7 +63,7 @@ export const useSetupEditor = (run: Run): SetupEditor => {
       const next = updateForm(protocol, form, changes);
       session.dismissError();
       setDraft({ base: applied, form: next });
-      schedule(editOf(protocol, applied, next));
+      schedule(validScenarioChangesOf(protocol, applied, next));
     },
     onType(changes) {
       session.dismissError();

@@ -18,7 +18,7 @@ export const BackLink = ({ back, place }: CourseTopBarState) => (
 );
 
 /** The links to a unit's steps and to the next item, after any warning that work is not saved. */
-export const OnwardLinks = ({ next, problem, steps }: CourseTopBarState) => (
+export const NextCourseItemLinks = ({ next, problem, steps }: CourseTopBarState) => (
   <nav className={`${styles['navigation']} ${styles['course']}`} aria-label="Course">
     {problem !== null && (
       <b role="alert" data-tip={problem}>

@@ -10,7 +10,7 @@ export interface SiteSection {
 }
 
 /** Lists the parts of the site. Help opens at the given page of the manual. */
-export const destinations = (helpPage?: string): readonly SiteSection[] => [
+export const siteSections = (helpPage?: string): readonly SiteSection[] => [
   { id: 'simulator', label: 'Simulator', tip: 'Run a cluster and break it', hash: '#/' },
   {
     id: 'library',
@@ -52,7 +52,7 @@ const PARTS: Readonly<Record<AppRoute['kind'], SiteSection['id'] | null>> = {
  * Returns the part of the site that a page belongs to. The history, isolation and diagram tools belong to the library,
  * although their addresses are under `#/course`.
  */
-export const destinationOf = (route: AppRoute): SiteSection['id'] | null =>
+export const siteSectionOf = (route: AppRoute): SiteSection['id'] | null =>
   route.kind === 'course' && /^#\/course\/(history|isolation|diagram)/.test(route.hash)
     ? 'library'
     : PARTS[route.kind];

@@ -33,7 +33,7 @@ const watchDownloads = (): ReadonlySet<Node> => {
 };
 
 /** Reports a link, or a part that waits for a download, after a few seconds. Esc gives it up. */
-export const watchForStalls = (): StoreApi<StalledDownload | null> => {
+export const watchForStalledDownloads = (): StoreApi<StalledDownload | null> => {
   const stall = createStore<StalledDownload | null>(() => null);
   const downloads = watchDownloads();
   let checks = 0;

@@ -1,7 +1,7 @@
 import { METHOD_NAMES } from '../../../../protocols/concurrency-control/index.ts';
 import { type AnomalyResult, scheduleOf } from '../../../../scenario/schedules/anomalies.ts';
 import { useAsync } from '../../../common/use-async.ts';
-import { METHODS, runAnomalies } from './anomaly-table.ts';
+import { CONCURRENCY_CONTROL_METHODS, runAnomalies } from './anomaly-table.ts';
 import styles from './Isolation.module.css';
 import { openSchedule } from './open-schedule.ts';
 
@@ -24,7 +24,7 @@ export const AnomalyTable = () => {
           <thead>
             <tr>
               <th scope="col">Anomaly</th>
-              {METHODS.map(({ label }) => (
+              {CONCURRENCY_CONTROL_METHODS.map(({ label }) => (
                 <th key={label} scope="col">
                   {label}
                 </th>

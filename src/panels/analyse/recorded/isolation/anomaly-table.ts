@@ -9,7 +9,7 @@ import {
 import { playSchedule } from '../../../../scenario/schedules/play-schedule.ts';
 
 /** The concurrency control methods, as choices for a drop-down list. */
-export const METHODS = Object.entries(METHOD_NAMES).map(([value, label]) => ({
+export const CONCURRENCY_CONTROL_METHODS = Object.entries(METHOD_NAMES).map(([value, label]) => ({
   value: value as Method,
   label,
 })); // the record's keys
@@ -25,7 +25,7 @@ export const runAnomalies = async (): Promise<readonly AnomalyRow[]> => {
   const rows: AnomalyRow[] = [];
   for (const anomaly of ANOMALIES) {
     await new Promise((resolve) => setTimeout(resolve));
-    const cells = METHODS.map(({ value: method }) => ({
+    const cells = CONCURRENCY_CONTROL_METHODS.map(({ value: method }) => ({
       method,
       result: judgeAnomaly(anomaly, playSchedule(scheduleOf(anomaly), method)),
     }));

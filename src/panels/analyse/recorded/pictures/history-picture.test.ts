@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readHistory } from '../../../../check/recorded/read-history.ts';
-import { judgeTyped } from '../judge-recorded.ts';
+import { checkTypedHistory } from '../judge-recorded.ts';
 import { historyPicture } from './history-picture.ts';
 
 const draw = (text: string) => {
   const read = readHistory(text, null);
-  const { sections } = historyPicture('', read, judgeTyped(read).linearizable).layOut({
+  const { sections } = historyPicture('', read, checkTypedHistory(read).linearizable).layOut({
     width: 800,
   });
   const boxes = sections[0].shapes.filter(({ kind }) => kind === 'box');

@@ -17,8 +17,13 @@ import { clamp } from '../../../../sim/data/arithmetic.ts';
 import { cssColour } from '../../../../ui/epoch.ts';
 import type { ExportablePicture } from '../../../inspect/picture/export-figure.tsx';
 import { counterexampleIn } from '../judge-recorded.ts';
-import { type OperationTimeSpan, placePoints, shortenIdleTime, spansOf } from './history-spans.ts';
-import { drawLane, namesWidth, withFigureBelow } from './lanes.ts';
+import {
+  type OperationTimeSpan,
+  operationTimeSpansOf,
+  placeLinearizationPoints,
+  shortenIdleTime,
+} from './history-spans.ts';
+import { drawLane, laneNamesWidth, withFigureBelow } from './lanes.ts';
 
 const ROW_HEIGHT = 66;
 const BAR_HEIGHT = 26;
@@ -130,7 +135,7 @@ const layOutBars = (
   room: number,
 ): LaidOutDiagram => {
   const clients = [...new Set(bars.map(({ client }) => client))];
-  const left = namesWidth([...clients, 'time']);
+  const left = laneNamesWidth([...clients, 'time']);
   const byClient = clients.map((client) => bars.filter((bar) => bar.client === client));
   const needed = (size: number): number =>
     left +
@@ -170,7 +175,9 @@ const layOutBars = (
           colour: bar.violates ? cssColour('bad') : INK,
         }),
       ]),
-      ...placePoints(ordered).map((x, index) => drawPoint(index + 1, x, ordered[index]?.y ?? 0)),
+      ...placeLinearizationPoints(ordered).map((x, index) =>
+        drawPoint(index + 1, x, ordered[index]?.y ?? 0),
+      ),
     ],
   };
 };
@@ -185,7 +192,7 @@ export const historyPicture = (
   verdict: CriterionVerdict | undefined,
 ): ExportablePicture => {
   const [{ breaks, spans }, violating] = [
-    shortenIdleTime(spansOf(read)),
+    shortenIdleTime(operationTimeSpansOf(read)),
     counterexampleIn(verdict),
   ];
   const bars = read.history.map((record, index): Bar => {

@@ -35,7 +35,7 @@ const measure = ({ history, implied, isTimed }: HistoryRead): readonly Operation
 };
 
 /** Places each operation by its stated times, or else as it was drawn, or else by its order. */
-export const spansOf = (read: HistoryRead): readonly OperationTimeSpan[] =>
+export const operationTimeSpansOf = (read: HistoryRead): readonly OperationTimeSpan[] =>
   measure(read).map((span, index) =>
     read.history[index]?.outcome === 'unknown' ? { ...span, to: Number.POSITIVE_INFINITY } : span,
   );
@@ -44,7 +44,9 @@ export const spansOf = (read: HistoryRead): readonly OperationTimeSpan[] =>
  * Chooses a linearization point inside each of these finite spans. The points are in the given order, and are spread as
  * evenly as the spans allow.
  */
-export const placePoints = (ordered: readonly OperationTimeSpan[]): readonly number[] => {
+export const placeLinearizationPoints = (
+  ordered: readonly OperationTimeSpan[],
+): readonly number[] => {
   let previous = Number.NEGATIVE_INFINITY;
   return ordered.map(({ from }, index) => {
     const earliest = Math.max(previous, from);

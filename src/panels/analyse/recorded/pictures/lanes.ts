@@ -13,7 +13,7 @@ import type { Figure } from '../../../../sim/protocol/figure.ts';
 const GRAPH_SPACE = { width: 460, height: 180 } as const;
 
 /** Returns the width of the column of lanes' names. */
-export const namesWidth = (names: readonly string[]): number =>
+export const laneNamesWidth = (names: readonly string[]): number =>
   28 + Math.max(0, ...names.map((name) => textWidth(name, FONT.large)));
 
 /** Draws the name and the line of a process or transaction. */

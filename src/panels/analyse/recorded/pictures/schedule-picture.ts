@@ -11,7 +11,7 @@ import { box, type LaidOutDiagram, path } from '../../../../figures/shapes.ts';
 import { FONT, textWidth } from '../../../../figures/text.ts';
 import type { Figure } from '../../../../sim/protocol/figure.ts';
 import type { ExportablePicture } from '../../../inspect/picture/export-figure.tsx';
-import { drawLane, namesWidth, withFigureBelow } from './lanes.ts';
+import { drawLane, laneNamesWidth, withFigureBelow } from './lanes.ts';
 
 /** A precedence graph with more transactions than this is not drawn, because it would be too dense to read. */
 const MAX_DRAWN_TRANSACTIONS = 8;
@@ -60,7 +60,7 @@ const layOutSteps = (
   });
   const lanes = [...new Set(drawn.map(({ transaction }) => transaction))].sort((a, b) => a - b);
   const yOf = (transaction: number): number => (lanes.indexOf(transaction) + 0.5) * ROW_HEIGHT;
-  const left = namesWidth(lanes.map((each) => `T${each}`));
+  const left = laneNamesWidth(lanes.map((each) => `T${each}`));
   const needed = drawn.reduce((sum, { width }) => sum + width + GAP, left);
   const spare = Math.min(8 * GAP, Math.max(0, Math.floor((room - needed) / drawn.length)));
   let right = left;
@@ -112,7 +112,7 @@ export const schedulePicture = (
 };
 
 /** Draws the union of the sites' precedence graphs. Returns null if it is empty or too large. */
-export const sitesPicture = (
+export const sitesPrecedenceGraphPicture = (
   title: string,
   { graph, verdict }: GlobalVerdict,
 ): ExportablePicture | null => {

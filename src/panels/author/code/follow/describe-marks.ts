@@ -1,6 +1,6 @@
 import { uniqBy } from 'es-toolkit/array';
 import type { RunShownInEditor, StepMark } from '../../../editor/run/state.ts';
-import { assignTokenSlots, describeSeating } from '../../../editor/run/tokens.ts';
+import { assignTokenSlots, describeTokensInState } from '../../../editor/run/tokens.ts';
 import { lineNumberAt } from './go-to-line.ts';
 
 const MEANINGS: Readonly<Record<StepMark['kind'], string>> = {
@@ -15,7 +15,7 @@ const MEANINGS: Readonly<Record<StepMark['kind'], string>> = {
  * Describes the editor's highlights and server tokens for a screen reader, such as `Line 40: false guard. n1 is in
  * candidate.` This is needed because the editor renders only the lines that are in view.
  */
-export const describeMarks = ({ marks, program, tokens }: RunShownInEditor): string =>
+export const describeEditorMarks = ({ marks, program, tokens }: RunShownInEditor): string =>
   [
     ...marks.map(({ from, isExact, kind }) => {
       const where = isExact ? 'Line' : 'Within the code at line';
@@ -23,7 +23,7 @@ export const describeMarks = ({ marks, program, tokens }: RunShownInEditor): str
     }),
     ...uniqBy(program.states, ({ name }) => name)
       .filter(({ isInnermost }) => isInnermost)
-      .map(({ name }) => describeSeating(assignTokenSlots(name, tokens))),
+      .map(({ name }) => describeTokensInState(assignTokenSlots(name, tokens))),
   ]
     .flatMap((sentence) => (sentence === '' ? [] : `${sentence}.`))
     .join(' ');

@@ -7,9 +7,9 @@ import { stopClock, tickClock } from '../../../../runtime/testing/test-clock.ts'
 import { loadSource } from '../../../../sandbox/protocol/register.ts';
 import { pageSession } from '../../../../session/store.ts';
 import { createCodeEditor } from '../../../editor/editor.ts';
-import { runView } from '../../../editor/run/extension.ts';
-import { shownRunOf } from '../../../editor/run/state.ts';
-import { FollowRun } from './FollowRun.tsx';
+import { runViewExtension } from '../../../editor/run/extension.ts';
+import { runShownInEditorOf } from '../../../editor/run/state.ts';
+import { RunMarksInEditor } from './RunMarksInEditor.tsx';
 
 /** Each server counts every 100 ms, and rests after its third count. */
 const SOURCE = `import { defineProtocol, setup, update } from 'quorate';
@@ -58,10 +58,15 @@ const perform = (action: () => unknown): void =>
 const open = (atMicros: number, changes = {}) => {
   const scenario = { ...freePlayOf(protocol).scenario, nodes: 2, ...changes };
   perform(() => pageSession.open(protocol, scenario, atMicros, { isPausePressed: true }));
-  const view = createCodeEditor(document.body, SOURCE, runView, { onChange() {}, onSubmit() {} });
+  const view = createCodeEditor(document.body, SOURCE, runViewExtension, {
+    onChange() {},
+    onSubmit() {},
+  });
   onTestFinished(() => view.destroy());
-  const { unmount } = render(<FollowRun view={view} isEdited={false} hasErrorLine={false} />);
-  const shown = () => shownRunOf(view.state);
+  const { unmount } = render(
+    <RunMarksInEditor view={view} isEdited={false} hasErrorLine={false} />,
+  );
+  const shown = () => runShownInEditorOf(view.state);
   /** Goes to the run of the line with this text, and returns the time reached and the caption. */
   const goTo = (text: string) => {
     perform(() => shown().program.onLine(view.state.doc.lineAt(SOURCE.indexOf(text))));

@@ -9,7 +9,7 @@ export const lineNumberAt = (source: string, offset: number): number =>
   source.slice(0, offset).split('\n').length;
 
 /** Returns the innermost transitions, actions, handlers or statements on a line. A line such as `[{ … }, { … }]` has several. */
-export const runnableOn = (code: CodeMap, line: SourceRange): readonly SourceRange[] => {
+export const runnablePartsOnLine = (code: CodeMap, line: SourceRange): readonly SourceRange[] => {
   const places = [...code.transitions, ...code.actions, ...code.listStatements()].filter((each) =>
     overlaps(each, line),
   );
@@ -18,7 +18,7 @@ export const runnableOn = (code: CodeMap, line: SourceRange): readonly SourceRan
 };
 
 /** Returns whether a step ran any of these places. A false guard lies inside its transition, and does not count. */
-export const runsAny = (
+export const stepRanAnyOf = (
   code: CodeMap,
   places: readonly SourceRange[],
   record: EventRecord,
@@ -35,8 +35,8 @@ export const runsAny = (
  * action or statement begins, such as `target: 'leader',`, counts as the enclosing one, and the caption names that
  * one's first line.
  */
-export const goToLine = (code: CodeMap, line: SourceRange): void => {
-  const places = runnableOn(code, line);
+export const goToStepThatRunsLine = (code: CodeMap, line: SourceRange): void => {
+  const places = runnablePartsOnLine(code, line);
   const [first] = places;
   if (first === undefined)
     pageSession.announce(
@@ -44,6 +44,6 @@ export const goToLine = (code: CodeMap, line: SourceRange): void => {
     );
   else
     goToStepRunningLine(lineNumberAt(code.source, first.from), (record) =>
-      runsAny(code, places, record),
+      stepRanAnyOf(code, places, record),
     );
 };

@@ -55,7 +55,7 @@ const activeStatesOf = (state: NodeState): readonly string[] =>
   );
 
 /** Returns a token for each server, at the moment shown. `acting` is the server whose step is marked. */
-export const tokensOf = (
+export const editorTokensOf = (
   { protocol, world }: Run,
   acting: NodeId | null,
 ): readonly EditorServerToken[] =>

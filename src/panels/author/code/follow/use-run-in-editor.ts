@@ -4,17 +4,17 @@ import type { FollowedStep } from '../../../../session/follow/followed-step.ts';
 import { useIsPresentedOrEmbedded } from '../../../../session/page/layout.ts';
 import { pageSession } from '../../../../session/store.ts';
 import type { CodeMap } from '../../../editor/places/types.ts';
-import { reveal } from '../../../editor/run/reveal.ts';
-import { type Program, type RunShownInEditor, showRun } from '../../../editor/run/state.ts';
-import { isInUse } from '../../../editor/run/user-activity.ts';
-import { goToLine } from './go-to-line.ts';
-import { rangesToReveal, stateRangesOf, stepMarksOf, tokensOf } from './shown-run.ts';
+import { scrollRangesIntoView } from '../../../editor/run/reveal.ts';
+import { type Program, type RunShownInEditor, showRunInEditor } from '../../../editor/run/state.ts';
+import { isUserActiveInEditor } from '../../../editor/run/user-activity.ts';
+import { goToStepThatRunsLine } from './go-to-line.ts';
+import { editorTokensOf, rangesToReveal, stateRangesOf, stepMarksOf } from './shown-run.ts';
 
 const programOf = (code: CodeMap): Program => ({
   source: code.source,
   states: stateRangesOf(code),
   runnable: [...code.transitions, ...code.actions],
-  onLine: (line) => goToLine(code, line),
+  onLine: (line) => goToStepThatRunsLine(code, line),
   onServer: (id) => pageSession.select({ kind: 'node', id }),
 });
 
@@ -33,12 +33,12 @@ export const useRunInEditor = (
   const isRequested = step?.isRequested ?? false;
   const program = useMemo(() => code && programOf(code), [code]);
   const marks = useMemo(() => stepMarksOf((record && code?.marksOf(record)) ?? []), [code, record]);
-  // The run is mutated in place, so the tokens are read again at every render. `showRun` does nothing if they are
+  // The run is mutated in place, so the tokens are read again at every render. `showRunInEditor` does nothing if they are
   // unchanged.
   const shown = program &&
-    step && { program, marks, tokens: tokensOf(step.run, record?.node ?? null) };
-  useEffect(() => showRun(view, shown));
-  useEffect(() => () => showRun(view, null), [view]);
+    step && { program, marks, tokens: editorTokensOf(step.run, record?.node ?? null) };
+  useEffect(() => showRunInEditor(view, shown));
+  useEffect(() => () => showRunInEditor(view, null), [view]);
 
   /**
    * The last program for which a step was shown. A different program must be scrolled to its first step, because the
@@ -49,9 +49,9 @@ export const useRunInEditor = (
     if (!shown || !step) return;
     const isFirst = introduced.current !== program;
     introduced.current = program;
-    if (!mayScroll || isInUse(view, isRequested)) return;
-    if (isFirst) reveal(view, [...rangesToReveal(shown), ...shown.program.states]);
-    else if (isRequested || step.isChange) reveal(view, rangesToReveal(shown));
+    if (!mayScroll || isUserActiveInEditor(view, isRequested)) return;
+    if (isFirst) scrollRangesIntoView(view, [...rangesToReveal(shown), ...shown.program.states]);
+    else if (isRequested || step.isChange) scrollRangesIntoView(view, rangesToReveal(shown));
   });
   const isShown = shown !== null;
   const hasAudience = useIsPresentedOrEmbedded();

@@ -11,12 +11,12 @@ import { useSession } from '../../../../session/store.ts';
 import type { EventRecord } from '../../../../sim/run/record.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { nodeColour } from '../../../../ui/epoch.ts';
-import type { CodeMap, Range } from '../../../editor/places/types.ts';
+import type { CodeMap, CodeOffsetRange } from '../../../editor/places/types.ts';
 import tokenStyles from '../../../editor/run/Token.module.css';
 import { StepControls } from './StepControls.tsx';
-import { Part, StepRows } from './StepRows.tsx';
 import styles from './StepStrip.module.css';
-import { stripContentOf } from './strip-content.ts';
+import { EventOrMessageText, StepStripRows } from './StepStripRows.tsx';
+import { stepStripContentOf } from './strip-content.ts';
 import { UnhandledEvents } from './UnhandledEvents.tsx';
 
 interface StepStripProps {
@@ -24,7 +24,7 @@ interface StepStripProps {
   /** Maps the run's steps to places in the protocol's source. Null if the protocol was not written in the page. */
   readonly code: CodeMap | null;
   /** Scrolls the editor to a guard. */
-  readonly onReveal: (range: Range) => void;
+  readonly onReveal: (range: CodeOffsetRange) => void;
 }
 
 const REASONS = {
@@ -58,7 +58,7 @@ const Input = ({
 }) =>
   record.kind === 'deliver' || record.kind === 'timer' ? (
     <>
-      {input.heading} <Part {...input} />
+      {input.heading} <EventOrMessageText {...input} />
     </>
   ) : (
     <b>{upperFirst(input.name)}</b>
@@ -75,7 +75,7 @@ const Step = ({
   const unsent = record ? unsentEffectsOf(run, record) : [];
   // biome-ignore lint/correctness/useExhaustiveDependencies: a step's unsent messages only become fewer, so their count identifies them
   const content = useMemo(
-    () => record && stripContentOf(run, code, record, unsent),
+    () => record && stepStripContentOf(run, code, record, unsent),
     [run, code, record, unsent.length],
   );
   // biome-ignore lint/correctness/useExhaustiveDependencies: each step is read from its first line
@@ -95,7 +95,7 @@ const Step = ({
           <p className={styles['input']}>
             <Token record={record} run={run} /> <Input record={record} input={content.step.input} />
           </p>
-          <StepRows content={content} onReveal={onReveal} />
+          <StepStripRows content={content} onReveal={onReveal} />
         </>
       ) : (
         <p className={styles['input']} data-empty>

@@ -13,7 +13,7 @@ import { listOpeningNotices } from '../../../../session/user-protocol/code-notic
 import { recordEditedCode } from '../../../../session/user-protocol/code-status.ts';
 import { codeMapOf } from '../../../editor/places/code-map.ts';
 import { StepStrip } from './StepStrip.tsx';
-import { useFollowedStep } from './use-followed-step.ts';
+import { useStepShownInCode } from './use-step-shown-in-code.ts';
 
 /** n1 asks for votes. n2 grants one, n3 refuses, and everyone also sends a message that nobody handles. */
 const SOURCE = `import { assign, defineProtocol, quorum, setup } from 'quorate';
@@ -58,7 +58,11 @@ const run = () => pageSession.playback.theRun();
 const onReveal = vi.fn();
 
 const Strip = ({ isEdited = false }) => (
-  <StepStrip following={useFollowedStep(isEdited)} code={codeMapOf(protocol)} onReveal={onReveal} />
+  <StepStrip
+    following={useStepShownInCode(isEdited)}
+    code={codeMapOf(protocol)}
+    onReveal={onReveal}
+  />
 );
 
 const perform = (action: () => unknown): void =>

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { loadSource } from '../../../../sandbox/protocol/register.ts';
 import { Run } from '../../../../sim/run/run.ts';
 import { codeMapOf } from '../../../editor/places/code-map.ts';
-import { stripContentOf } from './strip-content.ts';
+import { stepStripContentOf } from './strip-content.ts';
 
 /** Returns the strip's content for each of n1's steps after its start, with a crash and a restart at the end. */
 const contentsOf = async (source: string) => {
@@ -17,7 +17,7 @@ const contentsOf = async (source: string) => {
   return [...run.records]
     .filter((each) => each.node === 'n1' && each.atMicros > 0)
     .filter((each) => each.entry?.intervention.kind !== 'restart')
-    .map((record) => stripContentOf(run, codeMapOf(protocol), record));
+    .map((record) => stepStripContentOf(run, codeMapOf(protocol), record));
 };
 
 it('tells the steps of handlers, and what a restart has lost', async () => {

@@ -20,7 +20,7 @@ import { formatFields } from '../../../../sim/data/format-value.ts';
 import type { AnyEffect } from '../../../../sim/machine/effect.ts';
 import type { EventRecord } from '../../../../sim/run/record.ts';
 import type { Run } from '../../../../sim/run/run.ts';
-import type { CodeMap, Range, StepSourceMark } from '../../../editor/places/types.ts';
+import type { CodeMap, CodeOffsetRange, StepSourceMark } from '../../../editor/places/types.ts';
 
 const UNTRACED = 'This step cannot be repeated, so no line is marked.';
 const ENCLOSING = 'This code is computed, so the dotted mark only encloses it.';
@@ -33,11 +33,11 @@ export interface FalseGuard {
   /** The values that the guard read, such as `2 of the 3 needed` or `with currentTerm=3`. It may be empty. */
   readonly remark: string;
   /** Where its condition is written. */
-  readonly range: Range | null;
+  readonly range: CodeOffsetRange | null;
 }
 
 /** One step, as the strip shows it. */
-export interface StripContent {
+export interface StepStripContent {
   readonly step: NodeStepDescription;
   /**
    * The step's results other than its messages and notes, such as `goes from “candidate” to “leader”` or `votes: 3 of
@@ -92,12 +92,12 @@ const speakChange = ({ change, name, value }: ContextVariableItem): readonly str
  * Returns the strip's content for a server's step or its crash.
  * @param unsent the step's effects that still wait for the disk
  */
-export const stripContentOf = (
+export const stepStripContentOf = (
   run: Run,
   code: CodeMap,
   record: EventRecord,
   unsent: readonly AnyEffect[] = [],
-): StripContent => {
+): StepStripContent => {
   const reader = createVariableReader(run.protocol);
   const step = describeNodeStep(reader, record, unsent, { hasAllFields: true });
   const sentence = narrateStep(reader, record);

@@ -20,8 +20,8 @@ import type { RunMoment } from '../../../../session/state.ts';
 import type { Session } from '../../../../session/store.ts';
 import { rewordCaptionForViewer } from '../../../../session/text/address-viewer.ts';
 import type { Run } from '../../../../sim/run/run.ts';
-import type { Page, Printout } from '../printout.ts';
-import { describeRunBefore, keepLatestActions, MAX_PAGES } from './latest-steps.ts';
+import type { Printout, PrintoutPage } from '../printout.ts';
+import { describeRunBeforeFirstPage, MAX_PAGES, stepsOfLatestActions } from './latest-steps.ts';
 
 /** Returns whether a run is open-ended, so that it has no final result at which a printout could end. */
 const isPlayground = (run: Run): boolean =>
@@ -91,7 +91,7 @@ export const loadRunPages = async (
 ): Promise<Pick<Printout, 'omission' | 'pages'>> => {
   await loadNarrator(run.protocol);
   const { scenario, steps } = await listSteps(run, signal);
-  const kept = keepLatestActions(steps, ({ isAction }) => isAction);
+  const kept = stepsOfLatestActions(steps, ({ isAction }) => isAction);
   const entries = kept.map((step) => ({ ...step, scenario }));
   const stills = await openPausedSessions(run.protocol, entries, shown, signal);
   // True if the run is so long that only its recent outcomes were read. The earlier part is then reported as left out.
@@ -101,7 +101,7 @@ export const loadRunPages = async (
       atMicros,
       sides: [{ title: '', caption: text, subject, view }],
     })),
-    omission: kept.length < steps.length || isUnread ? describeRunBefore(kept) : undefined,
+    omission: kept.length < steps.length || isUnread ? describeRunBeforeFirstPage(kept) : undefined,
   };
 };
 
@@ -109,14 +109,14 @@ export const loadRunPages = async (
  * Makes the two pages for an indistinguishable run (“For all n3 knows…”): one moment of the user's run, and the same
  * moment of the other run.
  */
-export const loadBothRunsPages = async (
+export const loadIndistinguishableRunPages = async (
   first: SharedView,
   other: SharedView,
   signal: AbortSignal,
 ): Promise<Pick<Printout, 'pages'>> => {
   await loadNarrator(first.protocol);
   const { twin } = currentBranch(other.tree);
-  const loadPage = async (shared: SharedView): Promise<Page> => {
+  const loadPage = async (shared: SharedView): Promise<PrintoutPage> => {
     const view = await openPausedSession(shared.protocol, shared, shared.view, signal);
     const { text } = describeMoment(view, shared);
     const offer = twin?.claim && `For all ${twin.observer} knows, ${twin.claim}.`;

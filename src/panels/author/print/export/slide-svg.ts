@@ -1,4 +1,4 @@
-import type { Drawing } from '../../../inspect/diagram/export/diagram-svg.ts';
+import type { SvgDrawing } from '../../../inspect/diagram/export/diagram-svg.ts';
 
 const SLIDE = { width: 1_280, height: 720, margin: 32 } as const;
 
@@ -22,7 +22,7 @@ const copyDrawn = (source: HTMLElement): HTMLElement => {
  * Wraps a slide of the preview in a 16:9 SVG document. A slide with too much text gets a larger document of the same
  * shape.
  */
-export const drawSlide = (slide: HTMLElement, pageStyles: string): Drawing => {
+export const drawSlide = (slide: HTMLElement, pageStyles: string): SvgDrawing => {
   const height = Math.max(SLIDE.height, slide.offsetHeight + 2 * SLIDE.margin);
   const width = Math.round((height * SLIDE.width) / SLIDE.height);
   const copy = copyDrawn(slide);

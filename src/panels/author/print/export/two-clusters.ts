@@ -15,7 +15,7 @@ import {
 } from '../../../../session/two-clusters/pair-view.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import type { Printout } from '../printout.ts';
-import { describeRunBefore, keepLatestActions, MAX_PAGES } from './latest-steps.ts';
+import { describeRunBeforeFirstPage, MAX_PAGES, stepsOfLatestActions } from './latest-steps.ts';
 
 /**
  * Builds the printout of a pair of clusters: a page for each moment at which the Next button stops, and then the table
@@ -33,7 +33,7 @@ export const loadPairPrintout = async (
   const atMicros =
     tour?.stops[0]?.atMicros ?? firstActionMicrosOf(run, run.nowMicros) ?? run.nowMicros;
   const all = await listPairMoments(run.protocol, secondCluster, { atMicros, eventCount: null });
-  const moments = keepLatestActions(all, (moment) =>
+  const moments = stepsOfLatestActions(all, (moment) =>
     secondCluster.basis.script.some((entry) => entry.atMicros === moment.atMicros),
   );
   const pages = await loadPairPages(run.protocol, secondCluster, moments, {}, signal);
@@ -47,7 +47,7 @@ export const loadPairPrintout = async (
         preparedPairCaption(tour, page.atMicros, false) ??
         captionOfPair(page.runs, page.rows, names, true),
     })),
-    omission: moments.length < all.length ? describeRunBefore(moments) : undefined,
+    omission: moments.length < all.length ? describeRunBeforeFirstPage(moments) : undefined,
     ...(rows.length > 0 && { table: { caption, rows, titles } }),
   };
 };

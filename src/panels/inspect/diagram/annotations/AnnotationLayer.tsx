@@ -1,13 +1,13 @@
 import type { PaintedCanvasRange } from '../painter.ts';
 import styles from './Annotations.module.css';
-import { type Annotations, annotationMarks } from './marks.ts';
+import { annotationMarks, type DiagramAnnotations } from './marks.ts';
 
 /** Draws cuts and timestamps over the lifelines. */
 export const AnnotationLayer = ({
   annotations,
   sheet,
 }: {
-  readonly annotations: Annotations;
+  readonly annotations: DiagramAnnotations;
   readonly sheet: PaintedCanvasRange;
 }) => (
   <svg

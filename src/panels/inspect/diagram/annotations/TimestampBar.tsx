@@ -11,8 +11,8 @@ import { Button } from '../../../../ui/Button.tsx';
 import { IconButton } from '../../../../ui/IconButton.tsx';
 import type { PaintedCanvasRange } from '../painter.ts';
 import styles from './Annotations.module.css';
-import { eventsWithin, labelRows, MAX_DRAWN_EVENTS } from './marks.ts';
-import { describeOrder, formatTimestamp } from './timestamp-text.ts';
+import { eventsWithin, labelRowsBetweenLifelines, MAX_DRAWN_EVENTS } from './marks.ts';
+import { describeCausalOrder, formatTimestamp } from './timestamp-text.ts';
 import type { AnnotationState } from './use-annotations.ts';
 
 interface TimestampBarProps {
@@ -32,9 +32,9 @@ const statusOf = ({
   if (picked.length === 0 && count > MAX_DRAWN_EVENTS) return 'Zoom in to see timestamps.';
   if (picked.length === 0 && count === 0)
     return 'Timestamps appear on the events leading up to the current time.';
-  if (picked.length === 0 && labelRows(sheet) === 0)
+  if (picked.length === 0 && labelRowsBetweenLifelines(sheet) === 0)
     return 'There is no room for labels. Pick events to read and compare their timestamps.';
-  return describeOrder(picked, clock, sheet.lanes.ids);
+  return describeCausalOrder(picked, clock, sheet.lanes.ids);
 };
 
 /** Chooses the kind of timestamp, picks events without a pointer, and says how they are ordered. */

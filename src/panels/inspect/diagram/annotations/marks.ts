@@ -3,7 +3,7 @@ import { cutPath } from '../../../../figures/shapes.ts';
 import type { LogicalClockKind } from '../../../../session/page/layout.ts';
 import type { Cut, SpaceTimePoint } from '../../../../sim/protocol/figure.ts';
 import type { PaintedCanvasRange } from '../painter.ts';
-import { xOf } from '../time-scale.ts';
+import { microsToX } from '../time-scale.ts';
 import { formatTimestamp } from './timestamp-text.ts';
 
 type Area = Pick<PaintedCanvasRange, 'window' | 'width' | 'lanes'>;
@@ -16,7 +16,7 @@ export interface SvgElementData {
 }
 
 /** Everything that is drawn over the lifelines. */
-export interface Annotations {
+export interface DiagramAnnotations {
   readonly cuts: readonly Cut[];
   readonly clock: LogicalClockKind | null;
   readonly events: readonly StampedEvent[];
@@ -32,7 +32,7 @@ const LABEL_HEIGHT = 15;
 const PICK_RADIUS = 14;
 
 const positionOf = ({ window, width, lanes }: Area, { node, atMicros }: SpaceTimePoint) => ({
-  x: xOf(window, width, atMicros),
+  x: microsToX(window, width, atMicros),
   y: lanes.yOf(node) ?? 0,
 });
 
@@ -126,7 +126,7 @@ export const eventAt = (
 };
 
 /** Returns how many rows of labels fit between two lifelines. */
-export const labelRows = ({ lanes: { gap, ids } }: Area): number =>
+export const labelRowsBetweenLifelines = ({ lanes: { gap, ids } }: Area): number =>
   ids.length === 1 ? 2 : Math.floor(gap / (LABEL_HEIGHT + 3));
 
 /** Labels events above their lifeline, or else below it. A label that would overlap an earlier one is omitted. */
@@ -136,7 +136,7 @@ const timestampLabels = (
   area: Area,
 ): readonly SvgElementData[] => {
   const { ids } = area.lanes;
-  const offsets = [-9, 18].slice(0, labelRows(area));
+  const offsets = [-9, 18].slice(0, labelRowsBetweenLifelines(area));
   const rowEnds = new Map<number, number>();
   return events.flatMap((event): SvgElementData[] => {
     const { x, y } = positionOf(area, event);
@@ -153,7 +153,7 @@ const timestampLabels = (
 };
 
 const timestampMarks = (
-  { clock, events, picked, cursor }: Annotations,
+  { clock, events, picked, cursor }: DiagramAnnotations,
   area: Area,
 ): readonly SvgElementData[] => {
   if (clock === null) return [];
@@ -186,7 +186,7 @@ const timestampMarks = (
 
 /** Lays out cuts and timestamps in an area of the diagram. */
 export const annotationMarks = (
-  annotations: Annotations,
+  annotations: DiagramAnnotations,
   area: Area,
 ): readonly SvgElementData[] => [
   ...annotations.cuts.flatMap((cut) => cutMarks(cut, area)),

@@ -19,7 +19,7 @@ export const formatTimestamp = (
     : formatVector(nodes.map((id) => event.vector[id] ?? 0));
 
 /** Explains how the picked events, A and B, are ordered, or what to pick next. */
-export const describeOrder = (
+export const describeCausalOrder = (
   [a, b]: readonly StampedEvent[],
   kind: LogicalClockKind,
   nodes: readonly NodeId[],

@@ -4,7 +4,7 @@ import { raft } from '../../../../protocols/raft/index.ts';
 import { snapshot } from '../../../../protocols/snapshot/index.ts';
 import { storyRun } from '../../../../protocols/testing/scenario-runs.ts';
 import type { Run } from '../../../../sim/run/run.ts';
-import { describeOrder, formatTimestamp } from './timestamp-text.ts';
+import { describeCausalOrder, formatTimestamp } from './timestamp-text.ts';
 
 const stamp = (run: Run) => {
   const clocks = new LogicalClocks();
@@ -26,10 +26,10 @@ it('stamps and orders two messages that pass each other', () => {
     '[1,2]',
     '[2,1]',
   ]);
-  expect(describeOrder(events.slice(1), 'vector', nodes)).toBe(
+  expect(describeCausalOrder(events.slice(1), 'vector', nodes)).toBe(
     'A happened before B, so [0,1] < [1,2].',
   );
-  expect(describeOrder(events.slice(2), 'vector', nodes)).toContain('concurrent');
+  expect(describeCausalOrder(events.slice(2), 'vector', nodes)).toContain('concurrent');
 });
 
 it('agrees with reachability in a run with duplicates, delays, losses, pauses and restarts', () => {

@@ -8,7 +8,7 @@ import type { Protocol } from '../../../../sim/protocol/protocol.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { useAsync } from '../../../common/use-async.ts';
 import { useFigureInput } from '../../../common/use-figure-input.ts';
-import type { Annotations } from './marks.ts';
+import type { DiagramAnnotations } from './marks.ts';
 
 const createClocks = (): LogicalClocks => new LogicalClocks();
 
@@ -23,7 +23,7 @@ const useCutReader = (protocol: Protocol): CutReader => {
 };
 
 /** The annotations at the moment shown, and the actions that pick events. */
-export interface AnnotationState extends Annotations {
+export interface AnnotationState extends DiagramAnnotations {
   readonly isComputing: boolean;
   /** Picks A, then B, then a new A. Picking a picked event releases it. */
   readonly pick: (event: StampedEvent) => void;

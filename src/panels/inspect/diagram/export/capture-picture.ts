@@ -2,10 +2,10 @@ import { violationOutcomesOf } from '../../../../narration/index.ts';
 import { type RunHistory, wholeHistoryOf } from '../../../../session/history/run-history.ts';
 import { listModifications } from '../../../../session/text/disabled-rules.ts';
 import type { Run } from '../../../../sim/run/run.ts';
-import { type Annotations, annotationMarks } from '../annotations/marks.ts';
+import { annotationMarks, type DiagramAnnotations } from '../annotations/marks.ts';
 import { collectFlags } from '../collect-flags.ts';
-import type { DiagramView } from '../diagram-view.ts';
-import { colourSampler, readPalette } from '../palette.ts';
+import type { DiagramController } from '../diagram-view.ts';
+import { colourSampler, readCanvasPalette } from '../palette.ts';
 import { marksToSvg } from './marks-svg.ts';
 import { type DiagramPicture, pictureLanes } from './picture.ts';
 
@@ -23,14 +23,14 @@ const titleOf = ({ protocol, scenario }: Run): string => {
 const MIN_WIDTH = 888;
 
 /** Returns the data for an exported image of one area of a run's space-time diagram, in the current theme's colours. */
-export const pictureOf = (
+export const diagramPictureOf = (
   run: Run,
   history: RunHistory,
   area: Pick<DiagramPicture, 'window' | 'width' | 'lanes'>,
-  annotations: Annotations | null,
+  annotations: DiagramAnnotations | null,
 ): DiagramPicture => {
   const root = document.documentElement;
-  const { panel, track, soft, ink, bad, epochBytes, node } = readPalette(root);
+  const { panel, track, soft, ink, bad, epochBytes, node } = readCanvasPalette(root);
   const bytesOf = colourSampler();
   const style = getComputedStyle(root);
   const colourOf = (property: string): string => style.getPropertyValue(property).trim();
@@ -75,7 +75,7 @@ export const pictureOf = (
 /** Captures the visible part of the diagram. Rejects on abort. */
 export const captureVisibleDiagram = async (
   run: Run,
-  view: DiagramView,
+  view: DiagramController,
   signal: AbortSignal,
 ): Promise<DiagramPicture> => {
   // The diagram has no time range until its first frame.
@@ -89,5 +89,5 @@ export const captureVisibleDiagram = async (
     width: Math.max(MIN_WIDTH, view.width),
     lanes: pictureLanes(view.lanes.ids),
   };
-  return pictureOf(run, history, area, view.annotations);
+  return diagramPictureOf(run, history, area, view.annotations);
 };

@@ -7,7 +7,7 @@ import { ExportError } from './events-so-far.ts';
  * Exports client operations so far in Jepsen's format. Omits keys that it cannot represent, and throws
  * ExportError if none remain.
  */
-export const clientHistory = ({
+export const exportJepsenHistory = ({
   eventCount,
   operations,
 }: Pick<Run, 'eventCount' | 'operations'>): string => {

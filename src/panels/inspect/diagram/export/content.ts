@@ -3,16 +3,16 @@ import { jsonLines } from '../../../../scenario/files/run-lines.ts';
 import { withRevision } from '../../../../scenario/revisions.ts';
 import type { EventRecord } from '../../../../sim/run/record.ts';
 import type { Run } from '../../../../sim/run/run.ts';
-import { clientHistory } from './client-history.ts';
+import { exportJepsenHistory } from './client-history.ts';
 import { eventsSoFar } from './events-so-far.ts';
-import { fileOfLines } from './saving-lines.ts';
+import { joinLinesIntoFile } from './saving-lines.ts';
 import { shivizLog } from './shiviz.ts';
 
 /** An export format, named by file extension. */
-export type Format = 'edn' | 'jsonl' | 'log';
+export type DataExportFormat = 'edn' | 'jsonl' | 'log';
 
 /** Cancellation and progress reporting for an export. */
-export interface ExportControl {
+export interface ExportProgressAndCancel {
   readonly signal: AbortSignal;
   readonly onProgress: (lines: number) => void;
 }
@@ -25,15 +25,15 @@ const teller =
   };
 
 /** Exports the run so far as data. Rejects on abort, with ExportError, or with a browser error. */
-export const exportContent = async (
-  format: Format,
+export const exportRunData = async (
+  format: DataExportFormat,
   run: Run,
 
-  saving: ExportControl,
+  saving: ExportProgressAndCancel,
 ): Promise<Blob> => {
   switch (format) {
     case 'edn':
-      return new Blob([clientHistory(run)], { type: 'application/edn' });
+      return new Blob([exportJepsenHistory(run)], { type: 'application/edn' });
     case 'jsonl': {
       const head = {
         scenario: withRevision(run.protocol, run.scenario),
@@ -41,11 +41,11 @@ export const exportContent = async (
         fingerprint: run.fingerprint(),
       };
       const lines = jsonLines(head, eventsSoFar(run), teller(run));
-      return fileOfLines(lines, { ...saving, type: 'application/jsonl' });
+      return joinLinesIntoFile(lines, { ...saving, type: 'application/jsonl' });
     }
     case 'log': {
       const lines = shivizLog(eventsSoFar(run), run.world.nodeIds, teller(run));
-      return fileOfLines(lines, { ...saving, type: 'text/plain' });
+      return joinLinesIntoFile(lines, { ...saving, type: 'text/plain' });
     }
   }
 };

@@ -7,7 +7,7 @@ import { Run } from '../../../../sim/run/run.ts';
 import type { ScriptEntry } from '../../../../sim/scenario/intervention.ts';
 import { inFlight } from '../../../../sim/testing/records.ts';
 import { collectFlags } from '../collect-flags.ts';
-import type { Flag } from '../flags.ts';
+import type { EventFlag } from '../flags.ts';
 import { lifelineWidths } from '../lanes.ts';
 import { renderDiagramSvg } from './diagram-svg.ts';
 import { type DiagramPicture, pictureLanes } from './picture.ts';
@@ -216,7 +216,7 @@ describe('the picture of a diagram', () => {
   });
 
   it('marks a violation differently from an intervention', () => {
-    const broken: Flag = {
+    const broken: EventFlag = {
       event: 9,
       atMicros: 700_000,
       tone: 'broken',
@@ -232,7 +232,7 @@ describe('the picture of a diagram', () => {
   });
 
   it('clips nothing at its borders', () => {
-    const flagAt = (atMicros: number, label: string): Flag => ({
+    const flagAt = (atMicros: number, label: string): EventFlag => ({
       event: atMicros,
       atMicros,
       tone: 'harm',

@@ -1,22 +1,22 @@
 import { escapeHtml } from '../../../../course/export/escape-html.ts';
-import { type Flag, placeFlags } from '../flags.ts';
+import { type EventFlag, placeFlags } from '../flags.ts';
 import { labelledLanes } from '../lanes.ts';
-import { densityGrid, lifelineLines, messageShapes, trackLines } from '../shapes.ts';
+import { densityGrid, laneBackgroundLines, lifelineLines, messageShapes } from '../shapes.ts';
 import { axisTicks } from '../ticks.ts';
-import { isNowWithin, legend } from './legend.ts';
+import { drawLegend, extendsPastCurrentTime } from './legend.ts';
 import {
   type DiagramPicture,
   isDensityPlot,
   type PictureColours,
   textWidth,
-  toXOf,
+  timeToXMapperOf,
 } from './picture.ts';
 import {
-  element,
-  line,
-  markElement,
-  round,
+  formatSvgLength,
+  messageEndMarkElement,
   strokedLine,
+  svgElement,
+  svgLine,
   textElement,
   translateGroup,
 } from './svg.ts';
@@ -38,7 +38,7 @@ const density = (picture: DiagramPicture): readonly string[] => {
   const cells: string[] = [];
   forEachCell((column, row, epoch, opacity) =>
     cells.push(
-      element('rect', {
+      svgElement('rect', {
         x: (column * width) / columns,
         y: top + row * lanes.gap,
         width: width / columns,
@@ -55,15 +55,15 @@ const density = (picture: DiagramPicture): readonly string[] => {
 const shapes = (picture: DiagramPicture): readonly string[] => {
   const { window, untilMicros } = picture;
   const lifelines = [
-    ...trackLines(picture),
+    ...laneBackgroundLines(picture),
     ...lifelineLines(picture, window.startMicros, untilMicros, CLIENT_OPACITY),
   ].map(strokedLine);
   if (isDensityPlot(picture)) return [...density(picture), ...lifelines];
   const { lines, marks } = messageShapes(picture);
-  return [...lines.map(strokedLine), ...lifelines, ...marks.map(markElement)];
+  return [...lines.map(strokedLine), ...lifelines, ...marks.map(messageEndMarkElement)];
 };
 
-const flagColour = ({ tone, epoch, isMild }: Flag, colours: PictureColours): string => {
+const flagColour = ({ tone, epoch, isMild }: EventFlag, colours: PictureColours): string => {
   if (isMild) return colours.caution;
   switch (tone) {
     case 'harm':
@@ -82,21 +82,21 @@ const flagColour = ({ tone, epoch, isMild }: Flag, colours: PictureColours): str
 const flagMarks = (picture: DiagramPicture): string => {
   const { width, lanes, flags, colours } = picture;
   const widthOf = (label: string) => textWidth(label) + 16;
-  const placed = placeFlags(flags, toXOf(picture), widthOf, 1, width - 1);
+  const placed = placeFlags(flags, timeToXMapperOf(picture), widthOf, 1, width - 1);
   return placed
     .map(({ flag, x, labelX, labelled }) => {
       const colour = flagColour(flag, colours);
       const isBroken = flag.tone === 'broken';
-      const staff = line(x, FLAGS_HEIGHT - 4, x, FLAGS_HEIGHT + lanes.height, {
+      const staff = svgLine(x, FLAGS_HEIGHT - 4, x, FLAGS_HEIGHT + lanes.height, {
         stroke: colour,
         ...(isBroken ? { 'stroke-width': 2 } : { 'stroke-dasharray': '3 3' }),
         'stroke-opacity': 0.7,
       });
-      if (!labelled) return staff + element('circle', { cx: x, cy: 14, r: 4, fill: colour });
+      if (!labelled) return staff + svgElement('circle', { cx: x, cy: 14, r: 4, fill: colour });
       const labelWidth = widthOf(flag.label);
       return (
         staff +
-        element('rect', {
+        svgElement('rect', {
           x: labelX - labelWidth / 2,
           y: 4,
           width: labelWidth,
@@ -113,12 +113,12 @@ const flagMarks = (picture: DiagramPicture): string => {
 
 const axis = (picture: DiagramPicture): string => {
   const { window, width, lanes, colours } = picture;
-  const toX = toXOf(picture);
+  const toX = timeToXMapperOf(picture);
   return axisTicks(window, width, 84)
     .map(({ atMicros, label }) => {
       const x = toX(atMicros);
       if (x < 0 || x > width) return '';
-      const tick = line(x, lanes.height, x, lanes.height + (label === null ? 2 : 4), {
+      const tick = svgLine(x, lanes.height, x, lanes.height + (label === null ? 2 : 4), {
         stroke: colours.track,
       });
       // A label that would be cut off at the picture's border is left out.
@@ -131,11 +131,11 @@ const axis = (picture: DiagramPicture): string => {
 
 /** Draws the playhead and dims the future. Empty if nothing later is known. */
 const nowLine = (picture: DiagramPicture): string => {
-  if (!isNowWithin(picture)) return '';
+  if (!extendsPastCurrentTime(picture)) return '';
   const { width, lanes, colours, nowMicros } = picture;
-  const x = toXOf(picture)(nowMicros);
+  const x = timeToXMapperOf(picture)(nowMicros);
   return [
-    element('rect', {
+    svgElement('rect', {
       x,
       y: 0,
       width: width - x,
@@ -143,7 +143,7 @@ const nowLine = (picture: DiagramPicture): string => {
       fill: colours.panel,
       'fill-opacity': 0.62,
     }),
-    line(x, -6, x, lanes.height, { stroke: colours.ink, 'stroke-width': 2 }),
+    svgLine(x, -6, x, lanes.height, { stroke: colours.ink, 'stroke-width': 2 }),
   ].join('');
 };
 
@@ -160,16 +160,16 @@ const titleWithin = (title: string, width: number): string => {
 };
 
 /** A document and its size in pixels. */
-export interface Drawing {
+export interface SvgDrawing {
   readonly svg: string;
   readonly width: number;
   readonly height: number;
 }
 
 /** Renders a time range as an SVG document with title, axis and legend. */
-export const renderDiagramSvg = (picture: DiagramPicture): Drawing => {
+export const renderDiagramSvg = (picture: DiagramPicture): SvgDrawing => {
   const { title, lanes, colours } = picture;
-  const explained = legend(picture);
+  const explained = drawLegend(picture);
   const plotHeight = FLAGS_HEIGHT + lanes.height;
   const width = Math.round(NAMES + picture.width + 2 * MARGIN);
   const height = Math.round(
@@ -190,9 +190,9 @@ export const renderDiagramSvg = (picture: DiagramPicture): Drawing => {
   const plot = [...shapes(picture), nowLine(picture) + (picture.overlay ?? '')].join('\n');
   const svg = [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="'Atkinson Hyperlegible Next', system-ui, sans-serif" font-size="12" role="img">`,
-    element('title', {}, escapeHtml(title)),
-    `<defs><clipPath id="plot"><rect x="0" y="0" width="${round(picture.width)}" height="${round(plotHeight)}"/></clipPath></defs>`,
-    element('rect', { width, height, fill: colours.panel }),
+    svgElement('title', {}, escapeHtml(title)),
+    `<defs><clipPath id="plot"><rect x="0" y="0" width="${formatSvgLength(picture.width)}" height="${formatSvgLength(plotHeight)}"/></clipPath></defs>`,
+    svgElement('rect', { width, height, fill: colours.panel }),
     textElement(titleWithin(title, width - 2 * MARGIN), {
       x: MARGIN,
       y: 24,

@@ -5,18 +5,23 @@ import {
 import { densityOpacity } from '../density.ts';
 import { lifelineWidths } from '../lanes.ts';
 import { lifelinePieces } from '../lifeline-pieces.ts';
-import { cross, ring, STYLES, type StrokeStyle } from '../shapes.ts';
+import {
+  LINE_STYLES,
+  lostMessageCross,
+  rescheduledArrivalRing,
+  type StrokeStyle,
+} from '../shapes.ts';
 import { type DiagramPicture, isDensityPlot, textWidth } from './picture.ts';
 import {
-  type Attributes,
-  element,
-  line,
-  markElement,
+  messageEndMarkElement,
+  type SvgAttributes,
   strokedLine,
+  svgElement,
+  svgLine,
   textElement,
   translateGroup,
 } from './svg.ts';
-import { tonesIn } from './tones.ts';
+import { roleColoursIn } from './tones.ts';
 
 /** The kinds of mark that occur in an image. */
 interface Occurring {
@@ -92,7 +97,7 @@ const epochEntries = (
 
 /** Explains the colours of servers without epochs. Empty if they all have the default colour. */
 const toneEntries = (picture: DiagramPicture): readonly LegendEntry[] => {
-  const tones = tonesIn(picture);
+  const tones = roleColoursIn(picture);
   if (tones.every(({ tone }) => tone === undefined)) return [];
   const { lives } = lifelineWidths(picture.lanes.gap);
   return tones.map(({ tone, roles }) => ({
@@ -106,19 +111,32 @@ const legendEntries = (picture: DiagramPicture): readonly LegendEntry[] => {
   const { colours, lanes, flags } = picture;
   const widths = lifelineWidths(lanes.gap);
   const found = occurringIn(picture);
-  const staff = (stroke: string, more: Attributes = {}) => line(11, 0, 11, 12, { stroke, ...more });
+  const staff = (stroke: string, more: SvgAttributes = {}) =>
+    svgLine(11, 0, 11, 12, { stroke, ...more });
   const isFlagged = (...tones: readonly string[]) => flags.some(({ tone }) => tones.includes(tone));
   const possible: readonly (readonly [boolean, LegendEntry])[] = [
     [found.leads, { sign: bar({ colour: colours.ink, width: widths.leads }), text: 'leads' }],
     [
       found.paused,
-      { sign: bar({ colour: colours.ink, width: widths.lives, ...STYLES.paused }), text: 'paused' },
+      {
+        sign: bar({ colour: colours.ink, width: widths.lives, ...LINE_STYLES.paused }),
+        text: 'paused',
+      },
     ],
-    [found.down, { sign: bar({ colour: colours.soft, ...STYLES.down }), text: 'down' }],
+    [found.down, { sign: bar({ colour: colours.soft, ...LINE_STYLES.down }), text: 'down' }],
     [isDensityPlot(picture), { sign: shades(colours.soft), text: 'few to many messages' }],
-    [found.lost, { sign: markElement(cross(11, 6, colours)), text: 'lost' }],
-    [found.copies, { sign: bar({ colour: colours.soft, ...STYLES.duplicate }), text: 'duplicate' }],
-    [found.touched, { sign: markElement(ring(11, 6, colours)), text: 'arrival set by hand' }],
+    [found.lost, { sign: messageEndMarkElement(lostMessageCross(11, 6, colours)), text: 'lost' }],
+    [
+      found.copies,
+      { sign: bar({ colour: colours.soft, ...LINE_STYLES.duplicate }), text: 'duplicate' },
+    ],
+    [
+      found.touched,
+      {
+        sign: messageEndMarkElement(rescheduledArrivalRing(11, 6, colours)),
+        text: 'arrival set by hand',
+      },
+    ],
     [
       isFlagged('harm', 'repair', 'other'),
       { sign: staff(colours.soft, { 'stroke-dasharray': '3 3' }), text: 'intervention' },
@@ -132,7 +150,7 @@ const legendEntries = (picture: DiagramPicture): readonly LegendEntry[] => {
       { sign: staff(colours.bad, { 'stroke-width': 2 }), text: 'broken' },
     ],
     [
-      isNowWithin(picture),
+      extendsPastCurrentTime(picture),
       { sign: staff(colours.ink, { 'stroke-width': 2 }), text: 'the moment shown' },
     ],
   ];
@@ -144,7 +162,11 @@ const legendEntries = (picture: DiagramPicture): readonly LegendEntry[] => {
 };
 
 /** Whether the picture extends past the current time. */
-export const isNowWithin = ({ window, nowMicros, untilMicros }: DiagramPicture): boolean =>
+export const extendsPastCurrentTime = ({
+  window,
+  nowMicros,
+  untilMicros,
+}: DiagramPicture): boolean =>
   nowMicros < untilMicros &&
   nowMicros >= window.startMicros &&
   nowMicros < window.startMicros + window.spanMicros;
@@ -153,7 +175,7 @@ export const isNowWithin = ({ window, nowMicros, untilMicros }: DiagramPicture):
 const shades = (fill: string): string =>
   [0.1, 0.5, 1]
     .map((share, place) =>
-      element('rect', {
+      svgElement('rect', {
         x: (place * 22) / 3,
         y: 0,
         width: 22 / 3,
@@ -170,7 +192,7 @@ const GAP = 18;
 const ROW_HEIGHT = 20;
 
 /** Returns an image's legend, in as many rows as it needs, and its height in pixels. */
-export const legend = (
+export const drawLegend = (
   picture: DiagramPicture,
 ): { readonly svg: string; readonly height: number } => {
   let x = 0;

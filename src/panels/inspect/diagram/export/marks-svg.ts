@@ -1,6 +1,6 @@
 import { escapeHtml } from '../../../../course/export/escape-html.ts';
 import type { SvgElementData } from '../annotations/marks.ts';
-import { element } from './svg.ts';
+import { svgElement } from './svg.ts';
 
 /** Renders marks as SVG markup. `resolve` returns the colour of a CSS custom property. */
 export const marksToSvg = (
@@ -15,6 +15,6 @@ export const marksToSvg = (
           ? value
           : value.replace(/^var\((.+)\)$/, (_, property: string) => resolve(property)),
       ]);
-      return element(tag, Object.fromEntries(entries), escapeHtml(text));
+      return svgElement(tag, Object.fromEntries(entries), escapeHtml(text));
     })
     .join('\n');

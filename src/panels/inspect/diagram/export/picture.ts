@@ -1,9 +1,9 @@
 import type { NodeId } from '../../../../sim/data/identifiers.ts';
 import { type FontMetrics, measureText } from '../../../../text/text-width.ts';
-import type { Flag } from '../flags.ts';
-import { type Lanes, lanesFor } from '../lanes.ts';
+import type { EventFlag } from '../flags.ts';
+import { type LifelinePositions, lifelinePositionsFor } from '../lanes.ts';
 import { isDense, type PlotColours, type SpaceTimePlot } from '../shapes.ts';
-import { xOf } from '../time-scale.ts';
+import { microsToX } from '../time-scale.ts';
 
 /** The theme's colours, each as `#rrggbb`, so that every program can read the picture. */
 export interface PictureColours extends PlotColours {
@@ -20,7 +20,7 @@ export interface DiagramPicture extends SpaceTimePlot {
   readonly untilMicros: number;
   /** Cuts and timestamps, as SVG markup. */
   readonly overlay?: string;
-  readonly flags: readonly Flag[];
+  readonly flags: readonly EventFlag[];
   /** The protocol's name for an epoch. */
   readonly epochWord: string;
   /** Returns the protocol's name for the role of an event's node after the event, or null. */
@@ -36,9 +36,12 @@ const MAX_HEIGHT = 1_600;
 const AROUND_LANES = 20;
 
 /** Lays out an exported image's lanes, independently of their height on the page. */
-export const pictureLanes = (ids: readonly NodeId[]): Lanes => {
+export const pictureLanes = (ids: readonly NodeId[]): LifelinePositions => {
   const gap = ids.length <= FEW_NODES ? WIDE_GAP : NARROW_GAP;
-  return lanesFor(ids, Math.min(MAX_HEIGHT, AROUND_LANES + gap * Math.max(1, ids.length - 1)));
+  return lifelinePositionsFor(
+    ids,
+    Math.min(MAX_HEIGHT, AROUND_LANES + gap * Math.max(1, ids.length - 1)),
+  );
 };
 
 /** The maximum character width in ems, allowing for fallback fonts. */
@@ -50,10 +53,10 @@ export const textWidth = (text: string, size = 12, isBold = false): number =>
   measureText(text, size, isBold ? WIDEST_BOLD_FONT : WIDEST_FONT);
 
 /** Returns the picture's mapping from time to x in pixels. */
-export const toXOf =
+export const timeToXMapperOf =
   ({ window, width }: Pick<DiagramPicture, 'window' | 'width'>) =>
   (micros: number): number =>
-    xOf(window, width, micros);
+    microsToX(window, width, micros);
 
 /** Whether there are too many messages to draw individually. */
 export const isDensityPlot = ({ history, window, width }: DiagramPicture): boolean =>

@@ -1,4 +1,4 @@
-import type { Drawing } from './diagram-svg.ts';
+import type { SvgDrawing } from './diagram-svg.ts';
 
 /** Image pixels per page pixel, high enough for slides and print. */
 const SCALE = 2;
@@ -13,7 +13,7 @@ export const dataUrlOf = (blob: Blob): Promise<string> =>
   });
 
 /** Renders an SVG document to PNG in the browser. Rejects on failure. */
-export const pngOf = async ({ svg, width, height }: Drawing): Promise<Blob> => {
+export const pngOf = async ({ svg, width, height }: SvgDrawing): Promise<Blob> => {
   const image = new Image(width, height);
   // An SVG that contains HTML would taint the canvas if it came from a blob's URL.
   image.src = await dataUrlOf(new Blob([svg], { type: 'image/svg+xml' }));

@@ -1,6 +1,6 @@
 import type { Run } from '../../../../sim/run/run.ts';
 import { fileNameOf, saveFile } from '../../../../ui/save-file.ts';
-import type { DiagramView } from '../diagram-view.ts';
+import type { DiagramController } from '../diagram-view.ts';
 import { captureVisibleDiagram } from './capture-picture.ts';
 import { renderDiagramSvg } from './diagram-svg.ts';
 import { pngOf } from './png.ts';
@@ -8,7 +8,7 @@ import { pngOf } from './png.ts';
 /** Downloads the visible part of the space-time diagram, and returns the file's name. Rejects on abort. */
 export const saveDiagramPicture = async (
   run: Run,
-  view: DiagramView | null,
+  view: DiagramController | null,
   format: 'svg' | 'png',
   signal: AbortSignal,
 ): Promise<string> => {

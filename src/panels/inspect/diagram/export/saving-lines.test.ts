@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { FRAME_BUDGET_MILLIS } from '../../../../session/playback/advance.ts';
-import { fileOfLines } from './saving-lines.ts';
+import { joinLinesIntoFile } from './saving-lines.ts';
 
 /** A fake page on which each line takes a millisecond to generate. */
 const slowPage = (count: number, onFrame: () => void = () => {}) => {
@@ -34,7 +34,7 @@ const running = () => new AbortController().signal;
 describe('a file of many lines', () => {
   it('contains them all, byte for byte, and has the given type', async () => {
     const { lines, options } = slowPage(1_000);
-    const file = await fileOfLines(lines(), { ...options, signal: running() });
+    const file = await joinLinesIntoFile(lines(), { ...options, signal: running() });
     expect(await file.text()).toBe([...lines()].join(''));
     expect(file.type).toBe('text/plain');
   });
@@ -42,13 +42,13 @@ describe('a file of many lines', () => {
   it('contains them all when they need several chunks', async () => {
     const { options } = slowPage(0);
     const long = Array.from({ length: 9 }, (_, place) => `${String(place).repeat(300_000)}\n`);
-    const file = await fileOfLines(long, { ...options, signal: running() });
+    const file = await joinLinesIntoFile(long, { ...options, signal: running() });
     expect(await file.text()).toBe(long.join(''));
   });
 
   it('yields between frames and reports progress', async () => {
     const { lines, options, progress, frames } = slowPage(100);
-    await fileOfLines(lines(), { ...options, signal: running() });
+    await joinLinesIntoFile(lines(), { ...options, signal: running() });
     const slices = Math.floor(100 / FRAME_BUDGET_MILLIS);
     expect(frames()).toBe(slices);
     expect(progress).toEqual(
@@ -58,7 +58,7 @@ describe('a file of many lines', () => {
 
   it('is created immediately if it is small', async () => {
     const { lines, options, progress, frames } = slowPage(FRAME_BUDGET_MILLIS - 1);
-    await fileOfLines(lines(), { ...options, signal: running() });
+    await joinLinesIntoFile(lines(), { ...options, signal: running() });
     expect(frames()).toBe(0);
     expect(progress).toEqual([]);
   });
@@ -68,7 +68,7 @@ describe('a file of many lines', () => {
     const page = slowPage(1_000, () => {
       if (page.frames() === 3) controller.abort(new Error('enough'));
     });
-    const file = fileOfLines(page.lines(), { ...page.options, signal: controller.signal });
+    const file = joinLinesIntoFile(page.lines(), { ...page.options, signal: controller.signal });
     await expect(file).rejects.toThrow('enough');
     expect(page.made()).toBe(3 * FRAME_BUDGET_MILLIS);
   });
@@ -79,6 +79,8 @@ describe('a file of many lines', () => {
       yield 'one\n';
       throw new Error('no more');
     })();
-    await expect(fileOfLines(broken, { ...options, signal: running() })).rejects.toThrow('no more');
+    await expect(joinLinesIntoFile(broken, { ...options, signal: running() })).rejects.toThrow(
+      'no more',
+    );
   });
 });

@@ -5,7 +5,7 @@ import { FRAME_BUDGET_MILLIS } from '../../../../session/playback/advance.ts';
 const LETTERS_A_PART = 1_000_000;
 
 /** Options for assembling a file across frames. */
-export interface LinesOptions {
+export interface FileOfLinesOptions {
   /** The media type of the file. */
   readonly type: string;
   /** Aborts the export, which then rejects with the signal's reason. */
@@ -23,9 +23,9 @@ const systemFrame = (): Promise<void> =>
   new Promise((resolve) => requestAnimationFrame(() => resolve()));
 
 /** Joins terminated lines into a file, yielding between batches. Rejects if producing a line throws. */
-export const fileOfLines = async (
+export const joinLinesIntoFile = async (
   lines: Iterable<string>,
-  { type, signal, onProgress, clock = readClock, nextFrame = systemFrame }: LinesOptions,
+  { type, signal, onProgress, clock = readClock, nextFrame = systemFrame }: FileOfLinesOptions,
 ): Promise<Blob> => {
   const parts: Blob[] = [];
   let texts: string[] = [];

@@ -4,12 +4,12 @@ import { raft } from '../../../../protocols/raft/index.ts';
 import type { EventRecord } from '../../../../sim/run/record.ts';
 import { Run } from '../../../../sim/run/run.ts';
 import {
-  hostOf,
-  PARSING_EXPRESSION,
+  SHIVIZ_PARSING_EXPRESSION,
+  SHIVIZ_WORLD_HOST,
+  shivizHostOf,
   shivizLog,
   type VectorClock,
   VectorClocks,
-  WORLD,
 } from './shiviz.ts';
 
 const played = (seed: number, micros: number): Run => {
@@ -38,18 +38,18 @@ const happenedBefore = (records: readonly EventRecord[]): readonly ReadonlySet<n
   const latest = new Map<string, number>();
   for (const record of records) {
     const set = new Set<number>();
-    for (const earlier of [latest.get(hostOf(record)) ?? -1, record.cause]) {
+    for (const earlier of [latest.get(shivizHostOf(record)) ?? -1, record.cause]) {
       if (earlier < 0) continue;
       set.add(earlier);
       for (const each of before[earlier] ?? []) set.add(each);
     }
     before.push(set);
-    latest.set(hostOf(record), record.index);
+    latest.set(shivizHostOf(record), record.index);
   }
   return before;
 };
 
-const hosts = ['n1', 'n2', 'n3', 'c1', WORLD];
+const hosts = ['n1', 'n2', 'n3', 'c1', SHIVIZ_WORLD_HOST];
 
 const clocksOf = (records: Iterable<EventRecord>): readonly VectorClock[] => {
   const clocks = new VectorClocks(hosts);
@@ -92,7 +92,7 @@ describe('the vector clocks of a run', () => {
         clocksOf(records).forEach((clock, place) => {
           const record = records[place];
           if (record === undefined) throw new Error('A clock has no event.');
-          const host = hostOf(record);
+          const host = shivizHostOf(record);
           const count = (counts.get(host) ?? 0) + 1;
           counts.set(host, count);
           expect(clock[hosts.indexOf(host)]).toBe(count);
@@ -111,19 +111,19 @@ describe('a ShiViz log', () => {
 
   it('begins with its parsing expression and an empty line', () => {
     const [first, second] = log.split('\n');
-    expect(first).toBe(PARSING_EXPRESSION);
+    expect(first).toBe(SHIVIZ_PARSING_EXPRESSION);
     expect(second).toBe('');
   });
 
   it('is read back by that expression, event for event', () => {
     const body = log.split('\n').slice(2).join('\n');
-    const found = [...body.matchAll(new RegExp(PARSING_EXPRESSION, 'g'))];
+    const found = [...body.matchAll(new RegExp(SHIVIZ_PARSING_EXPRESSION, 'g'))];
     expect(found).toHaveLength(run.records.length);
     const clocks = clocksOf(run.records);
     found.forEach(({ groups }, place) => {
       const record = run.records.at(place);
       expect(groups?.['event']).toBe(`a ${record?.kind} of it`);
-      expect(groups?.['host']).toBe(record === undefined ? '' : hostOf(record));
+      expect(groups?.['host']).toBe(record === undefined ? '' : shivizHostOf(record));
       expect(JSON.parse(groups?.['clock'] ?? '')).toEqual(
         Object.fromEntries(
           hosts.flatMap((host, column) => {
@@ -137,7 +137,7 @@ describe('a ShiViz log', () => {
   });
 
   it('puts interventions on their own host', () => {
-    expect(log).toMatch(new RegExp(`a intervention of it\\n${WORLD} \\{`));
+    expect(log).toMatch(new RegExp(`a intervention of it\\n${SHIVIZ_WORLD_HOST} \\{`));
   });
 
   it('matches the definition of vector clocks for every event of a long run', () => {
@@ -146,7 +146,7 @@ describe('a ShiViz log', () => {
     const clocks: ReadonlyMap<string, number>[] = [];
     const latest = new Map<string, ReadonlyMap<string, number>>();
     for (const record of long.records) {
-      const host = hostOf(record);
+      const host = shivizHostOf(record);
       const clock = new Map(latest.get(host));
       for (const [other, count] of clocks[record.cause] ?? []) {
         clock.set(other, Math.max(clock.get(other) ?? 0, count));
@@ -162,6 +162,6 @@ describe('a ShiViz log', () => {
     }
     const written = [...shivizLog(long.records, long.world.nodeIds, ({ kind }) => kind)];
     expect(long.records.length).toBeGreaterThan(5_000);
-    expect(written.join('')).toBe(`${PARSING_EXPRESSION}\n\n${told.join('')}`);
+    expect(written.join('')).toBe(`${SHIVIZ_PARSING_EXPRESSION}\n\n${told.join('')}`);
   });
 });

@@ -3,11 +3,11 @@ import type { EventRecord } from '../../../../sim/run/record.ts';
 import { invariant } from '../../../../sim/scenario/errors.ts';
 
 /** The pseudo-host of interventions and lost messages. */
-export const WORLD = 'world';
+export const SHIVIZ_WORLD_HOST = 'world';
 
 /** Returns an event's ShiViz host. Interventions belong to the world host. */
-export const hostOf = ({ kind, node }: Pick<EventRecord, 'kind' | 'node'>): string =>
-  kind === 'intervention' || kind === 'lost' || node === null ? WORLD : node;
+export const shivizHostOf = ({ kind, node }: Pick<EventRecord, 'kind' | 'node'>): string =>
+  kind === 'intervention' || kind === 'lost' || node === null ? SHIVIZ_WORLD_HOST : node;
 
 /**
  * For each host in order, the number of its events that happened before an event, including the
@@ -38,8 +38,11 @@ export class VectorClocks {
    * host.
    */
   add(record: Pick<EventRecord, 'kind' | 'node' | 'cause'>): VectorClock {
-    const column = this.#columns.get(hostOf(record));
-    invariant(column !== undefined, `An event happened at ${hostOf(record)}, which is not a host.`);
+    const column = this.#columns.get(shivizHostOf(record));
+    invariant(
+      column !== undefined,
+      `An event happened at ${shivizHostOf(record)}, which is not a host.`,
+    );
     if (this.#count % CLOCKS_A_BLOCK === 0) {
       this.#blocks.push(new Int32Array(CLOCKS_A_BLOCK * this.hosts.length));
     }
@@ -67,7 +70,7 @@ export class VectorClocks {
  * The regular expression with which ShiViz parses the log: an event's line, then its host and
  * clock.
  */
-export const PARSING_EXPRESSION =
+export const SHIVIZ_PARSING_EXPRESSION =
   '(?<time>\\S*) s: (?<event>.*)\\n(?<host>\\S*) (?<clock>\\{.*\\})';
 
 const seconds = (micros: number): string => (micros / 1_000_000).toFixed(6);
@@ -90,11 +93,11 @@ export function* shivizLog(
   nodes: readonly NodeId[],
   tell: (record: EventRecord) => string,
 ): Generator<string, void> {
-  const clocks = new VectorClocks([...nodes, WORLD]);
-  yield `${PARSING_EXPRESSION}\n\n`;
+  const clocks = new VectorClocks([...nodes, SHIVIZ_WORLD_HOST]);
+  yield `${SHIVIZ_PARSING_EXPRESSION}\n\n`;
   for (const record of records) {
     const told = tell(record).replaceAll(/\s+/g, ' ');
     const clock = clockText(clocks.add(record), clocks.hosts);
-    yield `${seconds(record.atMicros)} s: ${told}\n${hostOf(record)} ${clock}\n`;
+    yield `${seconds(record.atMicros)} s: ${told}\n${shivizHostOf(record)} ${clock}\n`;
   }
 }

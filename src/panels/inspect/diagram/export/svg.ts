@@ -2,34 +2,39 @@ import { escapeHtml } from '../../../../course/export/escape-html.ts';
 import type { MessageEndMark, StrokedLine, StrokeStyle } from '../shapes.ts';
 
 /** The attributes of an element; numbers are rounded to hundredths. */
-export type Attributes = Readonly<Record<string, string | number>>;
+export type SvgAttributes = Readonly<Record<string, string | number>>;
 
 /** Formats a length, rounded to hundredths of a pixel. */
-export const round = (value: number): string => String(Math.round(value * 100) / 100);
+export const formatSvgLength = (value: number): string => String(Math.round(value * 100) / 100);
 
-const attributes = (all: Attributes): string =>
+const attributes = (all: SvgAttributes): string =>
   Object.entries(all)
     .map(
       ([name, value]) =>
-        ` ${name}="${typeof value === 'number' ? round(value) : escapeHtml(value)}"`,
+        ` ${name}="${typeof value === 'number' ? formatSvgLength(value) : escapeHtml(value)}"`,
     )
     .join('');
 
 /** Returns an element. `content` must already be markup. */
-export const element = (name: string, all: Attributes, content = ''): string =>
+export const svgElement = (name: string, all: SvgAttributes, content = ''): string =>
   content === ''
     ? `<${name}${attributes(all)}/>`
     : `<${name}${attributes(all)}>${content}</${name}>`;
 
 /** Returns a text element. */
-export const textElement = (text: string, all: Attributes): string =>
-  element('text', all, escapeHtml(text));
+export const textElement = (text: string, all: SvgAttributes): string =>
+  svgElement('text', all, escapeHtml(text));
 
 /** A straight line. */
-export const line = (x1: number, y1: number, x2: number, y2: number, more: Attributes): string =>
-  element('line', { x1, y1, x2, y2, ...more });
+export const svgLine = (
+  x1: number,
+  y1: number,
+  x2: number,
+  y2: number,
+  more: SvgAttributes,
+): string => svgElement('line', { x1, y1, x2, y2, ...more });
 
-const strokeAttributes = ({ colour, dashes, opacity = 1, width }: StrokeStyle): Attributes => ({
+const strokeAttributes = ({ colour, dashes, opacity = 1, width }: StrokeStyle): SvgAttributes => ({
   stroke: colour,
   'stroke-width': width,
   ...(opacity < 1 && { 'stroke-opacity': opacity }),
@@ -38,16 +43,21 @@ const strokeAttributes = ({ colour, dashes, opacity = 1, width }: StrokeStyle): 
 
 /** Returns the element of one of the diagram's lines. */
 export const strokedLine = ({ stroke, x1, x2, y1, y2 }: StrokedLine): string =>
-  line(x1, y1, x2, y2, strokeAttributes(stroke));
+  svgLine(x1, y1, x2, y2, strokeAttributes(stroke));
 
 /** Returns the element of a cross or ring. */
-export const markElement = ({ path, stroke }: MessageEndMark): string =>
-  element('path', { d: path, ...strokeAttributes(stroke), fill: 'none' });
+export const messageEndMarkElement = ({ path, stroke }: MessageEndMark): string =>
+  svgElement('path', { d: path, ...strokeAttributes(stroke), fill: 'none' });
 
 /** Wraps elements in a translated group. */
 export const translateGroup = (
   x: number,
   y: number,
   content: string,
-  more: Attributes = {},
-): string => element('g', { transform: `translate(${round(x)} ${round(y)})`, ...more }, content);
+  more: SvgAttributes = {},
+): string =>
+  svgElement(
+    'g',
+    { transform: `translate(${formatSvgLength(x)} ${formatSvgLength(y)})`, ...more },
+    content,
+  );

@@ -4,7 +4,7 @@ import { lifelinePieces } from '../lifeline-pieces.ts';
 import type { DiagramPicture } from './picture.ts';
 
 /** A colour used for servers without an epoch, and the roles it represents. */
-export interface OccurringTone {
+export interface RoleColourInUse {
   readonly tone: LifelineAppearance['tone'];
   readonly roles: readonly string[];
 }
@@ -12,7 +12,7 @@ export interface OccurringTone {
 const tones: readonly LifelineAppearance['tone'][] = ['active', 'done', undefined];
 
 /** Returns the tones of the running servers without an epoch in an image. */
-export const tonesIn = ({
+export const roleColoursIn = ({
   window,
   lanes,
   history,
@@ -21,7 +21,7 @@ export const tonesIn = ({
 }: Pick<
   DiagramPicture,
   'window' | 'lanes' | 'history' | 'untilMicros' | 'roleAfter'
->): readonly OccurringTone[] => {
+>): readonly RoleColourInUse[] => {
   const end = Math.min(untilMicros, window.startMicros + window.spanMicros);
   const pieces = lanes.ids
     .filter(isServerId)

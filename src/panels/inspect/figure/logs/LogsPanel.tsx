@@ -1,7 +1,7 @@
 import { recolourFigure } from '../../../../figures/recolour.ts';
 import { useContextSession } from '../../../../session/store.ts';
 import { useShownRun } from '../../../common/use-shown-run.ts';
-import { paletteOf } from '../../../run/caption/mention-colours.ts';
+import { valueColoursOf } from '../../../run/caption/mention-colours.ts';
 import { GridTable } from './GridTable.tsx';
 import { replicaGrids } from './replica-grid.ts';
 
@@ -12,7 +12,7 @@ const LogsPanel = () => {
   if (run === null) return null;
   const { epochWord, logs } = run.protocol;
   const figure = { title: 'Logs', diagrams: replicaGrids(run) };
-  const { diagrams } = recolourFigure(figure, paletteOf({ ...session.store.getState(), run }));
+  const { diagrams } = recolourFigure(figure, valueColoursOf({ ...session.store.getState(), run }));
   return diagrams
     .filter((each) => each.kind === 'grid')
     .map((grid) => {

@@ -12,7 +12,7 @@ import type { Copy, HeldLog } from '../../../../sim/protocol/copies.ts';
 import type { FigureBox, FigureHeading, GridDiagram } from '../../../../sim/protocol/figure.ts';
 import type { FigureInput } from '../../../../sim/protocol/parts/presentation.ts';
 import type { Run } from '../../../../sim/run/run.ts';
-import { conflictIn } from '../mark-replicas.ts';
+import { logConflictInGrid } from '../mark-replicas.ts';
 
 const nameOf = ({ text, shortText, details = [] }: FigureBox): string =>
   [text, shortText, ...details].join(' ');
@@ -46,7 +46,7 @@ const markDifferences = (grid: GridDiagram): GridDiagram => {
 
 /** Marks the entries of the conflicting logs from the first conflict on. */
 const markConflict = (grid: GridDiagram, comparison: ReplicaComparison | null): GridDiagram => {
-  const first = conflictIn(grid, comparison)?.column;
+  const first = logConflictInGrid(grid, comparison)?.column;
   return {
     ...grid,
     rows: grid.rows.map((row) => ({

@@ -1,8 +1,8 @@
 import { useShownRun } from '../../../common/use-shown-run.ts';
-import { Overview } from './Overview.tsx';
+import { ClusterStatisticsOverview } from './ClusterStatisticsOverview.tsx';
 
 /** The Statistics tab of Whole run. */
 export const Statistics = () => {
   const run = useShownRun();
-  return run && <Overview run={run} />;
+  return run && <ClusterStatisticsOverview run={run} />;
 };

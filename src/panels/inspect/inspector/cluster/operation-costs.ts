@@ -3,7 +3,7 @@ import type { OperationCostLog } from '../../../../check/metrics/messages-per-op
 import type { OperationRecord } from '../../../../sim/clients/operation.ts';
 
 /** The median cost of the completed operations of one kind. */
-export interface KindCost {
+export interface CostOfOperationKind {
   readonly kind: string;
   readonly count: number;
   readonly betweenServers: number;
@@ -14,10 +14,10 @@ export interface KindCost {
 export const costsByKind = (
   log: Pick<OperationCostLog, 'costs'>,
   operations: readonly OperationRecord[],
-): readonly KindCost[] => {
+): readonly CostOfOperationKind[] => {
   const costs = log.costs(operations);
   const kinds = [...new Set(operations.map(({ operation }) => operation.kind))];
-  return kinds.flatMap((kind): KindCost[] => {
+  return kinds.flatMap((kind): CostOfOperationKind[] => {
     const answered = costs.filter(
       ({ messageDelays }, place) =>
         operations[place]?.operation.kind === kind && messageDelays !== null,

@@ -1,7 +1,7 @@
 import { useContextSession } from '../../../../session/store.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { Button } from '../../../../ui/Button.tsx';
-import { Prose } from '../../../common/Prose.tsx';
+import { SentenceWithValues } from '../../../common/SentenceWithValues.tsx';
 import styles from './EventLink.module.css';
 
 interface EventLinkProps {
@@ -21,7 +21,7 @@ export const EventLink = ({ run, index, text }: EventLinkProps) => {
       className={styles['wrapping'] ?? ''}
       onClick={() => session.select({ kind: 'event', index })}
     >
-      <Prose text={text} />
+      <SentenceWithValues text={text} />
     </Button>
   );
 };

@@ -3,8 +3,8 @@ import { useContextSession } from '../../../../session/store.ts';
 import { messageIdOf } from '../../../../sim/run/record.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { Button } from '../../../../ui/Button.tsx';
-import { Prose } from '../../../common/Prose.tsx';
-import { Section } from '../Section.tsx';
+import { SentenceWithValues } from '../../../common/SentenceWithValues.tsx';
+import { InspectorSection } from '../InspectorSection.tsx';
 import styles from './HeldMessages.module.css';
 
 /** Further messages appear as these are delivered. */
@@ -16,7 +16,7 @@ export const HeldMessages = ({ run: { protocol, world } }: { readonly run: Run }
   if (!world.isHolding) return null;
   const held = world.messages().filter(({ diesAtMicros }) => diesAtMicros === null);
   return (
-    <Section
+    <InspectorSection
       title="Held messages: select one to deliver it"
       aside={formatCount(held.length, 'message')}
     >
@@ -38,13 +38,13 @@ export const HeldMessages = ({ run: { protocol, world } }: { readonly run: Run }
                   {message.from} → {message.to}
                 </b>
                 <span>
-                  <Prose text={protocol.describeMessage(message.message).label} />
+                  <SentenceWithValues text={protocol.describeMessage(message.message).label} />
                 </span>
               </Button>
             </li>
           );
         })}
       </ul>
-    </Section>
+    </InspectorSection>
   );
 };

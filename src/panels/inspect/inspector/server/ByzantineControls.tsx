@@ -9,8 +9,8 @@ import { parametersOf } from '../../../../sim/world/nodes.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { Field } from '../../../../ui/Field.tsx';
 import { Select } from '../../../../ui/Select.tsx';
-import { Actions } from '../Actions.tsx';
-import { Section } from '../Section.tsx';
+import { InspectorButtonRow } from '../InspectorButtonRow.tsx';
+import { InspectorSection } from '../InspectorSection.tsx';
 
 interface ByzantineControlsProps {
   readonly run: Run;
@@ -38,7 +38,7 @@ export const ByzantineControls = ({ run, node }: ByzantineControlsProps) => {
       ...(towards.length === 0 || towards.length === others.length ? {} : { towards }),
     });
   return (
-    <Section
+    <InspectorSection
       title="Byzantine fault"
       aside={`${formatCount(traitors.length, 'faulty server')}${tolerated === undefined ? '' : `, tolerates ${tolerated}`}`}
     >
@@ -67,7 +67,7 @@ export const ByzantineControls = ({ run, node }: ByzantineControlsProps) => {
             deceived === null ? undefined : `It misbehaves only towards ${formatList(deceived)}.`
           }
         >
-          <Actions label={`Targets of ${id}`}>
+          <InspectorButtonRow label={`Targets of ${id}`}>
             {others.map((other) => {
               const isDeceived = deceived?.includes(other) ?? true;
               const rest = (deceived ?? others).filter((each) => each !== other);
@@ -82,9 +82,9 @@ export const ByzantineControls = ({ run, node }: ByzantineControlsProps) => {
                 </Button>
               );
             })}
-          </Actions>
+          </InspectorButtonRow>
         </Field>
       )}
-    </Section>
+    </InspectorSection>
   );
 };

@@ -1,11 +1,11 @@
 import styles from './FieldTree.module.css';
-import { type DataField, fieldsOf } from './fields.ts';
+import { type DataField, toDataFields } from './fields.ts';
 
 /** Nested data as an indented list of fields. */
 export const FieldTree = (
   props: { readonly value: object } | { readonly fields: readonly DataField[] },
 ) => {
-  const fields = 'fields' in props ? props.fields : fieldsOf(props.value);
+  const fields = 'fields' in props ? props.fields : toDataFields(props.value);
   return fields.length === 0 ? (
     <p className={styles['none']}>no fields</p>
   ) : (

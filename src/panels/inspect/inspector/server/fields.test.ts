@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { fieldsOf } from './fields.ts';
+import { toDataFields } from './fields.ts';
 
 describe('the contents of a message', () => {
   it('are fields by name, entry by entry', () => {
     expect(
-      fieldsOf({ term: 3, entries: [{ term: 2, command: { kind: 'put', key: 'x' } }] }),
+      toDataFields({ term: 3, entries: [{ term: 2, command: { kind: 'put', key: 'x' } }] }),
     ).toEqual([
       { kind: 'value', name: 'term', text: '3' },
       {
@@ -32,7 +32,7 @@ describe('the contents of a message', () => {
   });
 
   it('are shown as names and values, never as JSON', () => {
-    const text = JSON.stringify(fieldsOf({ prevLogIndex: 4, votes: ['n1', 'n2'], none: [] }));
+    const text = JSON.stringify(toDataFields({ prevLogIndex: 4, votes: ['n1', 'n2'], none: [] }));
     expect(text).toContain('"name":"prev log index"');
     expect(text).toContain('[n1, n2]');
     expect(text).toContain('"text":"empty"');
@@ -43,7 +43,7 @@ describe('the contents of a message', () => {
       operation: { kind: 'put', key: 'x', value: '6' },
       request: { client: 'c2', sequence: 3 },
     };
-    expect(fieldsOf({ command })).toEqual([
+    expect(toDataFields({ command })).toEqual([
       {
         kind: 'fields',
         name: 'command',
@@ -56,7 +56,7 @@ describe('the contents of a message', () => {
   });
 
   it('show the end of a long list and the number of omitted items', () => {
-    const fields = fieldsOf({ all: Array.from({ length: 20 }, (_, at) => ({ at })) });
+    const fields = toDataFields({ all: Array.from({ length: 20 }, (_, at) => ({ at })) });
     expect(fields[0]).toMatchObject({
       fields: [
         { name: 'before', text: '12 more' },

@@ -29,10 +29,10 @@ const knownText = (name: string, value: unknown): string | null => {
 };
 
 /** Converts one named value to a field. */
-export const fieldOf = (name: string, value: unknown, depth = 0): DataField => {
+export const toDataField = (name: string, value: unknown, depth = 0): DataField => {
   const known = knownText(name, value);
   if (known !== null) return { kind: 'value', name, text: known };
-  const fields = depth < MAX_DEPTH && isObject(value) ? fieldsOf(value, depth + 1) : [];
+  const fields = depth < MAX_DEPTH && isObject(value) ? toDataFields(value, depth + 1) : [];
   return fields.length === 0
     ? { kind: 'value', name, text: formatData(value) }
     : { kind: 'fields', name, fields };
@@ -42,17 +42,17 @@ export const fieldOf = (name: string, value: unknown, depth = 0): DataField => {
  * Converts plain data to a tree of fields. List items are numbered, long lists are truncated at the
  * front, and a list of primitives becomes one value.
  */
-export const fieldsOf = (value: object, depth = 0): readonly DataField[] => {
-  if (isMap(value)) return fieldsOf(Object.fromEntries(value), depth);
+export const toDataFields = (value: object, depth = 0): readonly DataField[] => {
+  if (isMap(value)) return toDataFields(Object.fromEntries(value), depth);
   if (!isList(value)) {
-    return Object.entries(value).map(([name, item]) => fieldOf(wordsOf(name), item, depth));
+    return Object.entries(value).map(([name, item]) => toDataField(wordsOf(name), item, depth));
   }
   const items = [...value];
   if (!items.some(isObject)) return [];
   const hidden = Math.max(0, items.length - MAX_ITEMS);
   const shown = items
     .slice(hidden)
-    .map((item, place) => fieldOf(`${hidden + place + 1}`, item, depth));
+    .map((item, place) => toDataField(`${hidden + place + 1}`, item, depth));
   return hidden === 0
     ? shown
     : [{ kind: 'value', name: 'before', text: `${hidden} more` }, ...shown];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SharedList } from '../../../../sim/data/shared-list.ts';
-import { formatData, ownFields, summariseData } from './format-data.ts';
+import { formatData, summariseData, topLevelFields } from './format-data.ts';
 
 describe('plain data as text', () => {
   it.each([
@@ -23,11 +23,11 @@ describe('plain data as text', () => {
   });
 
   it('gives the fields of an object one by one', () => {
-    expect(ownFields({ term: 2, votedFor: null })).toEqual([
+    expect(topLevelFields({ term: 2, votedFor: null })).toEqual([
       { name: 'term', value: 2 },
       { name: 'voted for', value: null },
     ]);
-    expect(ownFields(7)).toEqual([{ name: 'content', value: 7 }]);
+    expect(topLevelFields(7)).toEqual([{ name: 'content', value: 7 }]);
   });
 
   it.each([

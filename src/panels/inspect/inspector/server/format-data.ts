@@ -38,7 +38,7 @@ export const summariseData = (value: unknown): string | null => {
 };
 
 /** Returns an object's fields, or wraps any other value as one field. */
-export const ownFields = (
+export const topLevelFields = (
   value: unknown,
 ): readonly { readonly name: string; readonly value: unknown }[] =>
   typeof value === 'object' && value !== null && !(Symbol.iterator in value)

@@ -3,10 +3,10 @@ import { expect, it } from 'vitest';
 import { loadProtocol } from '../../../../protocols/index.ts';
 import { Run } from '../../../../sim/run/run.ts';
 import { serverIds } from '../../../../sim/world/nodes.ts';
-import { Waiting } from '../../knowledge/Waiting.tsx';
+import { NodeWaitSection } from '../../knowledge/NodeWaitSection.tsx';
 
 const readSizes = (run: Run, id: string) =>
-  renderToString(<Waiting run={run} node={run.world.node(id)} />).match(/\d+(?= needed)/g);
+  renderToString(<NodeWaitSection run={run} node={run.world.node(id)} />).match(/\d+(?= needed)/g);
 
 it.each([
   'raft/majority',

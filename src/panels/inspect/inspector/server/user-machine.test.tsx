@@ -7,7 +7,7 @@ import { storyRun } from '../../../../protocols/testing/scenario-runs.ts';
 import { describeNodeStep } from '../../../../session/inspector/describe-step.ts';
 import { createLastStepTracker } from '../../../../session/inspector/find-step.ts';
 import { notableStepPredicateFor } from '../../../../session/inspector/notable-steps.ts';
-import { Timers } from '../../knowledge/Timers.tsx';
+import { NodeTimerList } from '../../knowledge/NodeTimerList.tsx';
 import { machineStatesOf } from './machine-states.ts';
 import { stateRowOf } from './state-row.ts';
 
@@ -80,7 +80,7 @@ it('lists the present state with its parent, and none for a crashed server', () 
 it('calls a paused server’s overdue timer due', () => {
   const { run } = play(OVEN, '# (ends 100 ms)\n10 ms pause n2');
   const textOf = (id) =>
-    renderToStaticMarkup(<Timers node={run.world.node(id)} nowMicros={run.nowMicros} />);
+    renderToStaticMarkup(<NodeTimerList node={run.world.node(id)} nowMicros={run.nowMicros} />);
   expect(textOf('n1')).toMatch(/>70 ms timer in 20\sms</);
   expect(textOf('n2')).toContain('>50 ms timer is due<');
 });

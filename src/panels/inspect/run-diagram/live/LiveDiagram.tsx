@@ -9,13 +9,13 @@ import {
 import type { Run } from '../../../../sim/run/run.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { usePending } from '../../../../ui/pending.ts';
-import { useIncrementalRead } from '../../../common/use-history.ts';
+import { useIncrementalEventRead } from '../../../common/use-history.ts';
 import { useShownRun } from '../../../common/use-shown-run.ts';
-import { footerOf } from '../describe.ts';
-import { withoutConclusions } from './columns.ts';
-import { DiagramFollower } from './follower.ts';
+import { diagramFooterOf } from '../describe.ts';
+import { withoutBoxesAndOmissions } from './columns.ts';
+import { IncrementalDiagramBuilder } from './follower.ts';
 import styles from './LiveDiagram.module.css';
-import { ScrollingRow } from './ScrollingRow.tsx';
+import { ScrollingRunDiagram } from './ScrollingRunDiagram.tsx';
 
 const Diagram = ({ run }: { readonly run: Run }) => {
   const session = useContextSession();
@@ -24,15 +24,15 @@ const Diagram = ({ run }: { readonly run: Run }) => {
   const hasQuestions = useHasQuestions();
   const mayAsk = useItemQuestion() !== undefined || hasQuestions || isPair;
   const isPaused = useSession(({ mode }) => mode === 'paused');
-  const follower = useMemo(() => new DiagramFollower(run, !mayAsk), [run, mayAsk]);
-  const isCurrent = useIncrementalRead(
+  const follower = useMemo(() => new IncrementalDiagramBuilder(run, !mayAsk), [run, mayAsk]);
+  const isCurrent = useIncrementalEventRead(
     (most) => most > 0 && follower.step(),
     isPaused ? FRAME_BUDGET_MILLIS : undefined,
   );
   usePending(isPaused && !isCurrent);
   const { diagram: built, hasEarlier } = follower;
   const diagram = useMemo(
-    () => (built && isAsking ? withoutConclusions(built) : built),
+    () => (built && isAsking ? withoutBoxesAndOmissions(built) : built),
     [built, isAsking],
   );
   if (!diagram?.columns.length)
@@ -43,7 +43,7 @@ const Diagram = ({ run }: { readonly run: Run }) => {
     );
   return (
     <div className={styles['diagram']}>
-      <ScrollingRow
+      <ScrollingRunDiagram
         diagram={diagram}
         current={diagram.columns.findLastIndex(({ event }) => event < run.eventCount)}
       />
@@ -53,7 +53,7 @@ const Diagram = ({ run }: { readonly run: Run }) => {
             Earlier messages
           </Button>
         )}{' '}
-        {footerOf(diagram)}
+        {diagramFooterOf(diagram)}
       </p>
     </div>
   );

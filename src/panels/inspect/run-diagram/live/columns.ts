@@ -21,7 +21,7 @@ export const goToColumn = (
 };
 
 /** Returns a diagram without its boxes and omissions. They state conclusions, which could answer an open question. */
-export const withoutConclusions = (diagram: RunDiagram): RunDiagram => ({
+export const withoutBoxesAndOmissions = (diagram: RunDiagram): RunDiagram => ({
   ...diagram,
   columns: diagram.columns.map((column) => ({
     ...column,

@@ -6,10 +6,10 @@ import { isRegistered } from '../../../../protocols/testing/every-folder/selecte
 import type { SharedTests } from '../../../../protocols/testing/every-folder/shared-runs.ts';
 import { createRandomPicker } from '../../../../session/testing/walks.ts';
 import { Run } from '../../../../sim/run/run.ts';
-import { buildInSteps } from '../build.ts';
-import { readMoment } from '../moment.ts';
-import { checkAccounts, checkOrder } from '../testing/properties.ts';
-import { DiagramFollower } from './follower.ts';
+import { buildDiagramIncrementally } from '../build.ts';
+import { readRunPositionFacts } from '../moment.ts';
+import { checkEventOrder, checkEveryMessageAccountedFor } from '../testing/properties.ts';
+import { IncrementalDiagramBuilder } from './follower.ts';
 
 export const appliesTo = isRegistered;
 
@@ -23,7 +23,7 @@ export const tests: SharedTests = (protocol) => {
         const run = Run.start(protocol, randomRun(protocol, seed));
         run.advanceSome(run.scenario.untilMicros, 1_500);
         const events = Array.from({ length: run.eventCount }, (_, index) => index);
-        const follower = new DiagramFollower(run, false);
+        const follower = new IncrementalDiagramBuilder(run, false);
         for (const goal of [events.length, pick(events), pick(events)]) {
           // The run moves on in the middle of a build.
           run.seekToEvent(pick(events));
@@ -32,8 +32,8 @@ export const tests: SharedTests = (protocol) => {
           do expect(follower.diagram?.endEvent ?? 0).toBeLessThanOrEqual(run.eventCount);
           while (!follower.step());
           expect(follower.diagram.endEvent).toBe(run.eventCount);
-          expect(checkOrder(run, follower.diagram)).toEqual([]);
-          expect(checkAccounts(run, follower.diagram)).toEqual([]);
+          expect(checkEventOrder(run, follower.diagram)).toEqual([]);
+          expect(checkEveryMessageAccountedFor(run, follower.diagram)).toEqual([]);
         }
       }
     },
@@ -46,7 +46,7 @@ export const tests: SharedTests = (protocol) => {
       for (const seed of seeds) {
         const pick = createRandomPicker(seed);
         const run = Run.start(protocol, randomRun(protocol, seed));
-        const follower = new DiagramFollower(run, false);
+        const follower = new IncrementalDiagramBuilder(run, false);
         const grow = () => run.advanceSome(run.scenario.untilMicros, pick([1, 3, 10, 40, 150]));
         for (let round = 1; round <= 24; round++) {
           grow();
@@ -62,7 +62,9 @@ export const tests: SharedTests = (protocol) => {
           while (!follower.step());
           const { diagram } = follower;
           expect(diagram).toEqual(
-            runToCompletion(buildInSteps(readMoment(run), diagram.firstEvent)),
+            runToCompletion(
+              buildDiagramIncrementally(readRunPositionFacts(run), diagram.firstEvent),
+            ),
           );
         }
       }

@@ -5,15 +5,15 @@ import { storyRun } from '../../../../protocols/testing/scenario-runs.ts';
 import { Run } from '../../../../sim/run/run.ts';
 import { buildRunDiagram } from '../build.ts';
 import { describeRunDiagram } from '../describe.ts';
-import { buildUpTo } from '../latest.ts';
-import { readMoment } from '../moment.ts';
-import { Tracer } from '../tracer.ts';
-import { DiagramFollower } from './follower.ts';
+import { buildDiagramUpTo } from '../latest.ts';
+import { readRunPositionFacts } from '../moment.ts';
+import { MessageTracer } from '../tracer.ts';
+import { IncrementalDiagramBuilder } from './follower.ts';
 
 const follow = (story: string) => {
   const run = storyRun(raft, story);
   run.advanceTo(run.scenario.untilMicros);
-  const follower = new DiagramFollower(run, true);
+  const follower = new IncrementalDiagramBuilder(run, true);
   const read = (): string => {
     while (!follower.step());
     return describeRunDiagram(follower.diagram).join('\n');
@@ -50,8 +50,8 @@ it('shows the last action among long silences', () => {
 it('reads each event once as the run grows, also among many heartbeats', () => {
   const story = '# (ends 9 s)\n1 s c1 put x=1\n2 s crash n3\n3 s restart n3\n8 s c1 put x=2';
   const run = Run.start(raft, storyRun(raft, story).scenario);
-  const follower = new DiagramFollower(run, true);
-  const extendTo = vi.spyOn(Tracer.prototype, 'extendTo');
+  const follower = new IncrementalDiagramBuilder(run, true);
+  const extendTo = vi.spyOn(MessageTracer.prototype, 'extendTo');
   onTestFinished(() => extendTo.mockRestore());
   for (let millis = 1_010; millis < 9_000; millis += 190) {
     run.advanceTo(1_000 * millis);
@@ -63,8 +63,8 @@ it('reads each event once as the run grows, also among many heartbeats', () => {
 
   const { eventCount } = run;
   run.advanceTo(9_000_000);
-  const moment = readMoment(run);
+  const moment = readRunPositionFacts(run);
   const between = vi.spyOn(run.records, 'between');
-  runToCompletion(buildUpTo(moment, tracer));
+  runToCompletion(buildDiagramUpTo(moment, tracer));
   expect(between.mock.calls).toEqual([[eventCount, run.eventCount]]);
 });

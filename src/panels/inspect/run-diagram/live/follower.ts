@@ -1,8 +1,8 @@
 import type { InterruptibleTask } from '../../../../narration/index.ts';
 import type { Run } from '../../../../sim/run/run.ts';
-import { buildUpTo, type GrowingDiagram } from '../latest.ts';
+import { buildDiagramUpTo, type ExtendableDiagram } from '../latest.ts';
 import type { RunDiagram } from '../model.ts';
-import { readMoment } from '../moment.ts';
+import { readRunPositionFacts } from '../moment.ts';
 
 /** A position in one version of a run's history. */
 interface Position {
@@ -11,12 +11,15 @@ interface Position {
 }
 
 /** Extends a run's diagram as the run grows, in steps that are short enough for a frame. */
-export class DiagramFollower {
+export class IncrementalDiagramBuilder {
   readonly #run: Run;
   readonly #keepsFuture: boolean;
-  #built: (Position & GrowingDiagram & { readonly isWhole: boolean }) | undefined;
+  #built: (Position & ExtendableDiagram & { readonly isWhole: boolean }) | undefined;
   #building:
-    | (Position & { readonly task: InterruptibleTask<GrowingDiagram>; readonly startEvent: number })
+    | (Position & {
+        readonly task: InterruptibleTask<ExtendableDiagram>;
+        readonly startEvent: number;
+      })
     | undefined;
 
   /** If it `keepsFuture`, going back keeps the later columns, so that a click can return to them. */
@@ -39,9 +42,9 @@ export class DiagramFollower {
   step(): boolean {
     if (this.#isCurrent()) return true;
     if (!this.#building || !this.#isValid(this.#building)) {
-      const moment = readMoment(this.#run);
+      const moment = readRunPositionFacts(this.#run);
       const { eventCount, run, startEvent } = moment;
-      const task = buildUpTo(moment, this.#built?.tracer);
+      const task = buildDiagramUpTo(moment, this.#built?.tracer);
       this.#building = { eventCount, revision: run.records.revision, startEvent, task };
     }
     const { startEvent, task, ...position } = this.#building;

@@ -7,7 +7,7 @@ import type { SequenceDiagram } from '../../../../sim/protocol/figure.ts';
 import { type EventRecord, messageIdOf } from '../../../../sim/run/record.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import type { LifelineMark, RunDiagram } from '../model.ts';
-import { layoutStrip } from '../strip.ts';
+import { layoutColumnsInOneStrip } from '../strip.ts';
 
 /** The position of an event on its lifeline. */
 interface DrawnEvent {
@@ -36,8 +36,8 @@ const findInversions = (drawn: readonly DrawnEvent[]): readonly string[] => {
 };
 
 /** Each lifeline has its true order, each arrow has its true ends, and no loss precedes the crash that causes it. */
-export const checkOrder = (run: Run, diagram: RunDiagram): readonly string[] => {
-  const marks = layoutStrip(diagram.columns)
+export const checkEventOrder = (run: Run, diagram: RunDiagram): readonly string[] => {
+  const marks = layoutColumnsInOneStrip(diagram.columns)
     .flatMap((column) => column.marks)
     .map(({ left, mark }) => ({ ...mark, x: left }));
   const arrows = marks.filter((mark) => 'message' in mark);
@@ -63,7 +63,7 @@ export const checkOrder = (run: Run, diagram: RunDiagram): readonly string[] => 
 };
 
 /** The same for the live sequence figure, with each server's last crash and restart. */
-export const checkLiveOrder = (
+export const checkLiveDiagramOrder = (
   run: Run,
   { arrows, lifelines }: SequenceDiagram,
 ): readonly string[] => {
@@ -105,7 +105,7 @@ export const checkLiveOrder = (
 };
 
 /** Every message is drawn, folded into a drawn one of its link, or routine and counted in the footer. */
-export const checkAccounts = (run: Run, diagram: RunDiagram): readonly string[] => {
+export const checkEveryMessageAccountedFor = (run: Run, diagram: RunDiagram): readonly string[] => {
   const { columns, endEvent, firstEvent, folds, omissions } = diagram;
   const drawn = marksOf(diagram).flatMap((mark) => (mark.kind === 'send' ? mark.message : []));
   const shown = new Set([...drawn, ...folds.map(({ message }) => message)]);
@@ -141,7 +141,10 @@ export const checkAccounts = (run: Run, diagram: RunDiagram): readonly string[] 
 };
 
 /** Returns, for each box that completes a quorum, the members whose last message of that quorum is not drawn. */
-export const listQuorumGaps = (run: Run, diagram: RunDiagram): readonly (readonly string[])[] => {
+export const listUndrawnQuorumMessages = (
+  run: Run,
+  diagram: RunDiagram,
+): readonly (readonly string[])[] => {
   const marks = marksOf(diagram);
   const boxes = new Set(
     marks.flatMap((mark) => ('text' in mark ? `${mark.node} ${mark.event}` : [])),
@@ -185,7 +188,7 @@ const pointsAlong = (d: string): readonly FigurePoint[] => {
 };
 
 /** No arrow passes under a box. */
-export const checkBoxes = ({ sections }: FigureLayout): readonly string[] =>
+export const checkNoArrowUnderBox = ({ sections }: FigureLayout): readonly string[] =>
   sections.flatMap(({ shapes }) => {
     const points = shapes.flatMap((shape) => (shape.kind === 'path' ? pointsAlong(shape.d) : []));
     return shapes.flatMap((box) =>

@@ -6,10 +6,13 @@ import { figureInput } from '../../../../kit/figures/input.ts';
 import type { SideViewTab } from '../../../../session/state.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { chooseSideView } from '../../../inspect/figure/choose-figure.ts';
-import { FigureText } from '../../../inspect/figure/FigureText.tsx';
+import { FigureTextAlternative } from '../../../inspect/figure/FigureTextAlternative.tsx';
 
 /** Draws the figure that opens beside a run, at the run's present moment, with its text alternative. */
-export const drawStill = async (run: Run, tab: SideViewTab = 'figure'): Promise<ReactNode> => {
+export const renderStaticFigure = async (
+  run: Run,
+  tab: SideViewTab = 'figure',
+): Promise<ReactNode> => {
   const { figures } = (await run.protocol.loadFigure?.()) ?? {};
   const figure = chooseSideView(figures, figureInput(run), tab, false).draw();
   if (figure === null) throw new Error(`${run.protocol.title} has no figure to draw.`);
@@ -26,13 +29,13 @@ export const drawStill = async (run: Run, tab: SideViewTab = 'figure'): Promise<
       >
         <Sections layout={layout} />
       </svg>
-      <FigureText figure={figure} />
+      <FigureTextAlternative figure={figure} />
     </>
   );
 };
 
 /** Formats stills as HTML, one to a line. Long decimals differ between platforms, so they are cut. */
-export const formatStills = (stills: readonly ReactNode[]): string =>
+export const formatStaticFiguresAsHtml = (stills: readonly ReactNode[]): string =>
   stills
     .map((still) => renderToStaticMarkup(still).replaceAll('\n', '&#10;'))
     .map((line) => `${line.replace(/(\.\d\d)\d{4,}/g, '$1')}\n`)

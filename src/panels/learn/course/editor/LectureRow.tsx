@@ -6,8 +6,8 @@ import { loadItem } from '../../../../course/load-course.ts';
 import { withoutFreePlayPrefix } from '../../../../scenario/free-play-label.ts';
 import { tipAttributes } from '../../../../ui/Button.tsx';
 import { useAsync } from '../../../common/use-async.ts';
+import { ProblemMessage } from '../CoursePageFrame.tsx';
 import frame from '../Frame.module.css';
-import { Problem } from '../Frame.tsx';
 import { describeItem } from '../ItemLink.tsx';
 
 interface LectureRowProps {
@@ -40,7 +40,7 @@ export const LectureRow = ({ block, name, onChange }: LectureRowProps) => {
         }}
         onBlur={() => setTyping(false)}
       />
-      <Problem text={error} />
+      <ProblemMessage text={error} />
       {item && (
         <p className={frame['note']}>
           <span>{`${describeSlide(item) ?? describeItem(summariseItem(item))} · `}</span>

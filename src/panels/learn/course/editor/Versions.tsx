@@ -7,8 +7,8 @@ import type { CourseEditor } from '../../../../session/course/course-editor.ts';
 import { countMissingCourseBlocks } from '../../../../session/course/other-version.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { MenuButton } from '../../../../ui/MenuButton.tsx';
+import { Card } from '../CoursePageFrame.tsx';
 import frame from '../Frame.module.css';
-import { Card } from '../Frame.tsx';
 
 const sizeOf = (course: Course): string =>
   formatCount(

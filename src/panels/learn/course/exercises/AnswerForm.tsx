@@ -6,14 +6,14 @@ import { Button } from '../../../../ui/Button.tsx';
 import { Status } from '../../../../ui/Status.tsx';
 import frame from '../Frame.module.css';
 import styles from './Exercise.module.css';
-import { Field } from './Field.tsx';
+import { ExerciseQuestionField } from './ExerciseQuestionField.tsx';
 import type { LoadedExercise } from './load-exercise.ts';
-import { useAttempt } from './use-attempt.ts';
+import { useExerciseAttempt } from './use-exercise-attempt.ts';
 
 /** An exercise's questions and, once they are checked, the feedback. */
 export const AnswerForm = (loaded: LoadedExercise) => {
   const { exercise, kind, proofLinks, seed } = loaded;
-  const { check, isMarked, problems, respond, responses } = useAttempt(loaded);
+  const { check, isMarked, problems, respond, responses } = useExerciseAttempt(loaded);
   const next = useCourseContext((context) => context.next);
   const isHomework = useIsHomework(exerciseKey(kind.id, seed));
   const results = exercise.fields.map(
@@ -33,7 +33,7 @@ export const AnswerForm = (loaded: LoadedExercise) => {
           : `Your first attempt ${isHomework ? 'counts' : 'is recorded'}. You can leave, and finish it later on this device.`}
       </Status>
       {exercise.fields.map((field, index) => (
-        <Field
+        <ExerciseQuestionField
           key={field.label}
           field={field}
           name={`field-${index}`}

@@ -3,10 +3,10 @@ import { lazyComponent } from '../../../../ui/lazy-component.tsx';
 import { SharePageButton } from '../../../author/share/SharePageButton.tsx';
 import { ProtocolLinks } from '../../../common/ProtocolLinks.tsx';
 import { useAsync } from '../../../common/use-async.ts';
-import { Frame } from '../Frame.tsx';
+import { CoursePageFrame } from '../CoursePageFrame.tsx';
 import { AnswerForm } from './AnswerForm.tsx';
 import styles from './Exercise.module.css';
-import { Given } from './Given.tsx';
+import { ExerciseGivenFacts } from './ExerciseGivenFacts.tsx';
 import { loadExercise } from './load-exercise.ts';
 
 const PracticePage = lazyComponent(
@@ -19,7 +19,7 @@ export const ExercisePage = ({ hash }: { readonly hash: string }) => {
   if (error !== undefined) return <PracticePage hash={hash} error={error} />;
   const title = value?.kind.title ?? 'Exercise';
   return (
-    <Frame
+    <CoursePageFrame
       title={title}
       help="course/exercises"
       actions={value && <SharePageButton pageNow={() => ({ title, hash: location.hash })} />}
@@ -27,11 +27,11 @@ export const ExercisePage = ({ hash }: { readonly hash: string }) => {
       <h1>{title}</h1>
       {value && (
         <div className={styles['exercise']}>
-          <Given {...value.exercise} />
+          <ExerciseGivenFacts {...value.exercise} />
           <AnswerForm {...value} />
         </div>
       )}
       {value && <ProtocolLinks ids={value.kind.protocols} />}
-    </Frame>
+    </CoursePageFrame>
   );
 };

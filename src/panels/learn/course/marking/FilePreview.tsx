@@ -5,8 +5,8 @@ import { readInputFile } from '../../../../course/homework/archives.ts';
 import { type AnswersFile, parseStudentFile } from '../../../../course/homework/submission.ts';
 import { normalizeLink } from '../../../../scenario/links/link-text.ts';
 import { useAsync } from '../../../common/use-async.ts';
+import { Card, ProblemMessage } from '../CoursePageFrame.tsx';
 import frame from '../Frame.module.css';
-import { Card, Problem } from '../Frame.tsx';
 
 const SavedAnswers = ({ answers, link, title }: AnswersFile) => {
   const story = normalizeLink(link);
@@ -36,7 +36,7 @@ export const FilePreview = ({ file }: { readonly file: File }) => {
   );
   return (
     <Card title={file.name}>
-      <Problem text={error} />
+      <ProblemMessage text={error} />
       {value && (
         <p>
           Answers to “{value.title ?? 'Untitled scenario'}”{'name' in value && ` by ${value.name}`}.

@@ -10,7 +10,7 @@ import { createGlobalStore } from '../../../../runtime/stores.ts';
 import type { JobContext } from '../../../../workers/job.ts';
 
 /** An assignment and the students' files for it. */
-export interface ClassToMark {
+export interface SubmissionsToMark {
   readonly course: LoadedCourse;
   readonly files: readonly File[];
 }
@@ -23,7 +23,11 @@ interface MarkingProgress {
 }
 
 /** The progress before the first file is marked. */
-export const READING: MarkingProgress = { done: 0, total: 1, status: 'Reading the files' };
+export const INITIAL_MARKING_PROGRESS: MarkingProgress = {
+  done: 0,
+  total: 1,
+  status: 'Reading the files',
+};
 
 /**
  * Caches the results and warnings of the latest assignment, so that adding a late file or visiting another page does
@@ -36,11 +40,11 @@ const useKnown = createGlobalStore<{
 }>(() => ({ address: '', results: new Map(), warnings: [] }));
 
 /** Marks the files that are new since the last time, and returns the marks of all. */
-export const markFiles = (
-  { course, files }: ClassToMark,
+export const markStudentFiles = (
+  { course, files }: SubmissionsToMark,
   { signal, report, startWorkers }: JobContext<MarkingProgress>,
 ): Promise<{ readonly marks: ClassMarks; readonly warnings: readonly string[] }> => {
-  let progress = READING;
+  let progress = INITIAL_MARKING_PROGRESS;
   let startedMillis = 0;
   const onJob = (done: number, total: number): void => {
     signal.throwIfAborted();

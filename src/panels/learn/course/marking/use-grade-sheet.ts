@@ -7,8 +7,8 @@ import {
   type GradeSheet,
   parseGradeSheet,
 } from '../../../../course/homework/platform/grade-sheet.ts';
-import { messageOf, useAsync } from '../../../common/use-async.ts';
-import { useClassFiles } from '../open-files.ts';
+import { errorMessageOf, useAsync } from '../../../common/use-async.ts';
+import { useSubmittedFiles } from '../open-files.ts';
 
 /**
  * Which of the sheet's existing grades to overwrite: true for every grade that differs from the new mark, or else the
@@ -19,7 +19,7 @@ type Replaced = true | readonly string[];
 const NONE: Replaced = [];
 
 /** The lecturer's grade sheet, as far as it could be read and filled in. */
-export interface SheetState {
+export interface GradeSheetState {
   readonly file: File | null;
   readonly sheet: GradeSheet | null | undefined;
   readonly column: string;
@@ -32,7 +32,7 @@ export interface SheetState {
   readonly error: string | undefined;
 }
 
-const listResubmitted = ({ students }: FilledSheet): NonNullable<SheetState['resubmitted']> =>
+const listResubmitted = ({ students }: FilledSheet): NonNullable<GradeSheetState['resubmitted']> =>
   [...students].flatMap(([id, { grade, mark, name, notes }]) =>
     notes.some(({ kind }) => kind === 'Handed in again')
       ? { id, text: `${name}: replace ${grade} with ${mark}` }
@@ -45,7 +45,7 @@ const fill = (
   chosen: string,
   marks: ClassMarks,
   replaced: Replaced,
-): Partial<SheetState> => {
+): Partial<GradeSheetState> => {
   try {
     const column = chooseColumn(
       sheet,
@@ -58,13 +58,13 @@ const fill = (
       resubmitted: listResubmitted(fillSheet(sheet, column, marks)),
     };
   } catch (error) {
-    return { error: messageOf(error) };
+    return { error: errorMessageOf(error) };
   }
 };
 
 /** Reads the grade sheet that was added, and fills in an assignment's marks. */
-export const useGradeSheet = (title: string, marks: ClassMarks): SheetState => {
-  const file = useClassFiles((state) => state.sheet);
+export const useGradeSheet = (title: string, marks: ClassMarks): GradeSheetState => {
+  const file = useSubmittedFiles((state) => state.sheet);
   const [column, onColumn] = useState('');
   // The choice of grades to replace is stored with its file, so that it does not apply to a sheet that is added later.
   const [request, setRequest] = useState<{ file: File | null; replaced: Replaced }>();

@@ -1,10 +1,10 @@
 import { useStudentWork } from '../../../../session/course/use-student-work.ts';
 import { useMigratedLabDrafts } from '../../../../session/labs/migrate-drafts.ts';
 import { CourseNavigation } from '../CourseNavigation.tsx';
+import { CoursePageFrame, ProblemMessage } from '../CoursePageFrame.tsx';
+import styles from '../CourseUnitList.module.css';
 import frame from '../Frame.module.css';
-import { Frame, Problem } from '../Frame.tsx';
 import { ItemLink } from '../ItemLink.tsx';
-import styles from '../Units.module.css';
 import { listPractice } from './list-practice.ts';
 
 const FILTERS = [
@@ -65,7 +65,7 @@ export const PracticePage = ({ hash, error }: PracticePageProps) => {
     entries.find(({ status }) => status === 'started') ??
     entries.find(({ status }) => status === 'new');
   return (
-    <Frame
+    <CoursePageFrame
       title={title}
       help={`course/${title.toLowerCase().replace(' ', '-')}`}
       navigation={
@@ -79,7 +79,7 @@ export const PracticePage = ({ hash, error }: PracticePageProps) => {
         <h1>{title}</h1>
         <p>{about}</p>
       </div>
-      <Problem text={error} />
+      <ProblemMessage text={error} />
       {next && (
         <a className={frame['primary']} href={next.href}>
           {entries.every(({ status }) => status === 'new')
@@ -103,6 +103,6 @@ export const PracticePage = ({ hash, error }: PracticePageProps) => {
           </ul>
         </section>
       ))}
-    </Frame>
+    </CoursePageFrame>
   );
 };

@@ -5,7 +5,7 @@ import { describeReply } from '../../../../course/lessons/replies.ts';
 import { CheckMark } from '../../../../ui/CheckMark.tsx';
 import { useAsync } from '../../../common/use-async.ts';
 import styles from '../Table.module.css';
-import { WatchStory } from '../WatchStory.tsx';
+import { WatchStoryButton } from '../WatchStoryButton.tsx';
 
 const StoreTable = ({ isPartitioned }: { readonly isPartitioned: boolean }) => {
   const { value, error } = useAsync(useCallback(() => runStores(isPartitioned), [isPartitioned]));
@@ -32,9 +32,9 @@ const StoreTable = ({ isPartitioned }: { readonly isPartitioned: boolean }) => {
               {isPartitioned && <CheckMark label="available" holds={isAvailable} />}
             </td>
             <td>
-              <WatchStory story={story} label={`Watch ${name} ${network}`}>
+              <WatchStoryButton story={story} label={`Watch ${name} ${network}`}>
                 <Play size="1em" aria-hidden="true" />
-              </WatchStory>
+              </WatchStoryButton>
             </td>
           </tr>
         ))}
@@ -44,7 +44,7 @@ const StoreTable = ({ isPartitioned }: { readonly isPartitioned: boolean }) => {
 };
 
 /** A table of how each store behaves in a partition, where it must choose between linearizability and availability. */
-export const StoresInPartition = () => <StoreTable isPartitioned />;
+export const CapChoiceTable = () => <StoreTable isPartitioned />;
 
 /** A table of how each store behaves on a healthy network, where it must choose between linearizability and latency. */
-export const StoresWithoutPartition = () => <StoreTable isPartitioned={false} />;
+export const LatencyChoiceTable = () => <StoreTable isPartitioned={false} />;

@@ -15,11 +15,11 @@ import { Button } from '../../../../ui/Button.tsx';
 import { CheckMark } from '../../../../ui/CheckMark.tsx';
 import { Status } from '../../../../ui/Status.tsx';
 import layout from '../Layout.module.css';
-import { keepDrawnHistory } from './drawn-history.ts';
-import { editor, useEditor } from './editor-store.ts';
+import { persistDrawnHistory } from './drawn-history.ts';
+import { EditableHistoryTimeline } from './EditableHistoryTimeline.tsx';
+import { historyEditorActions, useHistoryEditor } from './editor-store.ts';
 import styles from './HistoryEditor.module.css';
-import { HistoryText } from './HistoryText.tsx';
-import { Timeline } from './Timeline.tsx';
+import { HistoryTextChecker } from './HistoryTextChecker.tsx';
 
 interface ChoiceProps {
   readonly label: string;
@@ -42,9 +42,9 @@ const Choice = ({ label, options, value, onChange }: ChoiceProps) => (
 );
 
 const OperationForm = ({ bar }: { readonly bar: Bar }) => {
-  const bars = useEditor((state) => state.bars);
+  const bars = useHistoryEditor((state) => state.bars);
   const change = (changes: Partial<Bar>): void =>
-    editor.edit(replaceBar(bars, { ...bar, ...changes }));
+    historyEditorActions.edit(replaceBar(bars, { ...bar, ...changes }));
   return (
     <div className={layout['row']}>
       <b>
@@ -58,7 +58,7 @@ const OperationForm = ({ bar }: { readonly bar: Bar }) => {
         value={bar.value}
         onChange={(value) => change({ value })}
       />
-      <Button large onClick={() => editor.remove(bar.id)}>
+      <Button large onClick={() => historyEditorActions.remove(bar.id)}>
         Remove
       </Button>
     </div>
@@ -66,7 +66,7 @@ const OperationForm = ({ bar }: { readonly bar: Bar }) => {
 };
 
 const Tools = () => {
-  const { bars, selectedId, previous } = useEditor();
+  const { bars, selectedId, previous } = useHistoryEditor();
   const selected = bars.find(({ id }) => id === selectedId);
   return (
     <div className={styles['tools']}>
@@ -75,12 +75,17 @@ const Tools = () => {
         {(['read', 'write'] as const).map((kind) => {
           const bar = createBar(bars, kind, selected?.lane ?? 0);
           return (
-            <Button key={kind} large disabled={!bar} onClick={() => bar && editor.add(bar)}>
+            <Button
+              key={kind}
+              large
+              disabled={!bar}
+              onClick={() => bar && historyEditorActions.add(bar)}
+            >
               Add {kind}
             </Button>
           );
         })}
-        <Button large disabled={!previous} onClick={editor.undo}>
+        <Button large disabled={!previous} onClick={historyEditorActions.undo}>
           Undo
         </Button>
       </div>
@@ -90,8 +95,8 @@ const Tools = () => {
 
 /** A timeline of reads and writes that the consistency checkers judge after every edit. */
 export const HistoryEditor = () => {
-  const { example, bars, model } = useEditor();
-  useLayoutEffect(keepDrawnHistory, []);
+  const { example, bars, model } = useHistoryEditor();
+  useLayoutEffect(persistDrawnHistory, []);
   const findings = useMemo(() => judgeTimeline(bars), [bars]);
   const shown = findings.find((finding) => finding.model === model);
   return (
@@ -102,21 +107,27 @@ export const HistoryEditor = () => {
           options={examples.map(({ title }) => title)}
           value={example.title}
           onChange={(chosen) =>
-            editor.load(examples.find(({ title }) => title === chosen) ?? example)
+            historyEditorActions.load(examples.find(({ title }) => title === chosen) ?? example)
           }
         />
         <Button
           large
-          onClick={() => editor.load(examples[examples.indexOf(example) + 1] ?? examples[0])}
+          onClick={() =>
+            historyEditorActions.load(examples[examples.indexOf(example) + 1] ?? examples[0])
+          }
         >
           Next example
         </Button>
-        <Button large disabled={bars === example.bars} onClick={() => editor.load(example)}>
+        <Button
+          large
+          disabled={bars === example.bars}
+          onClick={() => historyEditorActions.load(example)}
+        >
           Reset
         </Button>
       </div>
       <p>{example.task}</p>
-      {shown && <Timeline finding={shown} />}
+      {shown && <EditableHistoryTimeline finding={shown} />}
       <Tools />
       <fieldset className={styles['models']} aria-label="Consistency models">
         {findings.map((finding) => (
@@ -124,7 +135,7 @@ export const HistoryEditor = () => {
             key={finding.model}
             type="button"
             aria-pressed={finding === shown}
-            onClick={() => editor.explain(finding.model)}
+            onClick={() => historyEditorActions.explain(finding.model)}
           >
             <CheckMark label={finding.title} holds={finding.holds} />
           </button>
@@ -143,7 +154,7 @@ export const HistoryEditor = () => {
         removes it. The timeline holds up to {MAX_OPERATIONS} operations, and those of one client
         cannot overlap.
       </p>
-      <HistoryText />
+      <HistoryTextChecker />
     </>
   );
 };

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { examples } from '../../../../course/lessons/consistency/examples.ts';
 import type { Bar } from '../../../../course/lessons/consistency/timeline.ts';
 import { loadStoredValue, saveStoredValue } from '../../../../session/storage/values.ts';
-import { useEditor } from './editor-store.ts';
+import { useHistoryEditor } from './editor-store.ts';
 
 const STORAGE_KEY = 'quorate.drawn-history';
 
@@ -30,11 +30,11 @@ const isSame = (bars: readonly Bar[], stored: readonly Bar[] | undefined): boole
 
 const restore = (): void => {
   const drawn = loadStoredValue(STORAGE_KEY, drawnSchema);
-  const previous = useEditor.getState();
+  const previous = useHistoryEditor.getState();
   if (drawn === null || isSame(previous.bars, drawn.bars)) return;
   const { bars, title } = drawn;
   const example = examples.find((each) => each.title === title) ?? examples[0];
-  useEditor.setState({
+  useHistoryEditor.setState({
     bars,
     example,
     model: example.model,
@@ -44,9 +44,9 @@ const restore = (): void => {
 };
 
 /** Restores the history that was drawn, stores every edit and follows other tabs. Returns a function that stops. */
-export const keepDrawnHistory = (): (() => void) => {
+export const persistDrawnHistory = (): (() => void) => {
   restore();
-  const unsubscribe = useEditor.subscribe(({ bars, example }, before) => {
+  const unsubscribe = useHistoryEditor.subscribe(({ bars, example }, before) => {
     if (bars !== before.bars && !isSame(bars, loadStoredValue(STORAGE_KEY, drawnSchema)?.bars))
       saveStoredValue(STORAGE_KEY, { title: example.title, bars });
   });

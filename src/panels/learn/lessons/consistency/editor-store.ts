@@ -22,32 +22,32 @@ const opening = (example: Example) => ({
 });
 
 /** The editor's state. It is stored outside the widget, so that edits survive opening a story in the simulator. */
-export const useEditor = createGlobalStore<HistoryEditorState>(() => ({
+export const useHistoryEditor = createGlobalStore<HistoryEditorState>(() => ({
   ...opening(examples[0]),
   previous: null,
 }));
 
 /** The editor's actions. */
-export const editor = {
+export const historyEditorActions = {
   load: (example: Example): void =>
-    useEditor.setState((previous) => ({ ...opening(example), previous })),
-  select: (selectedId: string): void => useEditor.setState({ selectedId }),
-  explain: (model: ModelId): void => useEditor.setState({ model }),
+    useHistoryEditor.setState((previous) => ({ ...opening(example), previous })),
+  select: (selectedId: string): void => useHistoryEditor.setState({ selectedId }),
+  explain: (model: ModelId): void => useHistoryEditor.setState({ model }),
   /** Replaces the bars. A drag passes the state in which it began, so that it is undone in one step. */
-  edit: (bars: readonly Bar[], before: HistoryEditorState = useEditor.getState()): void => {
+  edit: (bars: readonly Bar[], before: HistoryEditorState = useHistoryEditor.getState()): void => {
     const isUnchanged = JSON.stringify(bars) === JSON.stringify(before.bars);
-    useEditor.setState(isUnchanged ? before : { bars, previous: before });
+    useHistoryEditor.setState(isUnchanged ? before : { bars, previous: before });
   },
   add: (bar: Bar): void =>
-    useEditor.setState((previous) => ({
+    useHistoryEditor.setState((previous) => ({
       bars: [...previous.bars, bar],
       selectedId: bar.id,
       previous,
     })),
   remove: (id: string): void =>
-    useEditor.setState((previous) => {
+    useHistoryEditor.setState((previous) => {
       const bars = previous.bars.filter((bar) => bar.id !== id);
       return { bars, selectedId: bars.at(-1)?.id, previous };
     }),
-  undo: (): void => useEditor.setState((state) => state.previous ?? state),
+  undo: (): void => useHistoryEditor.setState((state) => state.previous ?? state),
 };

@@ -7,7 +7,7 @@ import {
   nudgeBar,
   TICKS,
 } from '../../../../course/lessons/consistency/timeline.ts';
-import { editor, type HistoryEditorState, useEditor } from './editor-store.ts';
+import { type HistoryEditorState, historyEditorActions, useHistoryEditor } from './editor-store.ts';
 
 interface Drag {
   readonly x: number;
@@ -37,7 +37,7 @@ const editForKey = (
 /** Returns the handlers that move, resize and remove a bar by mouse, touch or keyboard. */
 export const useBarGestures = (bar: Bar, track: RefObject<HTMLElement | null>) => {
   const drag = useRef<Drag>(null);
-  const select = (): void => editor.select(bar.id);
+  const select = (): void => historyEditorActions.select(bar.id);
   return {
     onFocus: select,
     onClick: select,
@@ -50,7 +50,7 @@ export const useBarGestures = (bar: Bar, track: RefObject<HTMLElement | null>) =
         y: event.clientY,
         grip: gripAt(event.target),
         bar,
-        before: useEditor.getState(),
+        before: useHistoryEditor.getState(),
       };
     },
     onPointerMove: ({ clientX, clientY, isPrimary }: PointerEvent): void => {
@@ -59,18 +59,18 @@ export const useBarGestures = (bar: Bar, track: RefObject<HTMLElement | null>) =
       const { width, height } = track.current.getBoundingClientRect();
       const ticks = ((clientX - x) / width) * TICKS;
       const lanes = Math.round(((clientY - y) / height) * CLIENTS.length);
-      editor.edit(dragBar(before.bars, original, grip, ticks, lanes), before);
+      historyEditorActions.edit(dragBar(before.bars, original, grip, ticks, lanes), before);
     },
     onLostPointerCapture: (): void => {
       drag.current = null;
     },
     onKeyDown: (event: KeyboardEvent): void => {
       if (event.altKey || event.ctrlKey || event.metaKey) return;
-      const edited = editForKey(useEditor.getState().bars, bar, event);
-      if (edited) editor.edit(edited);
+      const edited = editForKey(useHistoryEditor.getState().bars, bar, event);
+      if (edited) historyEditorActions.edit(edited);
       else if (event.key === 'Delete' || event.key === 'Backspace') {
         track.current?.focus();
-        editor.remove(bar.id);
+        historyEditorActions.remove(bar.id);
       } else return;
       event.preventDefault();
     },

@@ -3,7 +3,7 @@ import {
   faultStories,
 } from '../../../../course/lessons/failure-models/fault-stories.ts';
 import { createGlobalStore } from '../../../../runtime/stores.ts';
-import { Choices } from '../Controls.tsx';
+import { RadioButtonGroup } from '../Controls.tsx';
 import { StoryQuiz } from '../StoryQuiz.tsx';
 
 const useFault = createGlobalStore<FaultStory>(() => faultStories[0]);
@@ -13,7 +13,7 @@ export const FaultQuiz = () => {
   const fault = useFault();
   return (
     <>
-      <Choices
+      <RadioButtonGroup
         legend="Fault"
         options={faultStories}
         value={fault}

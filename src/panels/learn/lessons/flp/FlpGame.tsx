@@ -12,11 +12,11 @@ import {
 import { Button } from '../../../../ui/Button.tsx';
 import { Status } from '../../../../ui/Status.tsx';
 import layout from '../Layout.module.css';
-import { WatchStory } from '../WatchStory.tsx';
+import { WatchStoryButton } from '../WatchStoryButton.tsx';
 import styles from './FlpGame.module.css';
-import { useGame } from './use-game.ts';
+import { useFlpGame } from './use-flp-game.ts';
 
-type Game = ReturnType<typeof useGame>;
+type Game = ReturnType<typeof useFlpGame>;
 
 const MarkLabel = ({ mark }: { readonly mark: ValencyVerdict }) => (
   <b className={styles['mark']} data-mark={mark}>
@@ -116,7 +116,7 @@ const Controls = ({
  * the model checker labels each move as bivalent, 0-valent, 1-valent or unknown.
  */
 export const FlpGame = () => {
-  const game = useGame();
+  const game = useFlpGame();
   const { position, error } = game;
   if (error) return <p role="alert">{error}</p>;
   if (!position) return <p className={styles['board']}>Starting the model checker…</p>;
@@ -138,9 +138,9 @@ export const FlpGame = () => {
         {position.delivered}.
       </p>
       <div className={layout['row']}>
-        <WatchStory story={position.story} label="Watch your run" />
+        <WatchStoryButton story={position.story} label="Watch your run" />
         {position.witnesses.map(({ decision, story }) => (
-          <WatchStory
+          <WatchStoryButton
             key={decision}
             story={story}
             atMicros={position.atMicros}

@@ -10,11 +10,11 @@ import { Stale } from '../../../../ui/Stale.tsx';
 import { Status } from '../../../../ui/Status.tsx';
 import { useAsync } from '../../../common/use-async.ts';
 import {
-  describeOrder,
+  describeCausalOrder,
   formatTimestamp,
 } from '../../../inspect/diagram/annotations/timestamp-text.ts';
 import { LabelledSlider } from '../Controls.tsx';
-import { WatchStory } from '../WatchStory.tsx';
+import { WatchStoryButton } from '../WatchStoryButton.tsx';
 import styles from './ClockDiagram.module.css';
 
 const areConcurrent = (a: DiagramEvent, b: DiagramEvent): boolean =>
@@ -116,10 +116,10 @@ const ClockDiagram = ({ clock }: { readonly clock: LogicalClockKind }) => {
           ))}
         </div>
         <Status>
-          <b>{describeOrder(picked, clock, LIFELINES)}</b>
+          <b>{describeCausalOrder(picked, clock, LIFELINES)}</b>
         </Status>
         <div>
-          <WatchStory
+          <WatchStoryButton
             story={story}
             label={`Watch with ${clock === 'lamport' ? 'Lamport' : clock} timestamps`}
           />
@@ -130,7 +130,7 @@ const ClockDiagram = ({ clock }: { readonly clock: LogicalClockKind }) => {
 };
 
 /** A small run in which the student compares Lamport timestamps. */
-export const LamportClocks = () => <ClockDiagram clock="lamport" />;
+export const LamportClocksWidget = () => <ClockDiagram clock="lamport" />;
 
 /** A small run in which the student compares vector timestamps. */
-export const VectorClocks = () => <ClockDiagram clock="vector" />;
+export const VectorClocksWidget = () => <ClockDiagram clock="vector" />;

@@ -12,9 +12,9 @@ import { Slider } from '../../../../ui/Slider.tsx';
 import { Stale } from '../../../../ui/Stale.tsx';
 import { Status } from '../../../../ui/Status.tsx';
 import { useAsync } from '../../../common/use-async.ts';
-import { QuorumRow } from '../../slides/QuorumRow.tsx';
+import { OverlappingQuorumsRow } from '../../slides/OverlappingQuorumsRow.tsx';
 import layout from '../Layout.module.css';
-import { WatchStory } from '../WatchStory.tsx';
+import { WatchStoryButton } from '../WatchStoryButton.tsx';
 import styles from './Quorums.module.css';
 
 /** The sliders' values. They are stored outside the widget, so that they survive opening a run in the simulator. */
@@ -39,7 +39,7 @@ const Overlap = (cluster: QuorumLessonCluster) => {
   const size = n - f;
   return (
     <div className={styles['figure']} aria-hidden="true">
-      <QuorumRow
+      <OverlappingQuorumsRow
         servers={worstCase(cluster).map((part) => ({ part, label: SYMBOLS[part] }))}
         quorums={
           model === 'fail-stop'
@@ -73,9 +73,9 @@ const Trials = ({ model, n, f }: QuorumLessonCluster) => {
                 ))}
               </p>
             </div>
-            <WatchStory story={story} label={`Watch ${title}`}>
+            <WatchStoryButton story={story} label={`Watch ${title}`}>
               Watch
-            </WatchStory>
+            </WatchStoryButton>
           </li>
         ))}
       </ul>

@@ -5,9 +5,9 @@ import { createGlobalStore } from '../../../../runtime/stores.ts';
 import { Stale } from '../../../../ui/Stale.tsx';
 import { Status } from '../../../../ui/Status.tsx';
 import { useAsync } from '../../../common/use-async.ts';
-import { Choices, LabelledSlider } from '../Controls.tsx';
+import { LabelledSlider, RadioButtonGroup } from '../Controls.tsx';
 import layout from '../Layout.module.css';
-import { WatchStory } from '../WatchStory.tsx';
+import { WatchStoryButton } from '../WatchStoryButton.tsx';
 import styles from './Sharding.module.css';
 
 const useReplication = createGlobalStore<Replication>(() => ({
@@ -23,7 +23,7 @@ export const RegionFailover = () => {
   );
   return (
     <>
-      <Choices
+      <RadioButtonGroup
         legend="Replication between the clusters"
         options={[false, true]}
         value={replication.isSynchronous}
@@ -57,7 +57,7 @@ export const RegionFailover = () => {
             , and the standby cluster returns x={latest.valueAfterFailover}.
           </Status>
           <div>
-            <WatchStory story={latest.story} label="Watch the failover" />
+            <WatchStoryButton story={latest.story} label="Watch the failover" />
           </div>
         </Stale>
       )}

@@ -9,9 +9,9 @@ import { CheckMark } from '../../../../ui/CheckMark.tsx';
 import { Stale } from '../../../../ui/Stale.tsx';
 import { Status } from '../../../../ui/Status.tsx';
 import { useAsync } from '../../../common/use-async.ts';
-import { Choices } from '../Controls.tsx';
+import { RadioButtonGroup } from '../Controls.tsx';
 import layout from '../Layout.module.css';
-import { WatchStory } from '../WatchStory.tsx';
+import { WatchStoryButton } from '../WatchStoryButton.tsx';
 import styles from './Sharding.module.css';
 
 const usePlacement = createGlobalStore<ReplicasPerRegion>(() => placements[1]);
@@ -24,7 +24,7 @@ export const ReplicaPlacement = () => {
   );
   return (
     <>
-      <Choices
+      <RadioButtonGroup
         legend="Replicas per region"
         options={placements}
         value={placement}
@@ -45,7 +45,7 @@ export const ReplicaPlacement = () => {
                 ))}
               </div>
               <CheckMark label="Available without it" holds={survives} />
-              <WatchStory story={story} label={`Watch ${region} fail`} />
+              <WatchStoryButton story={story} label={`Watch ${region} fail`} />
             </div>
           ))}
         </div>

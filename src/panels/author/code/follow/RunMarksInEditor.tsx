@@ -1,0 +1,38 @@
+import type { EditorView } from '@codemirror/view';
+import { useCallback } from 'react';
+import { codeMapOf } from '../../../editor/places/code-map.ts';
+import { scrollRangesIntoView } from '../../../editor/run/reveal.ts';
+import type { SourceRange } from '../../../editor/run/state.ts';
+import { StepStrip } from '../strip/StepStrip.tsx';
+import { useStepShownInCode } from '../strip/use-step-shown-in-code.ts';
+import { describeEditorMarks } from './describe-marks.ts';
+import { useRunInEditor } from './use-run-in-editor.ts';
+
+interface RunMarksInEditorProps {
+  /** An editor with the extension `runViewExtension`. */
+  readonly view: EditorView;
+  /** Whether the editor's text differs from the code on the stage. */
+  readonly isEdited: boolean;
+  /** True if the editor highlights the line of an error. Following the run then does not scroll the editor. */
+  readonly hasErrorLine: boolean;
+}
+
+/** Highlights the code of the run's current step in the editor, and describes that step in a strip below it. */
+export const RunMarksInEditor = ({ hasErrorLine, isEdited, view }: RunMarksInEditorProps) => {
+  const following = useStepShownInCode(isEdited);
+  const step = following.status === 'following' ? following : null;
+  const code = step && codeMapOf(step.run.protocol);
+  const shown = useRunInEditor(view, code, step, !hasErrorLine);
+  const revealRange = useCallback(
+    (range: SourceRange) => scrollRangesIntoView(view, [range]),
+    [view],
+  );
+  return (
+    <>
+      <p className="unseen" data-marks>
+        {shown && describeEditorMarks(shown)}
+      </p>
+      <StepStrip following={following} code={code} onReveal={revealRange} />
+    </>
+  );
+};

@@ -1,0 +1,16 @@
+import { useLayoutEffect, useMemo, useState } from 'react';
+import { findStopAboutOneCluster, preparedPairTourOf } from '../../../narration/pairs.ts';
+import { secondClusterOf } from '../../../session/branches/branches.ts';
+import { useSession } from '../../../session/store.ts';
+
+/** Returns the tab of the cluster that a narrow window shows, and its setter. It turns to the one that a new caption describes. */
+export const useShownClusterTab = (): readonly [string, (side: string) => void] => {
+  const secondCluster = useSession(({ tree }) => secondClusterOf(tree));
+  const [shown, setShown] = useState(secondCluster?.isInFront ? '1' : '0');
+  const tour = useMemo(() => preparedPairTourOf(secondCluster), [secondCluster]);
+  const stop = useSession(({ run }) => findStopAboutOneCluster(tour, run?.nowMicros ?? 0));
+  useLayoutEffect(() => {
+    if (stop) setShown(`${stop.side}`);
+  }, [stop]);
+  return [shown, setShown];
+};

@@ -1,7 +1,0 @@
-import { useVerdicts } from '../../../session/verdicts/verdict-store.ts';
-import type { Run } from '../../../sim/run/run.ts';
-import { isHarmExpected } from '../../inspect/verdicts/results.ts';
-
-/** Follows a red result, which alone would suggest a bug, if a broken assumption explains it. */
-export const ExpectedMark = ({ run }: { readonly run: Run }) =>
-  isHarmExpected(run, useVerdicts()) ? ' (expected)' : null;

@@ -1,0 +1,30 @@
+import {
+  chooseReplicatedObject,
+  chosenReplicatedObjectOf,
+} from '../../../session/actions/chosen-object.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
+import styles from './SetupLine.module.css';
+
+/** Chooses the object whose tools are shown, in a protocol that has several. */
+export const ReplicatedObjectChooser = () => {
+  const session = useContextSession();
+  const chosen = useSession(chosenReplicatedObjectOf);
+  const operations = useSession(({ run }) => run?.protocol.namedOperations);
+  if (chosen === undefined) return null;
+  return (
+    <label className={styles['object']}>
+      Object
+      <select
+        className={styles['value']}
+        value={chosen}
+        onChange={({ target }) => chooseReplicatedObject(session, target.value)}
+      >
+        {[...new Set(operations?.flatMap(({ object }) => object ?? []))].map((object) => (
+          <option key={object} value={object}>
+            {object}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+};

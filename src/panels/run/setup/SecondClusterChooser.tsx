@@ -1,0 +1,72 @@
+import { type ReactNode, useState } from 'react';
+import { type ComparableDesign, listComparableDesigns } from '../../../narration/pairs.ts';
+import { pageSession } from '../../../session/store.ts';
+import { setSecondCluster } from '../../../session/two-clusters/choose-second-cluster.ts';
+import type { Run } from '../../../sim/run/run.ts';
+import { canOpen } from '../../../standalone/page.ts';
+import { Popover } from '../../../ui/Popover.tsx';
+import styles from './SecondClusterChooser.module.css';
+
+interface SecondClusterChooserProps {
+  /** The cluster that stays. */
+  readonly kept: Pick<Run, 'protocol' | 'scenario'>;
+  readonly anchor: HTMLElement;
+  readonly choose?: typeof setSecondCluster;
+  readonly onClose: () => void;
+  readonly children?: ReactNode;
+}
+
+/** Offers the designs that a cluster can be compared with, led by a few that differ in one idea. */
+export const SecondClusterChooser = ({
+  anchor,
+  children,
+  choose = setSecondCluster,
+  kept,
+  onClose,
+}: SecondClusterChooserProps) => {
+  const [{ modes, stores, suggested }] = useState(() => listComparableDesigns(kept));
+  const close = (): void => {
+    anchor.focus();
+    onClose();
+  };
+  const group = (label: string, all: readonly ComparableDesign[], className: string) => {
+    const designs = all.filter(({ protocol }) => canOpen(`#/${protocol}`));
+    return (
+      designs.length > 0 && (
+        <details
+          className={styles['group']}
+          open={className === 'suggested' || suggested.length === 0}
+        >
+          <summary>{label}</summary>
+          <div className={styles[className]}>
+            {designs.map((design) => (
+              <button
+                key={design.title}
+                type="button"
+                onClick={() => {
+                  close();
+                  void choose(pageSession, design);
+                }}
+              >
+                {design.title} {design.idea && <span>{design.idea}</span>}
+              </button>
+            ))}
+          </div>
+        </details>
+      )
+    );
+  };
+  return (
+    <Popover
+      title={`Compare ${kept.protocol.title} with`}
+      anchor={anchor}
+      align="start"
+      onClose={close}
+    >
+      {group('One different idea', suggested, 'suggested')}
+      {group('Other protocols', stores, 'others')}
+      {group('Other settings', modes, 'others')}
+      {children}
+    </Popover>
+  );
+};

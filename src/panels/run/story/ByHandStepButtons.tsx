@@ -1,0 +1,41 @@
+import type { ReactNode } from 'react';
+import { listWaitingMessages, nextByHandMoveOf } from '../../../narration/by-hand.ts';
+import { hasLaterAction } from '../../../narration/index.ts';
+import { takeNextByHandMove } from '../../../session/by-hand/commands.ts';
+import { useContextSession, useSession } from '../../../session/store.ts';
+import { StepButton } from './StepButton.tsx';
+import { BACK_BUTTON, NEXT_BUTTON } from './step-choices.ts';
+
+/** Back, Deliver all and the next move. Children go before the last. */
+export const ByHandStepButtons = ({ children }: { readonly children?: ReactNode }) => {
+  const session = useContextSession();
+  const hasWaiting = useSession(({ run }) => run !== null && listWaitingMessages(run).length > 0);
+  const label = useSession(
+    ({ run }) =>
+      run &&
+      (hasLaterAction(run) || run.world.nextEventMicros() !== null
+        ? NEXT_BUTTON.label
+        : nextByHandMoveOf(run)?.label),
+  );
+  return (
+    <>
+      <StepButton {...BACK_BUTTON} />
+      <StepButton
+        label="Deliver all"
+        tip="Deliver the waiting messages and those that they cause, oldest first"
+        disabled={!hasWaiting}
+        onClick={() => session.intervene({ kind: 'deliverAll' })}
+        data-middle
+      />
+      {children}
+      <StepButton
+        {...NEXT_BUTTON}
+        label={label ?? 'Nothing waits'}
+        aria-disabled={!label}
+        onClick={() => takeNextByHandMove(session)}
+        data-main-action
+        data-wide
+      />
+    </>
+  );
+};

@@ -1,0 +1,20 @@
+import { useState } from 'react';
+import { useCourseContext } from '../../../session/course/context.ts';
+import { readWorkTable } from '../../../session/course/storage.ts';
+import { useIsPresentedOrEmbedded } from '../../../session/page/layout.ts';
+import { lazyComponent } from '../../../ui/lazy-component.tsx';
+
+const ContinueCard = lazyComponent(
+  async () => (await import('../../learn/course/ContinueCard.tsx')).ContinueCard,
+);
+
+const hasStudied = (): boolean =>
+  useCourseContext.getState().scope === '' &&
+  readWorkTable('results').size + readWorkTable('unfinished').size > 0;
+
+/** Offers Continue to a returning student. A first visit loads none of the course. */
+export const ContinueCourseSlot = () => {
+  const [isReturning] = useState(hasStudied);
+  const hasAudience = useIsPresentedOrEmbedded();
+  return isReturning && !hasAudience && <ContinueCard />;
+};

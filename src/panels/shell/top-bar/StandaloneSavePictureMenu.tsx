@@ -1,0 +1,16 @@
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { pageSession } from '../../../session/store.ts';
+import { SavePictureMenu } from '../../common/SavePictureMenu.tsx';
+import { savablePicturesOnScreen } from '../../common/shown-pictures.ts';
+import { useAsyncAction } from '../../common/use-async.ts';
+
+/** Saves the open views' pictures in an exported file, which has no Share. */
+export const StandaloneSavePictureMenu = () => {
+  const { error, run } = useAsyncAction();
+  const hasPictures = useStore(savablePicturesOnScreen, ({ length }) => length > 0);
+  useEffect(() => {
+    if (error !== undefined) pageSession.announce(error);
+  }, [error]);
+  return hasPictures && <SavePictureMenu pictures={[]} run={run} />;
+};
