@@ -25,7 +25,7 @@ const listenToKeys = (): (() => void) => {
   };
   let capture: typeof handle | undefined;
   const loadHandlers = async (): Promise<void> => {
-    ({ handleKey: handle, captureKey: capture } = await import(
+    ({ handleKey: handle, handleKeyInCapturePhase: capture } = await import(
       '../../session/keyboard/handle-key.ts'
     ));
     for (const event of early.splice(0)) handle(event);
