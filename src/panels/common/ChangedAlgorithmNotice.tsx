@@ -3,7 +3,10 @@ import { changesOf, formatChange } from '../../sim/changes/changes.ts';
 import { tipAttributes } from '../../ui/Button.tsx';
 import styles from './ChangedAlgorithmNotice.module.css';
 
-/** Names the changed blanks of the session's run, so that it is not taken for the real protocol. A badge leaves the formulas to its tooltip. */
+/**
+ * Shows "Algorithm changed" with the formulas that the user has edited, so that nobody mistakes the run for the real
+ * protocol. With `isBadge`, the formulas appear only in a tooltip.
+ */
 export const ChangedAlgorithmNotice = ({ isBadge = false }: { readonly isBadge?: boolean }) => {
   const text = useSession(
     ({ run }) => run && changesOf(run.protocol, run.scenario).map(formatChange).join('; '),

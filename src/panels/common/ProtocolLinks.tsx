@@ -8,7 +8,9 @@ interface ProtocolLinksProps {
   readonly label?: string;
 }
 
-/** A line of links to protocols' pages. An exported file has no library. */
+/**
+ * A line of links to protocols' pages in the library. Renders nothing in an exported HTML file, which has no library.
+ */
 export const ProtocolLinks = ({ ids, label = 'More on' }: ProtocolLinksProps) => {
   const linked = ids.flatMap((id) => protocols.find((each) => each.id === id) ?? []);
   if (standalone || linked.length === 0) return null;

@@ -2,7 +2,10 @@ import { MenuButton } from '../../ui/MenuButton.tsx';
 import { type SavablePicture, savablePicturesOnScreen } from './shown-pictures.ts';
 import type { AsyncActionState } from './use-async.ts';
 
-/** Offers each picture in either format. The action reports the result. */
+/**
+ * Returns menu groups that save each picture as SVG or PNG. Saving goes through `run`, which reports the file's name or
+ * an error.
+ */
 export const savePictureMenuItems = (
   pictures: readonly SavablePicture[],
   run: AsyncActionState['run'],
@@ -18,7 +21,7 @@ export const savePictureMenuItems = (
     })),
   );
 
-/** A menu that saves a page's pictures, and those of its open views. */
+/** The "Save picture" menu. It lists the page's own `pictures`, and those registered by the views on screen. */
 export const SavePictureMenu = ({
   pictures,
   run,

@@ -1,6 +1,9 @@
 import { standalone } from '../../standalone/page.ts';
 
-/** A link to a plain page. An exported file and a SCORM package have no such pages, and so show nothing. */
+/**
+ * A link to one of the site's plain HTML pages. An exported file and a SCORM package have no such pages, so there it
+ * renders nothing.
+ */
 export const StaticPageLink = ({
   path,
   children,

@@ -3,7 +3,7 @@ import type { CompareApi } from '../../compare/jobs/jobs.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { createJob, type SingleInputJob } from '../../workers/job.ts';
 
-/** Summarising hundreds of runs is slow, so it is done at most this often. */
+/** The minimum interval between two updates of the table, because summarising hundreds of runs is slow. */
 const SUMMARY_MILLIS = 500;
 
 /** Creates the job of a comparison or sweep, whose progress is its table so far. */

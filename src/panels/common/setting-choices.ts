@@ -23,6 +23,7 @@ export const diskWriteOrders = [
   { value: 'queue', label: 'sequential' },
 ] as const;
 
+/** Returns the value in `diskWriteOrders` that matches a disk's settings. */
 export const diskWriteOrderOf = ({ queue }: Pick<DiskSettings, 'queue'>): 'together' | 'queue' =>
   queue ? 'queue' : 'together';
 

@@ -1,17 +1,17 @@
 import { useEffect, useRef } from 'react';
 import { createGlobalStore } from '../../runtime/stores.ts';
 
-/** A picture that Share can save. */
+/** A picture that the Share dialog can save. */
 export interface SavablePicture {
   readonly name: string;
-  /** Downloads it, and returns the file's name. */
+  /** Downloads the picture, and returns the file's name. */
   readonly save: (format: 'svg' | 'png', signal: AbortSignal) => Promise<string>;
 }
 
-/** The pictures of the views on screen. */
+/** The pictures that the currently mounted views have registered with `useRegisterSavablePicture`. */
 export const savablePicturesOnScreen = createGlobalStore<readonly SavablePicture[]>(() => []);
 
-/** Lists a view's picture in Share's menu, while the view is mounted and has one. */
+/** Registers a view's picture in the Share dialog's menu, for as long as the view is mounted and `save` is not null. */
 export const useRegisterSavablePicture = (
   name: string,
   save: SavablePicture['save'] | null,

@@ -1,7 +1,10 @@
 import { useCallback, useState } from 'react';
 import type { FigureSize } from '../../figures/shapes.ts';
 
-/** Returns the size that fits into an element without scrolling, null until it is measured, and the ref that measures it. */
+/**
+ * Returns the largest size that fits in an element without scrolling (null until it has been measured), and the ref to
+ * attach to that element.
+ */
 export const useContentSize = () => {
   const [size, setSize] = useState<FigureSize | null>(null);
   const observe = useCallback((element: HTMLDivElement) => {

@@ -5,7 +5,10 @@ import { showPseudocodeLine, showSideView } from '../../session/page/side-view.t
 import { pageSession, useSession } from '../../session/store.ts';
 import { highlightedPseudocodeLine } from '../../session/story/pointers.ts';
 
-/** Opens the algorithm at the line that the address names, or that a story's stop highlights. */
+/**
+ * Opens the Algorithm tab at the pseudocode line that the page's address names, or that the story's current caption
+ * highlights.
+ */
 export const useHighlightedAlgorithmLine = (): void => {
   const line = useSession(highlightedPseudocodeLine);
   useEffect(() => {

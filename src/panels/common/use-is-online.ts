@@ -8,13 +8,17 @@ const subscribe = (listener: () => void): (() => void) => {
   };
 };
 
-/** Whether the site's host can be reached. It is asked, because a host on this computer needs no network. */
+/**
+ * Returns whether the site's host can be reached. It sends a request instead of trusting `navigator.onLine`, because a
+ * host on this computer is reachable without a network.
+ */
 export const useIsOnline = (): boolean => {
   const hasNetwork = useSyncExternalStore(subscribe, () => navigator.onLine);
   const { latest = true } = useAsync(
     useCallback(
       async () =>
-        // Without a service worker, the page itself has just come from the host.
+        // Skip the request if there is a network and no service worker, because the page itself must then have just
+        // come from the host.
         (hasNetwork && !navigator.serviceWorker?.controller) ||
         fetch('index.html', { method: 'HEAD', cache: 'no-store' }).then(
           () => true,

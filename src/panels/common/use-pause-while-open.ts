@@ -1,6 +1,6 @@
 import { useLayoutEffect } from 'react';
 import { pageSession } from '../../session/store.ts';
 
-/** Holds the page's run while a popover is open, and lets it play on afterwards. */
+/** Suspends playback of the page's run while `isOpen` is true, as for a popover, and lets it resume afterwards. */
 export const usePauseWhileOpen = (isOpen: boolean): void =>
   useLayoutEffect(() => (isOpen ? pageSession.hold() : undefined), [isOpen]);

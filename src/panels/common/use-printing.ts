@@ -10,10 +10,16 @@ export const haveAnimationsEnded = (element: Element): boolean =>
         playState !== 'running' || effect?.getTiming().iterations === Number.POSITIVE_INFINITY,
     );
 
-/** A picture that has measured itself draws its messages in the frames that follow. */
+/**
+ * How many frames to wait before printing. A picture first measures itself, and draws its messages only in the
+ * following frames.
+ */
 const SETTLING_FRAMES = 10;
 
-/** Returns whether the figures are being drawn for print, and a function that prints once they are. Ctrl+P does the same. */
+/**
+ * Returns the state of preparing figures for print, and a function that starts it. The browser's print dialog opens
+ * once `isDrawn` has been true for several frames. Ctrl+P starts the same process.
+ */
 export const usePrinting = (
   isDrawn: () => boolean,
 ): readonly [state: 'no' | 'drawing' | 'drawn', start: () => void] => {

@@ -14,7 +14,10 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { useAsync } from './use-async.ts';
 
-/** Searches the events that are too old for a render, if the recent ones have no step to show. */
+/**
+ * Asynchronously searches older events for a step to show, if the run is paused and its recent events have none.
+ * Searching that far back would be too slow during a render.
+ */
 const useDistantStep = (
   run: Run | null,
   chooser: StepChooser | null,
@@ -32,8 +35,8 @@ const useDistantStep = (
 };
 
 /**
- * Returns the step to show for a node, or with null for the whole cluster. During Play, each stays long enough to be read.
- * Without a run or its reader, it returns null.
+ * Returns the step to show for a node, or for the whole cluster if `node` is null. During playback, each step stays
+ * long enough to be read. Returns null if `run` or `reader` is null.
  */
 export const useShownStep = (
   run: Run | null,

@@ -1,7 +1,10 @@
 import { useLayoutEffect } from 'react';
 import { type KeyHandlingView, keyReceivers } from '../../session/page/controls.ts';
 
-/** Sends the page's keys to a view while its component is mounted. Null leaves them with the page's run. */
+/**
+ * Routes the page's keyboard commands, such as Next and Back, to `view` while the component is mounted. If `view` is
+ * null, they keep acting on the page's run.
+ */
 export const useViewKeys = (view: KeyHandlingView | null): void =>
   useLayoutEffect(() => {
     if (view === null) return;

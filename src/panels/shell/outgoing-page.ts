@@ -2,14 +2,16 @@ import { pageSession } from '../../session/store.ts';
 
 const INPUT_EVENTS = ['pointerdown', 'mousedown', 'click', 'keydown', 'beforeinput'] as const;
 
-/** `inert` takes the focus away, which a link that opens within this time should not do. */
+/**
+ * The delay before the page is made `inert`. That removes the focus, which should not happen if the link opens quickly.
+ */
 const INERT_AFTER_MILLIS = 250;
 
 const ignore = (event: Event): void => {
-  // The notice of a stalled link offers the way back.
+  // Let input reach the "Still loading" notice, whose button cancels a stalled link.
   if (event.target instanceof Element && event.target.closest('[data-page-status]')) return;
   event.stopImmediatePropagation();
-  // The browser's own shortcuts, such as Back, keep working.
+  // Do not cancel key presses, so that the browser's own shortcuts, such as Back, keep working.
   if (event.type !== 'keydown') event.preventDefault();
 };
 
@@ -30,10 +32,14 @@ const disable = (page: HTMLElement): (() => void) => {
   };
 };
 
-/** Makes a page inert while a link opens, as whatever the user did there would be lost. Returns a function that stops. */
+/**
+ * Disables a page while a link is opening, because anything that the user did there would be lost. Returns a function
+ * that stops watching for links.
+ */
 export const disablePageWhileLinkOpens = (page: HTMLDivElement): (() => void) => {
   let enable: (() => void) | undefined;
-  // A render would come too late: the next page takes the focus as it mounts.
+  // Subscribe to the store instead of using an effect. An effect would re-enable the page too late, because the next
+  // page takes the focus as it mounts.
   const unsubscribe = pageSession.store.subscribe(({ isOpeningLink, route }, before) => {
     if (isOpeningLink && !before.isOpeningLink) enable ??= disable(page);
     else if (!isOpeningLink || route !== before.route) {

@@ -7,11 +7,11 @@ interface PartProps {
   readonly blankCount: number;
   readonly isUnfolded: boolean;
   readonly onToggle: () => void;
-  /** The blocks that belong to the part as a whole. */
+  /** The pseudocode blocks that belong entirely to this part. Empty if the part only adds lines to other blocks. */
   readonly children: readonly ReactNode[];
 }
 
-/** A part of the algorithm beyond its core, which unfolds to show its blocks. */
+/** An optional part of the pseudocode, such as retries, which expands to show its blocks. */
 export const AlgorithmPart = ({ blankCount, children, isUnfolded, name, onToggle }: PartProps) => (
   <li className={styles['part']}>
     <div className={styles['top']}>

@@ -27,7 +27,9 @@ interface EditablePseudocodeLineProps {
   readonly children: (code: ReactNode) => ReactNode;
 }
 
-/** Returns the place of a click in its button's text, or undefined for a key press. */
+/**
+ * Returns the character offset at which a button's text was clicked, or undefined if the click came from the keyboard.
+ */
 const clickedOffset = ({
   clientX,
   clientY,
@@ -38,7 +40,10 @@ const clickedOffset = ({
   return caret?.offsetNode === currentTarget.firstChild ? caret?.offset : undefined;
 };
 
-/** A line whose blanks can be retyped in place, followed by the open one's help and each changed one's original. */
+/**
+ * A pseudocode line whose formulas (blanks) can be retyped in place. Below it come the help card for the formula being
+ * edited, and the original of each changed formula.
+ */
 export const EditablePseudocodeLine = ({
   children,
   context,
@@ -55,7 +60,8 @@ export const EditablePseudocodeLine = ({
     flushSync(() => setFormulaEditorOpen(blank, true));
     const field = root.current?.querySelector('textarea');
     field?.setSelectionRange(caret ?? 0, caret ?? field.value.length);
-    // A phone's keyboard would cover the suggestions.
+    // On a touch screen, focus the help card instead of the text field, because the on-screen keyboard would cover the
+    // suggestions.
     focus(matchMedia('(pointer: coarse)').matches ? 'div[data-editor]' : 'textarea');
     scrollLineIntoView(root.current?.parentElement);
   };

@@ -1,7 +1,10 @@
 import styles from './Blank.module.css';
 import type { FormulaEditor } from './use-formula-editor.ts';
 
-/** The field of an open blank. An invisible copy of its text gives it its size, and underlines a mistake or a warning. */
+/**
+ * The text field of a pseudocode formula that is being edited. An invisible copy of the text sets the field's size, and
+ * underlines any mistake or warning.
+ */
 export const FormulaField = ({ editor }: { readonly editor: FormulaEditor }) => {
   const { activeIndex, blank, completions, id, mistake, text } = editor;
   const padded = `${text} `;

@@ -5,7 +5,10 @@ import styles from './PseudocodeLineText.module.css';
 
 interface PseudocodeLineTextProps {
   readonly line: PseudocodeLine;
-  /** Draws a blank in place of its original formula. */
+  /**
+   * Renders the editable formula (blank) with the given ID. If this is undefined or returns nothing, the original
+   * formula is shown.
+   */
   readonly renderBlank?: (id: string) => ReactNode;
 }
 
@@ -15,7 +18,7 @@ const renderWords = (text: string): ReactNode =>
     isKeyword ? <b key={index}>{part}</b> : part,
   );
 
-/** A line of pseudocode with bold keywords, which hangs under its start when it wraps. */
+/** A line of pseudocode with bold keywords. A line that wraps gets a hanging indent. */
 export const PseudocodeLineText = ({
   line: { slots = [], text },
   renderBlank,

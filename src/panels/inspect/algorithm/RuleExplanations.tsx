@@ -7,7 +7,9 @@ import { Button } from '../../../ui/Button.tsx';
 import { playRuleCounterexample } from '../../run/rules/see-rule-break.ts';
 import styles from './AlgorithmView.module.css';
 
-/** Says why each rule of a line is there, and offers the run that breaks without it. */
+/**
+ * Explains why each rule on a pseudocode line is needed, with a button that plays a run that fails without the rule.
+ */
 export const RuleExplanations = ({ rules }: { readonly rules: readonly Rule[] }) => {
   const protocol = useSession(({ run }) => run?.protocol);
   const stories = useMemo(() => protocol?.ruleScenarios?.() ?? [], [protocol]);

@@ -1,4 +1,7 @@
-/** Scrolls the listing as little as possible to show an element, or its start. Returns whether it was out of view. */
+/**
+ * Scrolls the pseudocode listing as little as possible to show an element, or its top if it is too tall. Returns
+ * whether the element was out of view.
+ */
 export const scrollLineIntoView = (line: Element | null | undefined): boolean => {
   const box = line?.closest('[data-listing]');
   if (!line || !box) return false;
@@ -9,7 +12,7 @@ export const scrollLineIntoView = (line: Element | null | undefined): boolean =>
   return Math.abs(distance) >= 1;
 };
 
-/** Shows a line that is out of view, with as many of the lines that led to it as fit. */
+/** If a line is out of view, scrolls to it, and also shows as many of the preceding lines of its block as fit. */
 export const scrollToLineInBlock = (line: Element | null | undefined): void => {
   if (!scrollLineIntoView(line)) return;
   scrollLineIntoView(line?.closest('[data-block]'));

@@ -2,7 +2,9 @@ import { type ComponentProps, useEffect, useLayoutEffect, useRef } from 'react';
 import { pageSession } from '../../../session/store.ts';
 import { scrollToLineInBlock } from './reveal-line.ts';
 
-/** The view follows the first of these that it has. */
+/**
+ * Selectors for the line to keep in view, in order of priority. The listing scrolls to the first selector that matches.
+ */
 const FOLLOWED = [
   '[data-deciding]',
   '[data-chosen]',
@@ -12,10 +14,13 @@ const FOLLOWED = [
 ];
 
 interface Focus {
-  /** The line at which the reader holds the listing. */
+  /**
+   * The ID of the line that the user has scrolled to. While it is set, the listing stays there instead of following the
+   * run.
+   */
   readonly topLine: string | undefined;
   readonly chosenLine: string | undefined;
-  /** Changes with the lines that the run marks. */
+  /** A key that changes whenever the run highlights different lines. */
   readonly stepKey: string;
   /** Reports the line of an open block that is under the pointer. */
   readonly onPoint: (lineId: string | undefined) => void;
@@ -36,7 +41,10 @@ const openRowsOf = (box: Element): readonly HTMLElement[] => [
   ...box.querySelectorAll<HTMLElement>('[data-line]:not([data-folded])'),
 ];
 
-/** Holds the listing at the first line in view, or else at the last one above it. */
+/**
+ * Records the first visible line, or else the last line above the view, as the session's `topLine`, which stops the
+ * listing from following the run. Returns an anchor for that line.
+ */
 const holdAtTop = (box: Element): Anchor | undefined => {
   const rows = openRowsOf(box);
   const { top } = box.getBoundingClientRect();
@@ -48,8 +56,9 @@ const holdAtTop = (box: Element): Anchor | undefined => {
 };
 
 /**
- * Scrolls a listing with the run, unless the reader has scrolled it, points at it or has the focus in it.
- * Their line then stays in place while those above it open and close. Returns the list's props.
+ * Scrolls a pseudocode listing to follow the run, unless the user has scrolled it, is pointing at it or has the focus
+ * in it. In those cases the user's line stays still while blocks above it open and close. Returns the props for the
+ * list element.
  */
 export const usePseudocodeAutoScroll = ({
   chosenLine,
@@ -60,14 +69,14 @@ export const usePseudocodeAutoScroll = ({
   const list = useRef<HTMLUListElement>(null);
   const held = useRef<Anchor>(undefined);
   const pointed = useRef<Anchor>(undefined);
-  /** Any other position is the reader's doing. */
+  /** The scroll position that this hook last set. Any other position means that the user has scrolled. */
   const expectedTop = useRef(0);
   const shown = useRef<Partial<Focus>>({});
 
   const keepPlace = (box: Element): void => {
     const anchor = [pointed.current, held.current].find((each) => each?.row.isConnected);
     const distance = anchor ? (anchorAt(box, anchor.row)?.y ?? 0) - anchor.y : 0;
-    // Any assignment would interrupt a smooth scroll.
+    // Assign `scrollTop` only if needed, because any assignment interrupts a smooth scroll.
     if (Math.abs(distance) >= 1) box.scrollTop += distance;
     pointed.current = anchorAt(box, pointed.current?.row);
     held.current = anchorAt(box, held.current?.row);
@@ -83,7 +92,8 @@ export const usePseudocodeAutoScroll = ({
         box,
         openRowsOf(box).find(({ dataset }) => dataset['line'] === topLine),
       );
-      // A heading that the reader has just opened is already in view.
+      // Do not scroll to a row that is hovered or focused. It is a heading that the user has just opened, so it is
+      // already in view.
       if (held.current && !held.current.row.matches(':hover, :focus-within'))
         box.scrollTop = held.current.y;
     }
@@ -131,7 +141,8 @@ export const usePseudocodeAutoScroll = ({
       pointed.current = undefined;
       held.current = holdAtTop(box);
     },
-    // A lecturer's mouse may merely rest where a slide's listing appears.
+    // Use `pointermove` and not `pointerenter`, because a lecturer's mouse may simply be resting where a slide's
+    // listing appears.
     onPointerMove: ({ currentTarget, target }) => {
       const row = target instanceof Element ? target.closest<HTMLElement>('[data-line], li') : null;
       pointed.current = anchorAt(

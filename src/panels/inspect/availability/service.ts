@@ -20,7 +20,7 @@ export interface PartitionSideService {
 /** A period in which the cluster was partitioned or unavailable. */
 export interface PartitionPeriod {
   readonly fromMicros: Micros;
-  /** Null while it lasts. */
+  /** When the period ended, or null if it is still going on. */
   readonly untilMicros: Micros | null;
   readonly sides: readonly PartitionSideService[];
 }
@@ -46,7 +46,8 @@ export const partitionPeriods = (
       live,
       ...protocol.describePart(live, partition.total, next === null ? statesOf(servers) : []),
     }));
-    // The cluster does not count until all servers have started.
+    // Skip periods in which the cluster is whole and available, and those at time 0 in which its servers are still
+    // starting.
     const isWhole = parts.length === 1 && parts.every(({ able }) => able === true);
     const isStarting = partition.fromMicros === 0 && next?.fromMicros === 0;
     if (isWhole || isStarting) return [];

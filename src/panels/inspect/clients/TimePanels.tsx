@@ -16,7 +16,10 @@ export const SpaceTimePanel = () => {
   return run && <SpaceTimeDiagram run={run} strips={strips} />;
 };
 
-/** The same strips on a time axis, without the lifelines. */
+/**
+ * The Clients tab, which shows the clients' operations and the number of replica states on a time axis, without the
+ * lifelines.
+ */
 export const ClientsPanel = () => {
   const run = useShownRun();
   return run && <SpaceTimeDiagram run={run} strips={strips} isBare />;

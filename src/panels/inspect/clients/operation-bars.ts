@@ -11,11 +11,11 @@ export interface ClientOperationBar {
   readonly place: number;
   readonly client: NodeId;
   readonly fromMicros: number;
-  /** For a pending operation, the end of the simulated time. */
+  /** When the response arrived. For a pending operation, the end of the time simulated so far. */
   readonly toMicros: number;
   readonly outcome: OperationRecord['outcome'];
   readonly record: OperationRecord;
-  /** Whether it is part of the counterexample. */
+  /** True if the operation is part of the consistency violation that is shown. */
   readonly violates: boolean;
   /** The event to seek to: its response, or its invocation while it is pending. */
   readonly event: number;

@@ -13,11 +13,11 @@ interface DiagramToolsProps {
   readonly view: RefObject<DiagramController | null>;
   readonly tracking: AutoScrollMode;
   readonly showsClients: boolean;
-  /** Null where there are no lifelines. */
+  /** Whether logical timestamps are shown. Null omits their button, for a diagram without lifelines. */
   readonly showsTimestamps: boolean | null;
   readonly onTrack: (tracking: AutoScrollMode) => void;
   readonly onZoom: (factor: number) => void;
-  /** Null where the cluster has no client. */
+  /** Shows or hides the clients' lifelines. Null omits the button, as when the cluster has no clients. */
   readonly onShowClients: ((shows: boolean) => void) | null;
 }
 

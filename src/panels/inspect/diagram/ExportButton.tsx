@@ -20,7 +20,10 @@ interface ExportButtonProps {
   readonly view: RefObject<DiagramController | null>;
 }
 
-/** Opens the menu of data files, and lists the diagram among Share's pictures. */
+/**
+ * The button that opens the menu for saving the run as a data file. It also registers the space-time diagram as a
+ * picture that the Share dialog can save.
+ */
 export const ExportButton = ({ run, view }: ExportButtonProps) => {
   const [isOpen, setIsOpen] = useState(false);
   useRegisterSavablePicture('Space-time diagram', (format, signal) =>

@@ -25,7 +25,8 @@ export const MessageKeyboardSelector = ({ run, view }: MessageKeyboardSelectorPr
     (step: 1 | -1): void => {
       const shown = view.current;
       if (shown === null) return;
-      // On a slow computer the frames so far may not have read the messages on screen.
+      // Catch up on the run's history first. On a slow computer, the frames drawn so far may not have read the messages
+      // that are in view.
       indexVisibleEventsFirst(run, MAX_LAG_EVENTS);
       const { messages } = visibleHistoryOf(run);
       const { selection } = pageSession.store.getState();

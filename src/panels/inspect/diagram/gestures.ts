@@ -8,7 +8,9 @@ import { microsToX } from './time-scale.ts';
 
 /** The pointer movement, in pixels, that turns a press into a drag. */
 const SLACK = 4;
-/** The distance within which a press grabs the playhead. A finger is wider than a mouse pointer. */
+/**
+ * The distance in pixels within which a mouse press grabs the playhead. `FINGER_GRIP` is the larger distance for touch.
+ */
 const GRIP = 9;
 const FINGER_GRIP = 18;
 /** Scrubbing within this many pixels of an edge pans the window. */

@@ -7,15 +7,21 @@ import type { PixelLine } from './message-line.ts';
 export interface HighlightMark {
   readonly event: number;
   readonly x: number;
-  /** Null for a cluster-wide event. */
+  /** The y position of the event's lifeline, or null for an event that affects the whole cluster. */
   readonly y: number | null;
-  /** The epoch or tone that determines its colour. */
+  /** The node's epoch (term, view or ballot) or tone at this event, which determines the mark's colour. */
   readonly hue: ReturnType<RunHistory['hueAt']>;
-  /** A message line or lifeline segment from its cause; null for the start of a chain. */
+  /**
+   * The message line or lifeline segment that leads from the event's cause to the event. Null for the first event of a
+   * chain.
+   */
   readonly way: PixelLine | null;
 }
 
-/** More marks than this would blur, so only those nearest the selected event are drawn. */
+/**
+ * The most highlighted events that are drawn. More would blur together, so only those nearest to the selected event are
+ * kept.
+ */
 const MAX_MARKS = 2_000;
 
 /** The run data needed for highlighting. */

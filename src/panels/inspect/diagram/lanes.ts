@@ -4,14 +4,14 @@ import type { NodeId } from '../../../sim/data/identifiers.ts';
 export interface LifelinePositions {
   readonly ids: readonly NodeId[];
   readonly height: number;
-  /** Pixels between two neighbours. */
+  /** The distance between two adjacent lifelines, in pixels. */
   readonly gap: number;
   /** The lifeline's distance from the top in pixels; null for a node that is not shown. */
   readonly yOf: (id: NodeId) => number | null;
 }
 
 const MARGIN = 10;
-/** A cluster of few nodes is not spread over the whole height. */
+/** The largest distance between two lifelines, so that a small cluster is not spread over the whole height. */
 const WIDEST_GAP = 44;
 const LABEL_HEIGHT = 15;
 

@@ -19,7 +19,7 @@ import { type DiagramTimeWindow, microsToX } from './time-scale.ts';
 /** A time range painted on a canvas wider than the viewport, so that scrolling needs no repaint. */
 export interface PaintedCanvasRange {
   readonly window: DiagramTimeWindow;
-  /** In CSS pixels. */
+  /** The sheet's width in CSS pixels. */
   readonly width: number;
   readonly lanes: LifelinePositions;
   /** Height of the axis below the lanes. */
@@ -150,14 +150,14 @@ const paintMessages = (
     path.lineTo(x2, y2);
   }
   context.save();
-  // Lines go below the lifelines, whichever was painted first.
+  // Paint behind the existing content, so that message lines are under the lifelines whichever was painted first.
   context.globalCompositeOperation = 'destination-over';
   for (const [stroke, path] of paths) paintPath(context, path, stroke);
   context.restore();
   for (const mark of marks) paintMark(context, mark);
 };
 
-/** Paints the cross of a message that had been painted as arriving. */
+/** Adds the cross for a message that was first painted as if it would arrive, but was lost later. */
 const paintLateLoss = (
   context: CanvasRenderingContext2D,
   { colours, history, lanes, width, window }: SpaceTimePlot,
@@ -210,7 +210,7 @@ const paintAxis = (
     context.fillRect(x - 0.5, lanes.height, 1, label === null ? TICK_HEIGHT / 2 : TICK_HEIGHT);
     if (label === null) continue;
     context.fillStyle = palette.soft;
-    // A label centred on the start of the run would be clipped.
+    // Left-align the label at time 0, which would be clipped if it were centred.
     const isFirst = atMicros === 0;
     context.textAlign = isFirst ? 'left' : 'center';
     context.fillText(label, x, lanes.height + TICK_HEIGHT + (axisHeight - TICK_HEIGHT) / 2);

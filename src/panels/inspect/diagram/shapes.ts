@@ -32,7 +32,7 @@ export interface PlotColours {
 /** A time range of a run, with its layout and colours. */
 export interface SpaceTimePlot {
   readonly window: DiagramTimeWindow;
-  /** In pixels, without the nodes' names. */
+  /** The plot's width in pixels, excluding the column of node names. */
   readonly width: number;
   readonly lanes: LifelinePositions;
   readonly history: RunHistory;
@@ -173,7 +173,10 @@ export const messageShapes = (
   return { lines, marks };
 };
 
-/** More messages than this in each pixel of width are drawn as density instead of lines. */
+/**
+ * The most messages per pixel of width that are drawn as individual lines. With more, the plot shows their density
+ * instead.
+ */
 const MAX_LINES_PER_PIXEL = 2.5;
 
 /** Whether a plot has too many messages to draw as lines. */
@@ -189,7 +192,10 @@ interface DensityGrid {
   readonly columns: number;
   readonly rows: number;
   readonly top: number;
-  /** Visits the cells that have messages. There can be too many to list. */
+  /**
+   * Calls `visit` for each cell that has messages. It takes a callback because there can be too many cells to collect
+   * in an array.
+   */
   readonly forEachCell: (
     visit: (column: number, row: number, epoch: number | null, opacity: number) => void,
   ) => void;

@@ -37,7 +37,8 @@ export const DivergenceStrip = ({ run, sheet, view }: DivergenceStripProps) => {
     const toX = (micros: number) => microsToX(window, width, micros);
     return divergenceColumns(divergences, toX, width, toX(end));
   }, [divergences, known, version, window, width, end]);
-  // In Dynamo, for example, each server holds other keys, so there are no whole replicas to compare.
+  // Show nothing if the protocol has no whole replicas to compare. In Dynamo, for example, each server stores different
+  // keys.
   if (divergences.every(({ states }) => states === 0)) return null;
   const most = steps.reduce((largest, { states }) => Math.max(largest, states), 3);
   const heightOf = (states: number) =>

@@ -14,7 +14,7 @@ const Lines = ({ lines }: { readonly lines: readonly string[] }) =>
     </ul>
   );
 
-/** A grid's rows and columns have no identity but their position. */
+/** Pairs items with their indices, for use as React keys. A grid's rows and columns have no other identity. */
 const numbered = <Item,>(items: readonly Item[]) => [...items.entries()];
 
 const GridTable = ({ grid, title }: { readonly grid: GridDiagram; readonly title: string }) => {
@@ -56,9 +56,9 @@ const GridTable = ({ grid, title }: { readonly grid: GridDiagram; readonly title
 
 interface FigureTextAlternativeProps {
   readonly figure: Figure;
-  /** Says how the replicas in the figure differ. */
+  /** A sentence that says how the replicas in the figure differ. */
   readonly summary?: string | undefined;
-  /** Whether it replaces the drawing. Otherwise only screen readers find it. */
+  /** True if the text is displayed instead of the drawing. Otherwise it is visible only to screen readers. */
   readonly isVisible?: boolean;
 }
 

@@ -23,7 +23,10 @@ const WaitView = lazyComponent(
 
 interface NonFigureSideViewProps {
   readonly run: Run;
-  /** The view that the user has chosen, and the tab that stands for it. */
+  /**
+   * The view that the user has chosen. `active` is the tab that is highlighted for it, which can differ: a request's
+   * wait, for example, appears under the Messages tab.
+   */
   readonly chosen: SideViewTab;
   readonly active: SideViewTab;
   readonly charts: readonly Chart[];
@@ -32,7 +35,9 @@ interface NonFigureSideViewProps {
   readonly onReplace: (view: SideViewTab, event: MouseEvent) => void;
 }
 
-/** The side view's content, where that is no figure. */
+/**
+ * Renders the side view's content for the tabs that are not figures, such as Try this, What if, States and Algorithm.
+ */
 export const NonFigureSideView = ({
   active,
   charts,

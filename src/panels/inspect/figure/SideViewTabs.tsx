@@ -11,7 +11,7 @@ interface SideViewTabsProps {
   readonly onChange: (id: string) => void;
 }
 
-/** A tab with this share in view has lost only padding. */
+/** A tab counts as fully visible if this fraction of it is in view, since only its padding is then cut off. */
 const WHOLE_SHARE = 0.95;
 
 /** The side view's tabs, always in one row. A menu lists them if they overflow. */
@@ -25,7 +25,7 @@ export const SideViewTabs = (list: SideViewTabsProps) => {
     if (!current || !tabs) return;
     const sizes = new ResizeObserver(() => {
       setOverflows(tabs.scrollWidth > current.clientWidth);
-      // The menu takes its room from the tabs.
+      // Scroll the selected tab back into view, because the overflow menu takes space from the tabs when it appears.
       revealTab(tabs.querySelector('[aria-selected="true"]'));
     });
     const edges = new IntersectionObserver(

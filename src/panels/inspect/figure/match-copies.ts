@@ -20,7 +20,10 @@ const drawnAs = (cell: FigureBox, copy: Copy | undefined): FigureBox => {
   };
 };
 
-/** Two writes of one value share an ID, so a copy that names the cell's request comes first. */
+/**
+ * Finds the stored copy that a figure's cell represents. Two writes of the same value have the same copy ID, so a copy
+ * from the cell's own request is preferred.
+ */
 const findCopy = ({ copy }: FigureBox, copies: readonly Copy[]): Copy | undefined => {
   const equal = copy ? copies.filter(({ id }) => id === copy.id) : [];
   return (
@@ -44,7 +47,7 @@ const matchCell = (
   if (holdings === undefined) return cell;
   if (log === undefined) return drawnAs(cell, findCopy(cell, holdings.copies));
   const copies = copiesAtLocation(holdings, indexPlace(Number(column?.label), log));
-  // A crashed server keeps only the entries on its disk. A tinted cell stands for a snapshot.
+  // Hide an entry that a crashed server does not have on disk. A tinted cell represents a snapshot, and stays.
   if (row.isDown && copies?.length === 0 && cell.style !== 'tinted') return null;
   const copy = copies?.at(-1);
   return isPlaceholder(cell) || copy?.id === SNAPSHOT ? cell : drawnAs(cell, copy);
@@ -60,7 +63,10 @@ const matchGrid = (grid: GridDiagram, servers: readonly ServerStoredData[]): Gri
   })),
 });
 
-/** Gives the copies in a figure the colour and fill of their chips on the stage. */
+/**
+ * Recolours the stored values in a figure to have the same colour and fill as their chips (the small boxes beside a
+ * server) on the stage.
+ */
 export const colourCopiesLikeStage = (
   figure: Figure,
   servers: readonly ServerStoredData[],

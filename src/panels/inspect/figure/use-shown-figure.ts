@@ -22,8 +22,9 @@ const download = async (
 };
 
 /**
- * Returns a protocol's figure as the page shows it: with the stage's copies, colours and marks, and nothing that answers
- * an open question. `difference` says how the logs in it differ.
+ * Returns a protocol's figure adjusted for display. Its values and colours match the stage's, conflicts and discarded
+ * writes are marked, and anything that would answer an open question is removed. `difference` is a sentence on how the
+ * figure's logs differ.
  */
 export const useShownFigure = (
   run: Run,
@@ -38,7 +39,8 @@ export const useShownFigure = (
     ({ mode, pendingSeek }) => pendingSeek !== null && mode !== 'scrubbing',
   );
   const plain = built && colourCopiesLikeStage(built, summary?.servers ?? []);
-  // Like the notes below, the marks could give away an answer. They would also slow a long seek down.
+  // Omit the marks for conflicts and discarded writes while a question is open, because they could give away the
+  // answer. Also omit them during a seek, which they would slow down.
   const marks =
     plain && !isAsking && !isOnTheWay && !isSeekingFar(run)
       ? replicaMarksOf(run, nodes, isPlaying)

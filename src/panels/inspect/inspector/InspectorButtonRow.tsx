@@ -23,12 +23,12 @@ export const InspectorButtonRow = ({ label, buttons = [], children }: InspectorB
         <Button
           // biome-ignore lint/suspicious/noArrayIndexKey: Crash keeps the focus when it turns into Restart
           key={index}
-          // The time bar has a Pause too.
+          // Label the button "Pause this server", to distinguish it from the time bar's Pause button.
           aria-label={button.slot === 'pause' ? `${button.label} this server` : undefined}
           shortcut={button.shortcut}
           tip={button.tip ?? (button.shortcut && button.label)}
           disabled={button.perform === undefined}
-          // A double click on Crash must not also press Restart.
+          // Ignore the second click of a double click on Crash, because the button has turned into Restart by then.
           onClick={({ detail }) =>
             (detail < 2 || button.slot !== 'crash') && performInspectorAction(session, button)
           }

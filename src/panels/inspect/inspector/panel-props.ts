@@ -8,7 +8,7 @@ export interface InspectorPanelProps {
   readonly run: Run;
   readonly reader: VariableReader;
   readonly listing: Listing;
-  /** Whether the panel may link to Algorithm and States. */
+  /** True if the page has the side view, so that the panel may link to its Algorithm and States tabs. */
   readonly hasSideView: boolean;
 }
 

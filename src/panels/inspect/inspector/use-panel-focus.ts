@@ -1,11 +1,15 @@
 import { type RefObject, useLayoutEffect } from 'react';
 
-/** Returns the node on the stage from which the user has opened a panel, if the panel should take the focus from it. */
+/**
+ * Returns the stage element from which the user opened the panel, if the panel should take the focus from it. Otherwise
+ * returns null.
+ */
 const findOpener = (): SVGElement | null => {
   const { activeElement, body } = document;
   if (activeElement instanceof SVGElement)
     return activeElement.matches(':focus-visible') ? activeElement : null;
-  // On a phone the stage is hidden, and so loses the focus, while the panel's code is still loading.
+  // On a phone, opening the panel hides the stage, so the opener has already lost the focus by the time the panel's
+  // code has loaded. Use the selected node instead.
   return activeElement === body && navigator.userActivation?.hasBeenActive
     ? document.querySelector<SVGElement>(
         '[data-hidden="true"] [data-selected="true"] > [role="button"]',
@@ -13,7 +17,10 @@ const findOpener = (): SVGElement | null => {
     : null;
 };
 
-/** Gives a panel the focus if a key opened it from the stage, and hands the focus back when it closes. */
+/**
+ * Moves the focus to a panel that was opened from the stage by keyboard, and returns the focus to the stage when the
+ * panel closes.
+ */
 export const usePanelFocus = (panel: RefObject<HTMLElement | null>): void =>
   useLayoutEffect(() => {
     const { current } = panel;
@@ -21,7 +28,8 @@ export const usePanelFocus = (panel: RefObject<HTMLElement | null>): void =>
     if (opener === null) return undefined;
     current?.focus({ preventScroll: true });
     return () => {
-      // On a phone, the stage is hidden until this render has finished.
+      // Wait for a microtask, because on a phone the stage stays hidden, and cannot take the focus, until this render
+      // has finished.
       if (current?.contains(document.activeElement)) queueMicrotask(() => opener.focus());
     };
   }, [panel]);

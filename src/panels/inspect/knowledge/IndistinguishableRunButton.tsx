@@ -12,7 +12,10 @@ import { SentenceWithValues } from '../../common/SentenceWithValues.tsx';
 import styles from './Knowledge.module.css';
 import { useIndistinguishableRun } from './use-indistinguishable-run.ts';
 
-/** Offers another run that gives a node the same inputs. One button leads there and back, so it keeps the focus. */
+/**
+ * The footer of a node's panel that suggests an indistinguishable run, which is another run in which the node has had
+ * the same inputs. The same button shows that run and returns from it, so it keeps the focus.
+ */
 export const IndistinguishableRunButton = ({ node: { id } }: { readonly node: NodeView }) => {
   const session = useContextSession();
   const indistinguishableRun = useIndistinguishableRun(id);

@@ -4,7 +4,10 @@ import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Knowledge.module.css';
 
-/** Says, in the setup line's place, that the stage shows another run than the user's. */
+/**
+ * Replaces the setup line while the stage shows an indistinguishable run instead of the user's own. It says so, and has
+ * a "Back to my run" button.
+ */
 export const IndistinguishableRunNotice = ({
   observer,
   isWide,

@@ -7,11 +7,17 @@ import { isManualWait } from '../../../sim/scenario/manual-timeouts.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Knowledge.module.css';
 
-/** A paused server's timer can be overdue: it fires when the server resumes. */
+/**
+ * Formats the time until a timer fires, or " is due" if none is left. A paused server's timer can be overdue, and fires
+ * when the server resumes.
+ */
 const formatTimeLeft = (leftMicros: Micros): string =>
   leftMicros > 0 ? ` in ${formatDuration(leftMicros)}` : ' is due';
 
-/** A node's running timers. The time left would flicker during Play, where the ring on the stage shows it. */
+/**
+ * Lists a node's running timers. The time left is shown only while paused: during playback it would flicker, and the
+ * ring around the node on the stage shows it.
+ */
 export const NodeTimerList = ({
   node,
   nowMicros,

@@ -21,12 +21,18 @@ const HEARD_TIP =
 interface Props {
   readonly run: Run;
   readonly node: NodeView;
-  /** The columns of the table just above, which has its own row for Last heard. */
+  /**
+   * The peers that are columns of the variables table above. If there are any, that table has its own "Last heard" row,
+   * so this component omits it.
+   */
   readonly columns?: readonly NodeId[] | undefined;
   readonly timerNames?: ReadonlyMap<string, string>;
 }
 
-/** A node's timers, its wait and its silent peers. Why? needs the whole cluster, so the caption answers it. */
+/**
+ * Shows a node's timers, what it is waiting for, and when it last heard from its peers. The Why? button answers in the
+ * caption, because the real cause needs knowledge of the whole cluster, which a node's panel does not use.
+ */
 export const NodeWaitSection = ({ run, node, columns = [], timerNames }: Props) => {
   const session = useContextSession();
   const isNearQuestion = useIsNearQuestion();

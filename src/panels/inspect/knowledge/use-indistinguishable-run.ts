@@ -15,13 +15,18 @@ import { useIsNearQuestion } from '../../../session/story/use-is-near-question.t
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { useAsync } from '../../common/use-async.ts';
 
-/** Returns the indistinguishable run to offer for a node at the moment shown. The search ends with the component. */
+/**
+ * Searches for an indistinguishable run (another run in which node `id` has had the same inputs up to the moment
+ * shown). Returns null until one is found. Unmounting cancels the search.
+ */
 export const useIndistinguishableRun = (id: NodeId): IndistinguishableRun | null => {
   const session = useContextSession();
-  // The offer reveals the real fault, which a lecturer may be hiding with the stage.
+  // Make no suggestion if the stage is hidden. The suggestion reveals the real fault, which a lecturer may have hidden
+  // the stage to conceal.
   const hasOnlyColumn = usePageLayout(({ pictures }) => pictures === 'side');
   const isInColumn = useSession(({ inspectorPlace }) => inspectorPlace === 'column');
-  // Only the page's own run, or its pair, has a strip that leads back.
+  // Only the page's own run and its second cluster can show the other run, because only they have the strip that leads
+  // back from it.
   const isOnPage = primarySessionOf(session) === pageSession;
   const isAllowed = !useIsNearQuestion() && !(isInColumn && hasOnlyColumn) && isOnPage;
   const scenario = useSession(({ run }) => run?.scenario);

@@ -2,8 +2,9 @@ import { colourSampler } from '../diagram/palette.ts';
 import { type PictureFormat, pictureFontsOf } from './picture-font.ts';
 
 /*
- * A saved SVG file is opened by programs that know less than a browser. As seen in librsvg 2.54 and
- * LibreOffice 7.4, the copy must do without `paint-order`, `textLength`, `pathLength` and weights such as 680.
+ * A saved SVG file is opened by programs that support less of SVG than a browser does. Tests with librsvg 2.54 and
+ * LibreOffice 7.4 showed that the copy must avoid `paint-order`, `textLength`, `pathLength` and font weights such as
+ * 680.
  */
 
 /** The styles that are written only where a child differs from its parent. */
@@ -24,7 +25,10 @@ const STYLES = [
 const PAGE_ATTRIBUTE =
   /^(?:class|style|role|tabindex|color|transform-origin|textLength|lengthAdjust|pathLength|aria-.*|data-.*)$/;
 
-/** A card's waiting time can be pressed too, but belongs in the picture. */
+/**
+ * Matches the buttons on a client's card, which are left out of the picture. The card's waiting time is a button too,
+ * but is kept.
+ */
 const CARD_BUTTON = '[data-tool]:not([data-tool$=" wait"])';
 
 const LIGHTEST_BOLD = 600;
@@ -71,16 +75,19 @@ const measureText = (element: Element, copier: Copier): number => {
   return width;
 };
 
-/** The share of a line that lies before its `x`. */
+/** For each `text-anchor`, the fraction of a line of text that lies to the left of its `x`. */
 const ANCHOR_SHARES: Readonly<Record<string, number>> = { middle: 0.5, end: 1 };
 
-/** Narrows a line that would be wider in the file than on screen, and so would leave its chip. */
+/**
+ * Squeezes a line of text horizontally if it would be wider in the file's font than on screen, and so would overflow
+ * its box.
+ */
 const fitLine = (copy: Element, source: SVGTextElement, copier: Copier): void => {
   if (source.querySelector('[x], [dy]')) return;
   const room = Number(source.getAttribute('textLength') ?? source.getComputedTextLength());
   const scale = room / measureText(source, copier);
   if (!(scale < 0.99)) return;
-  // librsvg and LibreOffice both misplace a scaled line that is centred, so it is placed by its start.
+  // Anchor the text at its start, because librsvg and LibreOffice both misplace a scaled line that is centred.
   const before = room * (ANCHOR_SHARES[getComputedStyle(source).textAnchor] ?? 0);
   const start = Number(source.getAttribute('x')) - before;
   const narrowing = `translate(${start.toFixed(1)}) scale(${scale.toFixed(3)} 1)`;
@@ -89,10 +96,16 @@ const fitLine = (copy: Element, source: SVGTextElement, copier: Copier): void =>
   copy.setAttribute('transform', `${copy.getAttribute('transform') ?? ''} ${narrowing}`.trim());
 };
 
-/** LibreOffice drops an ordinary space beside a `tspan`, which makes `saved in21 ms`. */
+/**
+ * Replaces a leading or trailing space with a non-breaking one. LibreOffice drops an ordinary space beside a `tspan`,
+ * which would give `saved in21 ms`.
+ */
 const keepOuterSpaces = (text: string): string => text.replace(/^ | $/g, '\u00a0');
 
-/** Style sheets and animations also move things, each about an origin of its own. */
+/**
+ * Writes an element's actual on-screen transform as a matrix. Copying the attribute would not do, because style sheets
+ * and animations also move elements, each about its own origin.
+ */
 const copyTransform = (copy: Element, source: Element): void => {
   const [outer, inner] = [source.parentElement, source].map((each) =>
     each instanceof SVGGraphicsElement ? each.getScreenCTM() : null,
@@ -103,7 +116,10 @@ const copyTransform = (copy: Element, source: Element): void => {
   if (numbers !== '1 0 0 1 0 0') copy.setAttribute('transform', `matrix(${numbers})`);
 };
 
-/** Converts dashes to pixels. A timer's ring of 200 pixels with `pathLength="4"` has a dash of 1, which is 50 pixels. */
+/**
+ * Converts dash lengths from `pathLength` units to pixels. For example, on a timer's ring that is 200 pixels long with
+ * `pathLength="4"`, a dash of 1 becomes 50 pixels.
+ */
 const scaleDashes = (copy: Element, source: Element, style: CSSStyleDeclaration): void => {
   if (!(source instanceof SVGGeometryElement) || !source.hasAttribute('pathLength')) return;
   const unitPixels = source.getTotalLength() / source.pathLength.baseVal;
@@ -114,7 +130,10 @@ const scaleDashes = (copy: Element, source: Element, style: CSSStyleDeclaration)
   );
 };
 
-/** Splits a text into its halo and then its letters. Without `paint-order`, the halo of one text would cover them. */
+/**
+ * Splits a text with a halo (an outline behind its letters) into two elements, first the halo and then the letters.
+ * Without `paint-order`, a single element's stroke would cover its letters.
+ */
 const splitHalo = (text: Element): readonly Element[] => {
   const halo = document.importNode(text, true);
   for (const each of [halo, ...halo.children]) each.setAttribute('fill', 'none');

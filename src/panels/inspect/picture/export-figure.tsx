@@ -36,7 +36,7 @@ export interface ExportablePicture<Layout = FigureLayout> {
   readonly title: string;
   readonly subtitle?: string | undefined;
   readonly description: readonly string[];
-  /** Returns shapes, or else elements that are already drawn. */
+  /** Lays the picture out in the given space. Returns either shapes to draw or an element that is already drawn. */
   readonly layOut: (space: FigureSize) => Layout;
 }
 
@@ -51,7 +51,8 @@ export const exportPicture = async (
   format: PictureFormat,
 ): Promise<string> => {
   const layout = layOut(SPACE);
-  // Without the page's font, a PNG would keep a wider one that overflows the boxes.
+  // Embed the page's font for a PNG. Otherwise the text would be rasterised in a wider fallback font, and overflow its
+  // boxes.
   const fontStyles = format === 'png' && (await loadFontStyles());
   const width = Math.ceil(
     Math.max(layout.width, textWidth(`${title}    ${subtitle ?? ''}`, FONT.large)) + 2 * MARGIN,

@@ -1,11 +1,12 @@
 import { dataUrlOf } from '../diagram/export/png.ts';
 
 const inlineRule = async (rule: CSSRule): Promise<string> => {
-  // The pictures were measured in this window, whose size the image does not have.
+  // Evaluate media queries now. The content was laid out in this window, and the exported image has a different size.
   if (rule instanceof CSSMediaRule)
     return matchMedia(rule.conditionText).matches ? inlineRules([...rule.cssRules]) : '';
   const path = rule instanceof CSSFontFaceRule && /url\("?([^")]+)/.exec(rule.cssText)?.[1];
-  // An exported file has its fonts inline, and may fetch nothing.
+  // A font that is already a data URL needs no fetch. That is the case in an exported HTML file, which is not allowed
+  // to fetch anything.
   if (!path || path.startsWith('data:')) return rule.cssText;
   // Offline, a font that the page has never needed may be missing.
   const response = await fetch(
@@ -19,7 +20,8 @@ const inlineRules = async (rules: readonly CSSRule[]): Promise<string> =>
 
 const listPageRules = (): readonly CSSRule[] =>
   [...document.styleSheets]
-    // A sheet that a browser's translator has added cannot be read.
+    // Skip style sheets from other origins, such as one added by the browser's translator, because their rules cannot
+    // be read.
     .filter(({ href }) => href === null || new URL(href).origin === location.origin)
     .flatMap(({ cssRules }) => [...cssRules]);
 

@@ -10,7 +10,7 @@ interface RunDiagramViewProps {
   readonly className?: string | undefined;
 }
 
-/** A run's message diagram. It has its natural size, and scales to any that its class gives it. */
+/** Renders a run's message diagram as SVG, at its natural size unless `className` sets another. */
 export const RunDiagramView = ({ className, drawing }: RunDiagramViewProps) => {
   const { description, layout } = drawing;
   const [width, height] = [layout.width + 2 * MARGIN, layout.height + 2 * MARGIN];

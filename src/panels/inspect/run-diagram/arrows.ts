@@ -10,20 +10,25 @@ import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { ArrowEndpoint } from './model.ts';
 import type { PlacedColumn } from './strip.ts';
 
-/** The part of the distance between two lifelines by which a message that has not arrived stops short. */
+/**
+ * The arrow of a message that has not arrived stops short of its receiver's lifeline, by this fraction of the distance
+ * between two lifelines.
+ */
 const SHORTFALL = 0.27;
-/** A round with more arrows than this has thin ones. */
+/** The most arrows that a column draws in bold. With more, all its arrows are thin. */
 const MAX_BOLD_ARROWS = 8;
 const STROKE_WIDTHS = { thin: 0.9, bold: 1.4 } as const;
 
-/** A message's line in the strip. `y` counts lifelines from 0. */
+/** The line of one message in the diagram. In `from` and `to`, `y` is not in pixels but counts lifelines from 0. */
 export interface MessageArrow extends Pick<ArrowEndpoint, 'colour' | 'isRefusal' | 'kind'> {
   readonly from: FigurePoint;
   readonly to: FigurePoint;
   readonly strokeWidth: number;
 }
 
-/** Joins the end of each message to its start. */
+/**
+ * Returns a line for each message in the columns, from its send to its delivery, its loss or its position in flight.
+ */
 export const listMessageArrows = (
   columns: readonly PlacedColumn[],
   laneOf: (node: NodeId) => number,
@@ -66,7 +71,10 @@ const hollowArrow = (
   return path(`M${from.x} ${from.y}L${behind(11)}${head}`, colour, { strokeWidth });
 };
 
-/** Draws a message along its route. One that continues in the next row has no head, cross or ring. */
+/**
+ * Draws a message's arrow along its route. If the arrow `continues` in the diagram's next row, it is drawn without an
+ * end (arrowhead, cross or ring).
+ */
 export const drawMessageArrow = (
   route: readonly FigurePoint[],
   { isRefusal, kind, strokeWidth }: MessageArrow,

@@ -8,7 +8,7 @@ import type { Run } from '../../../sim/run/run.ts';
 import { isPlaced } from '../../../sim/scenario/regions.ts';
 import type { LifelineNote } from './model.ts';
 
-/** A box without its position. */
+/** A text box for a lifeline of the message diagram, without its event and node. */
 export type LifelineBoxContent = Omit<LifelineNote, 'event' | 'node'>;
 
 const SETBACKS: readonly NoteOutcome[] = ['aborted', 'refused', 'blocked', 'diverged', 'suspected'];
@@ -19,7 +19,10 @@ const plain = (kind: LifelineNote['kind'], text: string): LifelineBoxContent => 
   colour: 'neutral',
 });
 
-/** Columns have no time scale, so a run that is about distances says how long each request took. */
+/**
+ * Returns the box for a client's step, which is "gives up" after a timeout. In a run with regions, a completed request
+ * gets a box with its duration, because the diagram's columns are not to scale.
+ */
 const describeClientStep = (
   run: Run,
   { atMicros, effects, index }: EventRecord,
@@ -34,7 +37,10 @@ const describeClientStep = (
     : [];
 };
 
-/** A box precedes its step's arrows, so it names a message that the step sent first and then counted in its quorum. */
+/**
+ * Returns ", counting its own …" if the step sent a message and then counted that message in its quorum, and otherwise
+ * the empty string. The box is drawn before the step's arrows, so the count would otherwise look one too high.
+ */
 const nameOwnVote = (protocol: Run['protocol'], event: EventRecord, note: NoteEffect): string => {
   if (event.kind !== 'deliver' || !note.quorum?.includes(event.message.message.type)) return '';
   const { label } = protocol.describeMessage(event.message.message);
@@ -44,7 +50,10 @@ const nameOwnVote = (protocol: Run['protocol'], event: EventRecord, note: NoteEf
   return hasVoted ? `, counting its own ${label}` : '';
 };
 
-/** Returns whether a box has a stored value's words or amount: `n4 suspected` says `n4?`, and `slews −2 ms` says `moved −2 ms`. */
+/**
+ * Returns whether a box's `text` already conveys a node's stored `value`, by containing its words or its amount. For
+ * example, `n4 suspected` conveys `n4?`, and `slews −2 ms` conveys `moved −2 ms`.
+ */
 const says = (text: string, value: string): boolean =>
   value.includes(text) ||
   value
@@ -52,7 +61,10 @@ const says = (text: string, value: string): boolean =>
     .split(/[ ?]/)
     .every((word) => text.includes(word));
 
-/** Returns a step's outcomes and callouts, a role that a request gives it and, without epochs, a value that it stores. */
+/**
+ * Returns the boxes for a server's step: its outcomes and important callouts, or a leading role that a client's request
+ * gave it. If the server has no epoch (term, view or ballot), a newly stored value also gets a box.
+ */
 const describeServerStep = ({ protocol }: Run, event: EventRecord): LifelineBoxContent[] => {
   const { after, before, effects, node } = event;
   if (after === null) return [];

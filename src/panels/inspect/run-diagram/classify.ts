@@ -2,22 +2,25 @@ import { isServerId } from '../../../sim/data/identifiers.ts';
 import { isSameValue } from '../../../sim/data/same-value.ts';
 import type { MessageTrace, TracedMessage } from './trace.ts';
 
-/** The messages that are not routine. */
+/** A trace's messages other than routine ones such as heartbeats, divided into originals and retries. */
 export interface NonRoutineMessages {
-  /** Those that say something new. */
+  /** The messages that do not repeat an earlier one. */
   readonly originals: ReadonlySet<TracedMessage>;
-  /** Maps each of the others to the original that it repeats. */
+  /** Maps each retry to the original that it repeats. */
   readonly repeats: ReadonlyMap<TracedMessage, TracedMessage>;
 }
 
-/** Returns whether a message is a reliable channel's receipt, which is no part of the protocol. */
+/** Returns whether a message is a reliable channel's delivery receipt, which is not part of the protocol itself. */
 export const isChannelAcknowledgement = ({ isRoutine, sent }: TracedMessage): boolean =>
   isRoutine === true && sent.message.type === 'received';
 
 const isPeriodic = ({ family, isRoutine }: TracedMessage): boolean =>
   isRoutine ?? family === 'heartbeat';
 
-/** Returns a key that a message shares with its retries. A campaign that fails again in a higher epoch is a retry too. */
+/**
+ * Returns a key that is equal for a message and its retries. The key of a vote or an acknowledgement ignores the epoch
+ * (term, view or ballot), so an election that is repeated in a higher epoch counts as a retry.
+ */
 const retryKeyOf = (message: TracedMessage): string => {
   const { epoch, family, isLost, label, sent } = message;
   const ignoresEpoch = family === 'vote' || family === 'acknowledgement';
@@ -35,8 +38,9 @@ const requestKeyOf = ({ label, sent }: TracedMessage): string =>
   [sent.from, sent.to, sent.message.type, label].join();
 
 /**
- * Returns a message as the request that it repeats, if it only passes for a heartbeat. A worker that waits for
- * a lock sends ACQUIRE again and again. The stage draws those retries as quietly as heartbeats, but a diagram counts them.
+ * If a message that is classed as a heartbeat really repeats an earlier request, returns it with that request's family.
+ * For example, a worker that waits for a lock resends ACQUIRE. The stage draws those retries as faintly as heartbeats,
+ * but the diagram must count them.
  */
 const asRequest = (
   message: TracedMessage,
@@ -56,7 +60,10 @@ export const isRedundantRetransmission = (
   original.endEvent > step.event.index &&
   isSameValue(original.sent.message, sent.message);
 
-/** Finds the new messages and their retries. Heartbeats count only if they have `keptType`, and acknowledgements if their cause does. */
+/**
+ * Classifies a trace's messages as originals and retries, leaving out routine ones. A heartbeat is included only if its
+ * type is `keptType`, and an acknowledgement only if the message that caused it is included.
+ */
 export const classifyMessages = (
   { firstEvent, steps }: MessageTrace,
   keptType?: string,
@@ -66,10 +73,11 @@ export const classifyMessages = (
   const byKey = new Map<string, TracedMessage>();
   const requests = new Map<string, TracedMessage>();
   for (const { event, isFault, sends, trigger } of steps) {
-    // A fault or a repair makes a retry worth drawing again.
+    // After a fault or a repair, forget earlier messages, so that the next retry counts as an original and is drawn.
     if (isFault) byKey.clear();
     const hasNewCause = event.kind === 'operation' || (trigger && originals.has(trigger));
-    // A probe that another server has asked for is not periodic.
+    // True if the step sends a single message because another server asked for it. A probe sent in this way does not
+    // count as periodic.
     const isRequested =
       hasNewCause &&
       sends.length === 1 &&

@@ -15,11 +15,11 @@ export interface RunDiagramDrawing {
   readonly layout: FigureLayout;
   /** The diagram as text, one line for each column. */
   readonly description: readonly string[];
-  /** Whether it reaches the moment shown, with text of at least 9 points when it fills a 16:9 slide. */
+  /** True if the diagram reaches the moment shown, and its text is at least 9 points when it fills a 16:9 slide. */
   readonly fitsSlide: boolean;
 }
 
-/** A story is drawn to its end even if that takes more than a slide. */
+/** The larger limits for a story's diagram, which is drawn to its end even if it does not fit on one slide. */
 const STORY_LIMITS: DiagramSizeLimits = { columns: 400, arrows: 3_000, events: 30_000 };
 
 const draw = (run: Run, diagram: RunDiagram): RunDiagramDrawing | null => {
@@ -36,7 +36,10 @@ const draw = (run: Run, diagram: RunDiagram): RunDiagramDrawing | null => {
 export const drawRunDiagram = (run: Run): RunDiagramDrawing | null =>
   draw(run, buildRunDiagram(run));
 
-/** Like `drawRunDiagram`, for a picture of its own: a story may be larger, and any other long run keeps its latest actions. */
+/**
+ * Like `drawRunDiagram`, for an exported picture. A story gets larger limits, and any other run that is too long is
+ * drawn from its latest actions instead of from its beginning.
+ */
 export const drawRunDiagramForExport = (run: Run): RunDiagramDrawing | null => {
   const moment = readRunPositionFacts(run);
   const build = isStory(run.scenario)

@@ -1,13 +1,17 @@
 import { isFreePlay } from '../../../protocols/free-play.ts';
 import type { Run } from '../../../sim/run/run.ts';
 
-/** The size at which a diagram ends. One round of a large cluster can have thousands of arrows. */
+/**
+ * The limits at which a message diagram is cut off. Arrows have their own limit, because one round in a large cluster
+ * can have thousands.
+ */
 export interface DiagramSizeLimits {
   readonly columns: number;
   readonly arrows: number;
   readonly events: number;
 }
 
+/** The default limits of a message diagram. */
 export const DEFAULT_DIAGRAM_SIZE_LIMITS: DiagramSizeLimits = {
   columns: 48,
   arrows: 600,
@@ -27,7 +31,8 @@ export const findFirstDiagramEvent = (run: Run): number => {
   const actionMicros = run.events.atMicrosOf(action) ?? 0;
   const earlier = captions.find(({ atMicros }) => atMicros > 0 && atMicros < actionMicros);
   if (earlier === undefined) return action;
-  // A story that was recorded in free play is not about how its cluster started.
+  // A story that was recorded in free play is not about how its cluster started, so begin at its first caption instead
+  // of at the run's first event.
   return freePlay && story === undefined
     ? run.events.countUntil(earlier.atMicros - 1)
     : run.firstEventCount;

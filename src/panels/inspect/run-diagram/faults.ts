@@ -6,10 +6,16 @@ import type { Run } from '../../../sim/run/run.ts';
 import type { InterventionKind } from '../../../sim/scenario/intervention.ts';
 import type { CutOffGroups } from './model.ts';
 
-/** Arrows and boxes already show these actions, and those on one message. */
+/**
+ * The kinds of action that get no column, because the diagram's arrows and boxes already show them. Actions on a single
+ * message get none either.
+ */
 const UNNAMED: readonly InterventionKind[] = ['operation', 'hold', 'release'];
 
-/** Returns the groups of servers that cannot reach the largest, each with the clients that reach no other. */
+/**
+ * Returns the groups of servers that cannot reach the largest group. Each group includes the clients that can reach
+ * only that group.
+ */
 export const findCutOffGroups = (world: WorldView): CutOffGroups => {
   const members = clusterMembersOf(world);
   return connectedComponents(members, cutLinksOf(world, members))
@@ -23,7 +29,8 @@ export const isFaultWithColumn = (run: Run, event: EventRecord): boolean => {
   if (event.kind !== 'intervention' || event.skipped !== undefined) return false;
   const action = event.entry.intervention;
   if (action.kind !== 'partition') return !('message' in action || UNNAMED.includes(action.kind));
-  // The page repeats a partition to put a new client on the larger side.
+  // Skip a partition that changes nothing. The page repeats the current partition in order to put a new client on its
+  // larger side.
   const before = findCutOffGroups(run.fork(event.index));
   return before.length === 0 || !isSameValue(before, findCutOffGroups(run.fork(event.index + 1)));
 };

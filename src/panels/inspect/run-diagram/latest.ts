@@ -30,10 +30,16 @@ export function* buildDiagramOfLatestActions(
   return best;
 }
 
-/** A busy cluster fills a diagram within this many events, so a first attempt reads no more. */
+/**
+ * The limits for a cheap first attempt. A busy cluster fills a diagram within 1,200 events, so reading more would be
+ * wasted.
+ */
 const TRIAL_LIMITS: DiagramSizeLimits = { ...DEFAULT_DIAGRAM_SIZE_LIMITS, events: 1_200 };
 
-/** Returns a later start, from which the latest events should fill half a diagram. It prefers an action. */
+/**
+ * Returns a later start event for a diagram that does not reach the moment, chosen so that the remaining events should
+ * fill about half a diagram. It prefers to start at an action.
+ */
 const findLaterStart = (
   { endEvent, firstEvent, isFull }: RunDiagram,
   moment: RunPositionFacts,
@@ -45,7 +51,10 @@ const findLaterStart = (
   return actionEvents.find((event) => event >= start) ?? start;
 };
 
-/** Extends a diagram to a moment. A busy cluster fills it early, so a tracer that has read little gets a trial first. */
+/**
+ * Extends a diagram to a moment. If the tracer has read few events so far, first tries `TRIAL_LIMITS`, because a busy
+ * cluster fills the diagram early.
+ */
 function* extendWithTrial(
   moment: RunPositionFacts,
   tracer: MessageTracer,
@@ -63,7 +72,10 @@ export interface ExtendableDiagram {
   readonly tracer: MessageTracer;
 }
 
-/** Returns the last tracer if the run has only grown since. Otherwise a new one begins at the same event, if that is still in the past. */
+/**
+ * Returns the tracer to use for a moment. The `last` tracer is reused if the run has only grown since. Otherwise a new
+ * tracer starts at the same event as `last`, or at the run's start if that event is no longer in the past.
+ */
 const chooseTracer = (moment: RunPositionFacts, last: MessageTracer | undefined): MessageTracer => {
   const { eventCount, run, startEvent } = moment;
   const isKept = last && last.firstEvent >= startEvent && last.firstEvent < eventCount;
@@ -71,7 +83,10 @@ const chooseTracer = (moment: RunPositionFacts, last: MessageTracer | undefined)
   return last.canExtendTo(moment) ? last : new MessageTracer(run, last.firstEvent);
 };
 
-/** Returns a diagram that reaches a moment. It extends the last one, until that is full and drops its first half. */
+/**
+ * Returns a diagram that reaches a moment, by extending the `last` tracer's. When the diagram is full, it is rebuilt
+ * without its first half.
+ */
 export function* buildDiagramUpTo(
   moment: RunPositionFacts,
   last?: MessageTracer,
@@ -80,7 +95,8 @@ export function* buildDiagramUpTo(
   for (;;) {
     const diagram = yield* extendWithTrial(moment, tracer);
     const start = findLaterStart(diagram, moment);
-    // In a very large cluster, the messages that are already in flight fill the diagram.
+    // Give up if moving the start cannot help. In a very large cluster, the messages already in flight fill the diagram
+    // by themselves.
     const isStuck = diagram.endEvent <= diagram.firstEvent || start >= moment.eventCount;
     if (reaches(diagram, moment) || isStuck) return { diagram, tracer };
     tracer = new MessageTracer(moment.run, start);

@@ -9,7 +9,7 @@ import { regionNameOf } from '../../../sim/scenario/regions.ts';
 import { findCutOffGroups } from './faults.ts';
 import type { RunDiagramColumn } from './model.ts';
 
-/** A larger cluster shows only the servers that take part. */
+/** The largest cluster in which every server gets a lifeline. In a larger one, only the servers that take part do. */
 const MAX_IDLE_CLUSTER = 7;
 const MAX_VALUE_CHARACTERS = 12;
 
@@ -30,7 +30,10 @@ const describeLifeline = (run: Run, start: WorldView, id: NodeId): FigureHeading
   };
 };
 
-/** Lists the lifelines from the top. The sides of the first partition lie together, with their clients outermost. */
+/**
+ * Lists the diagram's lifelines from top to bottom. The nodes on each side of the first partition are grouped together,
+ * with their clients at the top and bottom edges.
+ */
 export const listLifelines = (
   run: Run,
   start: WorldView,

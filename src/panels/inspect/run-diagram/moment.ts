@@ -3,7 +3,10 @@ import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { findFirstDiagramEvent, findLastKeyEvent, listActionEvents } from './extent.ts';
 
-/** The facts about a run's position that a diagram needs. They are read first, because the run plays on during a build. */
+/**
+ * A snapshot of the facts about a run's current position that a message diagram needs. They are read up front, because
+ * the run keeps playing while the diagram is built.
+ */
 export interface RunPositionFacts extends Pick<Run, 'eventCount' | 'nowMicros'> {
   readonly run: Run;
   readonly harm: MarkedViolation | null;

@@ -3,11 +3,14 @@ import type { FigurePoint, FigureSize } from '../../../figures/shapes.ts';
 /** A rectangle, centred on its position. */
 export type Obstacle = FigurePoint & FigureSize;
 
-/** A bend costs as much as this length. */
+/** The penalty for each bend in a route, as an equivalent extra length. */
 const BEND_COST = 6;
-/** The part of a box's outline that lies outside it. */
+/** How far a box's outline extends beyond its rectangle. */
 const BORDER = 1;
-/** How far a route stays from the sides of a box. Marks are at least this far from it. */
+/**
+ * How far a route stays from the left and right sides of a box. The ends of arrows are always at least this far from a
+ * box.
+ */
 const SIDE_CLEARANCE = 1.5;
 
 /** Returns whether a line from left to right passes through a rectangle. */
@@ -60,14 +63,18 @@ const shortestRoute = (
   return reached.find(({ end }) => end === to)?.points ?? [from, to];
 };
 
-/** Returns the points of a short line that only goes rightwards, and passes above or below boxes at a clearance. */
+/**
+ * Returns the points of a short route from `from` to `to`. The route only goes rightwards, and passes above or below
+ * the `boxes` at a distance of `clearance`.
+ */
 export const routeAround = (
   from: FigurePoint,
   to: FigurePoint,
   boxes: readonly Obstacle[],
   clearance: number,
 ): readonly FigurePoint[] => {
-  // Most boxes are never in the way, so the search knows only those that an earlier attempt met.
+  // Most boxes are never in the way, so the search starts with none, and adds only the boxes that its previous route
+  // crossed.
   const improve = (
     points: readonly FigurePoint[],
     known: readonly Obstacle[],

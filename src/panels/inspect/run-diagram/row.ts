@@ -25,7 +25,10 @@ import type { PlacedColumn, PlacedMark } from './strip.ts';
 /** The height of a line of a heading or of the footer. */
 export const TEXT_LINE_HEIGHT = 14;
 const TALLEST_BOX = 4 + 2 * FONT.small;
-/** Arrows that pass the same box take turns among this many distances from it. */
+/**
+ * The number of different clearances at which arrows pass a box. Arrows use them in turn, so that they do not lie on
+ * top of each other.
+ */
 const TRACKS = 3;
 const MIN_CLEARANCE = 2.5;
 
@@ -48,7 +51,10 @@ export interface SharedRowLayout extends Pick<RunDiagram, 'cutOff' | 'lifelines'
   readonly pitch: number;
 }
 
-/** A part of the strip, with the conversions to its row's coordinates. */
+/**
+ * One row of the diagram. It covers the x range from `start` to `end` of the unwrapped strip of columns, and converts
+ * the strip's coordinates to its own.
+ */
 interface Row extends SharedRowLayout {
   readonly start: number;
   readonly end: number;
@@ -95,7 +101,7 @@ const drawLifelines = (row: Row): readonly Shape[] => {
         .filter(({ mark }) => mark.node === lifeline.node)
         .map(({ left, mark }) => ({ left, isDashed: mark.kind !== 'start' })),
     ];
-    // A role or a value is true only at the start.
+    // Only the first row shows a node's role or value beside its name, because those describe the start of the diagram.
     const name = start === 0 ? lifeline : { label: lifeline.label };
     return [
       ...heading(name, { x: 0, y, width: margin - 4, height: pitch }, 'start'),
@@ -148,7 +154,8 @@ const drawFlights = (row: Row, boxes: readonly Obstacle[]): readonly Shape[] => 
         y: yOf(from.y + ((to.y - from.y) * (clamp(x, start, end) - from.x)) / (to.x - from.x)),
       });
       const [a, b] = [pointAt(from.x), pointAt(to.x)];
-      // A message to its own sender would lie on the lifeline.
+      // A message that a node sends to itself would be hidden on the lifeline, so this obstacle makes its arrow bend
+      // away from it.
       const lifeline = { x: (a.x + b.x) / 2, y: a.y, width: (b.x - a.x) / 4, height: pitch / 2 };
       const clearance = MIN_CLEARANCE + ((detours + 1) % TRACKS) * trackPitch;
       const route = routeAround(a, b, from.y === to.y ? [...boxes, lifeline] : boxes, clearance);

@@ -16,16 +16,19 @@ import type { CutOffGroups } from './model.ts';
 import type { RunPositionFacts } from './moment.ts';
 import type { MessageTrace, TracedEvent, TracedMessage } from './trace.ts';
 
-/** A build can pause after this many events. */
+/** The number of events read between two points at which building the diagram can yield. */
 const BATCH_EVENTS = 64;
-/** How far before the first event the causes of later events are sought. */
+/** How many events before the diagram's first event are also read, to find the causes of later events. */
 const EARLIER_EVENTS = 400;
 const MAX_LABEL_LENGTH = 28;
 
-/** A message whose fate a later event can still decide. */
+/** A message in flight. It is mutable, because a later event decides whether it is delivered or lost. */
 type OpenMessage = { -readonly [Key in keyof TracedMessage]: TracedMessage[Key] };
 
-/** A heading has more room than a message on the stage. */
+/**
+ * Uses a message's long label if that is short enough, because a column heading has more room than a message on the
+ * stage.
+ */
 const withFullLabel = (description: MessageDescription): MessageDescription => {
   const { label, longLabel = label } = description;
   return longLabel.length > MAX_LABEL_LENGTH ? description : { ...description, label: longLabel };
@@ -38,7 +41,7 @@ export class MessageTracer {
   readonly #steps: TracedEvent[] = [];
   readonly #messages = new Map<MessageId, TracedMessage>();
   readonly #inFlight = new Map<MessageId, OpenMessage>();
-  /** By event, the message that it delivered. */
+  /** Maps the index of each delivery event to the message that it delivered. */
   readonly #delivered = new Map<number, TracedMessage | undefined>();
   readonly #deliveries = new LastDeliveryPerLink();
   readonly #cutOffs = new Map<number, CutOffGroups>();
@@ -53,7 +56,7 @@ export class MessageTracer {
     this.#revision = run.records.revision;
   }
 
-  /** The first event that it has not read. */
+  /** The index of the first event that the tracer has not read. */
   get endEvent(): number {
     return this.#endEvent;
   }
@@ -64,20 +67,26 @@ export class MessageTracer {
     return this.#start;
   }
 
-  /** Returns whether all that it has read leads to a moment. A later event does not, nor one that an action has replaced. */
+  /**
+   * Returns whether every event that the tracer has read is in the past of `moment`. That is false if it has read
+   * beyond the moment, or if an action has since replaced some of those events.
+   */
   canExtendTo({ eventCount }: RunPositionFacts): boolean {
     const keptEvents = this.#run.records.keptSince(this.#revision);
     return Math.max(this.#endEvent, this.firstEvent) <= Math.min(eventCount, keptEvents);
   }
 
-  /** Returns the groups that are cut off after an event that it has read. */
+  /** Returns the groups of nodes that are cut off after an event that the tracer has read. */
   cutOffAfter(event: number): CutOffGroups {
     const cutOff = this.#cutOffs.get(event) ?? findCutOffGroups(this.#run.fork(event + 1));
     this.#cutOffs.set(event, cutOff);
     return cutOff;
   }
 
-  /** Reads on to a moment, or to `maxEvents` after the first event. The trace is valid until the next call. */
+  /**
+   * Reads the run's events up to `moment`, but at most `maxEvents` after the first event. The returned trace is valid
+   * only until the next call.
+   */
   *extendTo(moment: RunPositionFacts, maxEvents: number): InterruptibleTask<MessageTrace> {
     const { records } = this.#run;
     const endEvent = Math.min(moment.eventCount, this.firstEvent + maxEvents);
@@ -88,7 +97,8 @@ export class MessageTracer {
       this.#endEvent = batchEnd;
       yield;
     }
-    // A message to a crashed server counts as lost, but the server may restart before it arrives.
+    // A message in flight to a crashed server counts as lost. Recompute that on every call, because the server may
+    // restart before the message arrives.
     for (const message of this.#inFlight.values())
       message.isLost = message.sent.lossReason !== null || moment.crashed.includes(message.sent.to);
     return {

@@ -3,7 +3,10 @@ import { type Listing, linesOf, type PseudocodeLine } from '../../../kit/algorit
 import type { EventRecord } from '../../../sim/run/record.ts';
 import type { ChartEdge } from './chart-graph.ts';
 
-/** Returns the line of the algorithm that emits one of an edge's notes, or else the handler of one of its events. */
+/**
+ * Returns the pseudocode line that corresponds to an edge of a state chart. If `areNotes` is true, the edge's events
+ * are notes, and the result is a line that emits one. Otherwise it is the heading of the handler for one of the events.
+ */
 export const pseudocodeLineOfEdge = (
   listing: Listing,
   { events, from }: ChartEdge,
@@ -22,7 +25,7 @@ export const pseudocodeLineOfEdge = (
           .map(({ heading }) => heading),
   )[0];
 
-/** Returns the last line that a step has marked, or else the heading of its handler. */
+/** Returns the last pseudocode line that a step is known to have reached, or else the heading of the step's handler. */
 export const pseudocodeLineOfStep = (
   listing: Listing,
   record: EventRecord,

@@ -1,20 +1,23 @@
 import type { FigurePoint, FigureSize } from '../../../figures/shapes.ts';
 
-/** The places for tokens in a state. A server has the same slot in every state. */
+/**
+ * The grid of slots in a state's box, where tokens show which servers are in that state. A server has the same slot in
+ * every state.
+ */
 export interface TokenSlots extends FigureSize {
   readonly columns: number;
   readonly pitch: number;
-  /** Whether tokens carry names. Otherwise they are dots, and each state shows their number. */
+  /** True if tokens show their servers' names. Otherwise they are dots, and each state shows how many it contains. */
   readonly isNamed: boolean;
 }
 
 const MAX_NAMED = 9;
 const NAMED_PITCH = 27;
 const MAX_DOT_PITCH = 15;
-/** The area that the dots of a large cluster share. */
+/** The total area shared by the dots of a large cluster, which determines their spacing. */
 const DOTS_AREA = 4_900;
 
-/** Arranges seats in a wide strip, or in a block of half that width. */
+/** Arranges `count` slots in a wide strip or, if `isBlock` is set, in a block of half that width. */
 export const arrangeTokenSlots = (count: number, isBlock: boolean): TokenSlots => {
   const isNamed = count <= MAX_NAMED;
   const pitch = isNamed ? NAMED_PITCH : Math.min(MAX_DOT_PITCH, Math.sqrt(DOTS_AREA / count));
@@ -29,7 +32,7 @@ export const arrangeTokenSlots = (count: number, isBlock: boolean): TokenSlots =
   };
 };
 
-/** Returns the centre of a slot, given the upper left corner of them all. */
+/** Returns the centre of the slot at `index`, given the upper left corner of the grid of slots. */
 export const tokenSlotCentre = (
   { columns, pitch }: TokenSlots,
   corner: FigurePoint,

@@ -8,7 +8,10 @@ export interface CssPixelSize {
   readonly height: number;
 }
 
-/** The room round a token, in the chart's units, which also shows its state's name. */
+/**
+ * The margin kept in view around a server's token, in the chart's units. It is large enough to include the name of the
+ * token's state.
+ */
 const MARGIN = 44;
 
 /** Returns the nearest scroll offset at which a position is in view. */
@@ -17,7 +20,10 @@ const offsetShowing = (position: number, margin: number, offset: number, room: n
   return clamp(offset, position + reach - room, position - reach);
 };
 
-/** Returns the ref for a chart, whose parent then scrolls to a point of it whenever that point or the space changes. */
+/**
+ * Returns a ref for a chart's SVG element. The element's parent is scrolled to keep `point` in view whenever the point
+ * or the available space changes.
+ */
 export const useScrollToChartPoint = (
   point: FigurePoint | undefined,
   scale: number,
@@ -28,7 +34,8 @@ export const useScrollToChartPoint = (
   useLayoutEffect(() => {
     const canvas = svg.current?.parentElement;
     if (!canvas || x === undefined || y === undefined) return;
-    // A chart that overflows starts at its parent's edge, and one that does not cannot be scrolled.
+    // No offset for centring is needed: a chart that overflows starts at its parent's edge, and one that fits cannot be
+    // scrolled.
     canvas.scrollLeft = offsetShowing(x * scale, MARGIN * scale, canvas.scrollLeft, width);
     canvas.scrollTop = offsetShowing(y * scale, MARGIN * scale, canvas.scrollTop, height);
   }, [x, y, scale, width, height]);

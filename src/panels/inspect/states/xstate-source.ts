@@ -3,7 +3,7 @@ import { combinationOf, nameOf, raisedBy } from '../../../kit/statechart/referen
 import { statesIn } from '../../../kit/statechart/structure.ts';
 import { isOnDoneTransition, transitionDelayOf, transitionsOf } from './chart-graph.ts';
 
-/** Stands in for a delay that the protocol computes. */
+/** The placeholder value in exported source for a delay that the protocol computes at run time. */
 const COMPUTED_DELAY_MILLIS = 1_000;
 
 const ROOT_ID = 'chart';
@@ -11,7 +11,10 @@ const ROOT_ID = 'chart';
 const targetOf = (source: AnyStateNode, { key, parent, path }: AnyStateNode): string =>
   parent !== undefined && parent === source.parent ? key : [`#${ROOT_ID}`, ...path].join('.');
 
-/** Names an inline guard after its transition. */
+/**
+ * Returns a name for an anonymous guard: its transition's description, or else one such as `leads to leader` or `case
+ * 2`.
+ */
 const inlineName = (transition: AnyTransitionDefinition): string => {
   const { description, eventType, source, target: [target] = [] } = transition;
   const index = transitionsOf(source)
@@ -42,13 +45,22 @@ const copyGuard = (
 const guardOf = (transition: AnyTransitionDefinition) =>
   transition.guard === undefined ? undefined : copyGuard(transition.guard, inlineName(transition));
 
-/** Finds a guard or a `raise` in the JSON of a chart, where its source is still a string. */
+/**
+ * Matches a guard or a `raise` call in a chart's JSON. Their source code is quoted there as a string, and must be
+ * unquoted.
+ */
 const QUOTED_SOURCE = /(?<=^ +"guard": )".*"|"raise\(.*\)"/gm;
 
-/** Returns nothing for an empty list, and a single item by itself. */
+/**
+ * Returns a list in XState's shortest form: undefined if it is empty, the item itself if there is only one, and
+ * otherwise the list.
+ */
 const compact = <Item>(items: readonly Item[]) => (items.length > 1 ? items : items[0]);
 
-/** A raised event keeps `holds`, so that the guards of its transitions can hold too. */
+/**
+ * Converts actions to their exported form. A `raise` copies the current event's fields, including `holds`, the list of
+ * placeholder guards that pass, so that guards can pass for the raised event too.
+ */
 const actionsOf = (actions: readonly unknown[]) =>
   compact(
     actions.flatMap((each) => {
@@ -108,7 +120,10 @@ const section = (
     ? ''
     : `  // ${comment}\n  ${title}: {\n${[...new Set(names)].map((name) => `    ${JSON.stringify(name)}: ${sourceOf(name)},\n`).join('')}  },\n`;
 
-/** Returns a chart as a module that needs only `xstate`. Guards and actions keep their names, but not the protocol's code. */
+/**
+ * Returns the source of a JavaScript module that defines a chart and imports only `xstate`. Guards and actions keep
+ * their names, but are placeholders without the protocol's code.
+ */
 export const xstateSource = ({ implementations, root }: AnyStateMachine): string => {
   const transitions = statesIn(root).flatMap(transitionsOf);
   const guards = section(

@@ -9,7 +9,7 @@ const MAX_FOLDED_ITEMS = 8;
 const lineCount = (element: HTMLElement): number =>
   Math.round(element.offsetHeight / Number.parseFloat(getComputedStyle(element).lineHeight));
 
-/** The items of a list that fit, and a button for the others. */
+/** Shows as many items of a list variable as fit, with a button that expands the rest. */
 export const VariableItemList = ({
   isWhole = false,
   items,

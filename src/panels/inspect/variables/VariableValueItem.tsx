@@ -6,7 +6,10 @@ import { cssColour } from '../../../ui/epoch.ts';
 import { valueColoursOf } from '../../run/caption/mention-colours.ts';
 import styles from './Variables.module.css';
 
-/** A longer earlier value would distract from the new one, so it is in the tip. */
+/**
+ * The longest previous value, in characters, that is shown beside the new one. A longer one would distract, so it goes
+ * in the tooltip.
+ */
 const MAX_EARLIER_LENGTH = 7;
 
 const Padlock = () => (
@@ -53,7 +56,10 @@ const Chip = ({ colour, copy, index, label, state }: StyledValueChip) => {
   );
 };
 
-/** A value's words and chips, marked if the step changed them. */
+/**
+ * Renders a variable's value as text and chips (small coloured boxes for stored values). The value is highlighted if
+ * the displayed step changed it.
+ */
 export const VariableValueItem = ({
   isBlank,
   isChanged,

@@ -4,7 +4,7 @@ import type { ValueDisplayItem } from '../../../narration/variables.ts';
 interface ListedItem {
   readonly position: number;
   readonly item: ValueDisplayItem;
-  /** The epoch of a log entry, where it differs from that of the entry before. */
+  /** A log entry's epoch (term, view or ballot). Set only if it differs from that of the previous entry shown. */
   readonly epoch: string | undefined;
   readonly separator: string;
 }
@@ -12,11 +12,14 @@ interface ListedItem {
 const epochOf = (item: ValueDisplayItem | undefined): string | undefined =>
   item?.pieces.find((piece) => typeof piece !== 'string')?.epoch;
 
-/** Returns whether an item is a chip without words, which needs no comma. */
+/** Returns whether an item is a single chip (a boxed value) without text, which needs no comma after it. */
 const isBareChip = ({ pieces }: ValueDisplayItem): boolean =>
   pieces.length === 1 && typeof pieces[0] !== 'string';
 
-/** Returns the lines that a folded list may take. Chips get one, and up to three longer items one each. */
+/**
+ * Returns how many lines a collapsed list may take: one if it has only chips, three if it has at most three items, and
+ * otherwise two.
+ */
 export const maxFoldedLinesOf = (
   items: readonly ValueDisplayItem[],
   hasRemark: boolean,
@@ -25,7 +28,10 @@ export const maxFoldedLinesOf = (
   return items.length <= 3 ? 3 : 2;
 };
 
-/** Chooses `count` items, in their order: first the changed ones, and then the last. */
+/**
+ * Chooses the `count` items that a collapsed list shows, preferring changed items and then the last ones. They are
+ * returned in their original order.
+ */
 export const chooseItemsToShow = (
   items: readonly ValueDisplayItem[],
   count: number,

@@ -1,6 +1,9 @@
 import type { ValueDisplayItem, VariableRow } from '../../../narration/variables.ts';
 
-/** Of a longer list, only the newest items are spoken with its name. */
+/**
+ * The most items of a list that a screen reader speaks with the variable's name. Of a longer list, only the newest are
+ * spoken.
+ */
 const MAX_SPOKEN_ITEMS = 4;
 
 const formatItem = ({ peer, pieces }: ValueDisplayItem): string => {
@@ -30,7 +33,10 @@ export const variableAccessibleNameOf = ({
   return join(name, earlier > 0 && `${earlier} earlier, then`, spoken.map(formatItem).join(', '));
 };
 
-/** Returns what a screen reader adds to that. It repeats neither the name nor what every such button does. */
+/**
+ * Returns the accessible description of a variable's button, which a screen reader speaks after its name and value.
+ * Unlike the tooltip, it omits the name and "Go to its last change".
+ */
 export const variableAccessibleDescriptionOf = (row: VariableRow): string =>
   join(
     row.isChanged && 'Changed in this step.',

@@ -10,7 +10,7 @@ import styles from './VerdictSummary.module.css';
 
 interface CodeErrorSummaryProps {
   readonly error: UnknownNameError;
-  /** The form of the verdicts that it replaces. */
+  /** The layout of the verdict summary that this error replaces. */
   readonly form: 'lines' | 'row' | 'headline' | 'chip';
 }
 
@@ -19,7 +19,10 @@ const showCode = (): void => {
   showInSideColumn('code');
 };
 
-/** Takes the place of the verdicts while the code has a misspelt name. They would blame the algorithm for it. */
+/**
+ * Replaces the verdict summary while the user's code has a misspelt name. The verdicts would wrongly blame the
+ * algorithm for that mistake.
+ */
 export const CodeErrorSummary = ({ error: { line, sentence }, form }: CodeErrorSummaryProps) => {
   const section = useRef<HTMLElement>(null);
   const isOpen = useSession(({ dialog }) => dialog === 'verdicts');

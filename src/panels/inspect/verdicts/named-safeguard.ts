@@ -2,7 +2,10 @@ import type { Safeguard } from '../../../hunt/safeguards/safeguard.ts';
 import type { ShownProtectingRules } from '../../../session/state.ts';
 import type { VerdictSummaryLine } from './summary.ts';
 
-/** Returns the finding that the verdict names: the first after which no later action has led to a violation. */
+/**
+ * Returns the safeguard (a rule that prevented a violation) to name in the "Kept safe by" verdict. It is the first one
+ * for which no violation happened at or after the user's next action.
+ */
 export const protectingRuleToShow = (
   shown: ShownProtectingRules | null,
   safety: readonly VerdictSummaryLine[],

@@ -3,16 +3,16 @@ import { seconds } from '../../../sim/data/time.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { effectOf } from '../../../sim/scenario/degradation.ts';
 
-/** A timeout that nothing has followed up is reported for this long. */
+/** How long a request that timed out keeps being reported, unless a later reply or a repair resolves it. */
 const REPORTED_MICROS = seconds(10);
 
-/** Requests of one client are alike if they have the same kind and keys. */
+/** Returns a key that is equal for similar requests: those with the same client, kind of operation and keys. */
 const signatureOf = ({ client, operation }: OperationRecord): string =>
   JSON.stringify([client, operation.kind, keysOf(operation)]);
 
 /**
- * Lists the recent requests that timed out, latest first. One is left out once its client has had a
- * reply to a like request, or if it was sent before the last repair.
+ * Lists the recent requests that timed out, latest first. A request is omitted once its client has had a reply to a
+ * similar request, or if it was sent before the last repair.
  */
 export const unresolvedTimeouts = ({
   eventCount,

@@ -16,7 +16,10 @@ interface RequestWaitSummaryProps {
   readonly isSpoken?: boolean;
 }
 
-/** The sentence that divides a wait, with each time in the colour of its part of the bar, and what the reply followed. */
+/**
+ * A sentence that breaks a request's wait into parts, with each duration highlighted in the colour of its part of the
+ * bar. Remarks on what the reply waited for follow it.
+ */
 export const RequestWaitSummary = ({
   colour = cssColour('accent'),
   isSpoken,

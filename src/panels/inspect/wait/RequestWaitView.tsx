@@ -42,16 +42,20 @@ const Explanation = ({
   );
 };
 
-/** What one request waited for, in place of the Messages tab's diagram. It is withheld while a question is open. */
+/**
+ * Shows what one request waited for, in place of the Messages tab's diagram. The content is hidden while a story's
+ * question is open.
+ */
 export const RequestWaitView = ({ onClose }: { readonly onClose?: MouseEventHandler }) => {
   const session = useContextSession();
   const [isText, setIsText] = useState(false);
   const isAsking = useIsQuestionOpen();
   const isSeeking = useSession(({ pendingSeek }) => pendingSeek !== null);
-  // A waiting client's time also passes between events.
+  // While paused, re-render whenever the time changes, because a pending request's wait grows even between events.
   useSession(({ mode, run }) => mode === 'paused' && run?.nowMicros);
   const wait = isAsking ? null : shownWaitOf(session.store.getState());
-  // During Play, a running count or a stream of requests would drown the captions.
+  // During playback, screen readers hear only a finished wait that the user chose. A running count or a stream of
+  // requests would drown out the captions.
   const isPaused = useSession(({ mode }) => mode === 'paused');
   const followsLatest = useSession(({ sideView }) => sideView === LATEST_WAIT_TAB);
   const isSpoken = wait !== null && (isPaused || (!followsLatest && wait.status !== 'waiting'));

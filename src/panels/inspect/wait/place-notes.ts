@@ -2,7 +2,7 @@ import type { FigurePoint, TextShape } from '../../../figures/shapes.ts';
 import { textWidth } from '../../../figures/text.ts';
 import { clamp, sum } from '../../../sim/data/arithmetic.ts';
 
-/** A line that text should avoid, and how much it matters. */
+/** A line that labels should not cover. `weight` is the cost of covering it. */
 export interface LineToAvoid {
   readonly start: FigurePoint;
   readonly end: FigurePoint;
@@ -28,7 +28,10 @@ const collide = (one: TextShape, other: TextShape): boolean =>
 
 const WORD_GAP = 4;
 
-/** Moves each of a row of notes in one direction until it clears the one before it, starting from an edge. */
+/**
+ * Pushes a row of labels away from `edge`, rightwards if `sign` is 1 and leftwards if it is -1, until none overlaps the
+ * previous one.
+ */
 const push = (notes: readonly TextShape[], edge: number, sign: 1 | -1): readonly TextShape[] => {
   let free = sign * edge;
   const pushed = (sign > 0 ? notes : notes.toReversed()).map((note) => {
@@ -39,7 +42,10 @@ const push = (notes: readonly TextShape[], edge: number, sign: 1 | -1): readonly
   return sign > 0 ? pushed : pushed.toReversed();
 };
 
-/** Moves a row of notes apart, evenly to both sides, and keeps them in order between two edges. */
+/**
+ * Spreads a row of labels evenly to both sides until they do not overlap, keeping them in order between `left` and
+ * `right`.
+ */
 export const spaceOutLabels = (
   notes: readonly TextShape[],
   left: number,
@@ -53,7 +59,10 @@ export const spaceOutLabels = (
   return push(push(even, left, 1), right, -1);
 };
 
-/** Chooses for each note, in order, the first of its alternatives that covers least. A note without room is left out. */
+/**
+ * Chooses a position for each label, in order, from its list of candidates. It takes the first candidate that covers
+ * the least weight of lines and overlaps no earlier label. A label with no such candidate is omitted.
+ */
 export const placeWaitLabels = (
   notes: readonly (readonly TextShape[])[],
   strokes: readonly LineToAvoid[],

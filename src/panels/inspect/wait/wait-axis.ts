@@ -7,27 +7,39 @@ export interface WaitAxis {
   readonly endMicros: Micros;
   /** The moments at which something happens. */
   readonly times: readonly Micros[];
-  /** A longer stretch between two of those moments is folded to this length. */
+  /** The longest gap between two of `times` that is drawn to scale. A longer gap is compressed to this length. */
   readonly longestGapMicros: Micros;
   /** The widths of the nodes' names, without and with their regions. */
   readonly nameWidth: number;
   readonly headingWidth: number;
 }
 
-/** Folding begins when a gap is this many times as long as the slowest message, and leaves that many. */
+/**
+ * The axis compresses gaps once one is `from` times as long as the slowest message's delay. A compressed gap is drawn
+ * `to` times as long as that delay.
+ */
 const FOLD_IN_MESSAGES = { from: 6, to: 2 } as const;
 const HEADING_GAP = 7;
 
-/** Late messages may double the axis. Beyond that they would squeeze the wait itself. */
+/**
+ * The axis extends to at most this multiple of the longest wait, in order to show late messages. A longer axis would
+ * squeeze the wait itself.
+ */
 const MAX_EXTENSION = 2;
 
-/** The wait for a second region is folded to at least this share of the longest wait. */
+/**
+ * If a write takes long to reach a second region, that final gap is compressed, but to no less than this fraction of
+ * the longest wait.
+ */
 const MIN_TAIL_SHARE = 0.5;
 
 const longestGapIn = (times: readonly Micros[]): Micros =>
   times.reduce((most, time, index) => Math.max(most, time - (times[index - 1] ?? 0)), 0);
 
-/** Returns an axis on which some waits can be compared. It goes on until each write has reached a second region. */
+/**
+ * Returns a time axis on which the given requests' waits can be compared. It extends until each write has reached a
+ * second region.
+ */
 export const waitAxisOf = (waits: readonly RequestWaitBreakdown[]): WaitAxis => {
   const moments = waits.flatMap(({ elections, messages, micros, outages, request, steps }) => [
     micros,
@@ -60,7 +72,7 @@ export const waitAxisOf = (waits: readonly RequestWaitBreakdown[]): WaitAxis => 
       0,
     );
   const folds = slowest > 0 && longestGapIn(near) > FOLD_IN_MESSAGES.from * slowest;
-  // The tail is folded without folding anything before it.
+  // If there is a long final gap, choose a limit that compresses only that gap and none before it.
   const unfolded = hasTail ? Math.max(1, longestGapIn(near), MIN_TAIL_SHARE * longest) : endMicros;
   const nodes = waits.flatMap((wait) => wait.nodes);
   const widthOf = (texts: readonly string[], size: number): number =>

@@ -12,7 +12,10 @@ import type { Micros } from '../../../sim/data/time.ts';
 import { cssColour } from '../../../ui/epoch.ts';
 
 export const BAR_HEIGHT = 18;
-/** A narrower disk write or queue is a notch in the segment around it, so that a round trip keeps one number. */
+/**
+ * The narrowest disk write or queueing step that gets its own segment of the bar. A narrower one is drawn as a small
+ * notch in the surrounding segment, so that a round trip keeps a single number.
+ */
 const MIN_SEGMENT_WIDTH = 14;
 const NOTCH_HEIGHT = 3;
 
@@ -30,7 +33,7 @@ export const waitPartFill = (
     other: { colour: SOFT, opacity: 0.2 },
   })[kind];
 
-/** Draws the bar that divides a wait, above the same times in its diagram. */
+/** Draws the bar that divides a request's wait into parts, aligned with the time axis of the diagram below it. */
 export const drawWaitBar = (
   wait: RequestWaitBreakdown,
   xOf: (atMicros: Micros) => number,

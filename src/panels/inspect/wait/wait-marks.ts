@@ -23,14 +23,14 @@ import { spaceOutLabels } from './place-notes.ts';
 import { BAR_HEIGHT } from './wait-bar.ts';
 import { labelPositionsAround, type MessageLine, type WaitPlot } from './wait-plot.ts';
 
-/** Something that is drawn below the arrows, and the places for its note in order of preference. */
+/** Shapes that are drawn behind the arrows, and the candidate positions for their label in order of preference. */
 interface Mark {
   readonly shapes: readonly Shape[];
   readonly notes: readonly TextShape[];
 }
 
 const BAND_HEIGHT = 8;
-/** The offsets along its lane at which a note can avoid the arrows. */
+/** The offsets along a lane at which a label is tried, so that it can avoid the arrows. */
 const LANE_SHIFTS = Array.from({ length: 16 }, (_, index) => 10 * index);
 
 const notesAlong = (
@@ -43,7 +43,7 @@ const notesAlong = (
     label(text, x + 10 + textWidth(text, FONT.small) / 2 + shift, y, style),
   );
 
-/** Names each round under its part of the bar, where no arrow passes. */
+/** Labels each round of messages just below its part of the wait bar, where no arrow passes. */
 export const messageRoundLabels = (
   wait: RequestWaitBreakdown,
   { colour, left, right, xOf }: WaitPlot,
@@ -82,7 +82,8 @@ export const outageMarks = (wait: RequestWaitBreakdown, plot: WaitPlot): readonl
       const crashes = status === 'down' && fromMicros > wait.request.invokedAtMicros;
       const text = crashes ? 'crashed' : `${status}${isSkipped(node) ? ', skipped' : ''}`;
       const band = `M${x} ${y - BAND_HEIGHT / 2}H${end}v${BAND_HEIGHT}H${x}Z`;
-      // The critical path names a pause that it spends at the node.
+      // Omit the label of a pause during which the request was queued at this node, because the critical path already
+      // labels that time.
       const isNamed =
         status === 'paused' &&
         wait.steps.some((step) => step.kind === 'queued' && step.node === node);
@@ -126,7 +127,10 @@ export const electionMarks = (
       };
     });
 
-/** Continues the bar for the time in which an acknowledged write is in one region, and marks its arrival in another. */
+/**
+ * Extends the wait bar with a dashed box for the time in which an acknowledged write exists in only one region, and
+ * marks its arrival in a second region.
+ */
 export const secondRegionArrivalMarks = (
   wait: RequestWaitBreakdown,
   { colour, xOf, yOf }: WaitPlot,
@@ -158,7 +162,7 @@ export const secondRegionArrivalMarks = (
   ];
 };
 
-/** Says on an empty lane when its first message arrives, since that is beyond the axis. */
+/** Returns a label such as "arrives at … →" for each lane whose messages all arrive beyond the end of the axis. */
 export const offAxisArrivalLabels = (
   { nodes, request }: RequestWaitBreakdown,
   lines: readonly MessageLine[],

@@ -16,7 +16,10 @@ import type { LineToAvoid } from './place-notes.ts';
 
 /** The distance from a lane to a note above or below it. */
 export const LABEL_OFFSET = 10;
-/** The three weights of messages. */
+/**
+ * The stroke width of a message's line, by its role in the wait. It is also the cost of covering that line with a
+ * label.
+ */
 export const MESSAGE_LINE_WEIGHTS = { critical: 2.6, counted: 1.3, late: 0.8, other: 0.6 } as const;
 
 /** The positions of times and nodes. */
@@ -64,7 +67,10 @@ export const messageLineOf = (
   };
 };
 
-/** Returns the width of a lost message's cross as a line that notes avoid. */
+/**
+ * Returns a short horizontal line that covers a lost message's cross, so that labels avoid it. Returns nothing for any
+ * other message.
+ */
 export const lostMessageCrossExtentOf = ({ end, message }: MessageLine): readonly LineToAvoid[] =>
   message.status === 'lost'
     ? [
@@ -76,7 +82,10 @@ export const lostMessageCrossExtentOf = ({ end, message }: MessageLine): readonl
       ]
     : [];
 
-/** Draws an arrow, or a line to where the message is or was lost. */
+/**
+ * Draws a delivered message as an arrow, and a lost one as a line that ends in a cross. A message that is still in
+ * flight, or is cut off by the axis, is a dashed line.
+ */
 export const drawMessage = (
   { end, isClipped, message, start, weight }: MessageLine,
   plot: WaitPlot,
@@ -95,7 +104,10 @@ export const drawMessage = (
     : [{ ...line, isDashed: true }];
 };
 
-/** Returns the places above and below a point for its note, centred and then to either side. */
+/**
+ * Returns candidate positions for a point's label, above and below the point: first centred, and then shifted to either
+ * side.
+ */
 export const labelPositionsAround = (
   text: string,
   { x, y }: FigurePoint,

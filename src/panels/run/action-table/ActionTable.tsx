@@ -7,17 +7,20 @@ import { PresentIcon } from '../../../ui/icons.tsx';
 import { SentenceWithValues } from '../../common/SentenceWithValues.tsx';
 import styles from './ActionTable.module.css';
 
-/** A bar that is cut short is this many times as long as the longest whole one. */
+/** The bar of an unanswered request is capped at this multiple of the longest answered request's bar. */
 const HEADROOM = 1.5;
 
 interface ResultCellProps {
   readonly cell: PairResultCell | null;
-  /** The wait that fills a bar. */
+  /** The waiting time that corresponds to a full-width bar. */
   readonly scaleMicros: number;
   readonly children: ReactNode;
 }
 
-/** Returns the word before a wait, without which a value that was read would run into it. */
+/**
+ * Returns the word to put before a waiting time: "after" for a request that timed out, "in" or nothing otherwise.
+ * Without it, a value that was read would run into the time.
+ */
 const waitWordOf = ({ answer, request }: PairResultCell): string => {
   if (request?.outcome === 'unknown') return 'after ';
   return request && !answer?.values ? '' : 'in ';
@@ -58,7 +61,10 @@ const ResultCell = ({ cell, children, scaleMicros }: ResultCellProps) => {
 const isAnswered = ({ answer }: PairResultCell): boolean =>
   answer !== undefined && answer.reply !== 'none';
 
-/** Returns the longest wait for a reply. A client that gave up would dwarf the others, so its bar is cut short. */
+/**
+ * Returns the waiting time that fills a bar. That is the longest wait, but at most `HEADROOM` times the longest
+ * answered one, because a client that gave up would dwarf the others.
+ */
 const findScale = (rows: readonly PairActionRow[]): number => {
   const cells = rows.flatMap((row) => row.cells.flatMap((cell) => (cell?.request ? cell : [])));
   const longest = (some: readonly PairResultCell[]): number =>
@@ -66,7 +72,7 @@ const findScale = (rows: readonly PairActionRow[]): number => {
   return Math.min(longest(cells), HEADROOM * longest(cells.filter(isAnswered)));
 };
 
-/** A key is named only where there is more than one. */
+/** The title of an action's row. If all requests use the same key, a write omits the key, as in "c1 writes milk". */
 const RowTitle = ({
   hasOneKey,
   row: { action, client, title },
@@ -88,11 +94,14 @@ const RowTitle = ({
 interface ActionTableProps {
   readonly titles: readonly string[];
   readonly rows: readonly PairActionRow[];
-  /** Shows the waits of a row's request, or goes back to its action. */
+  /**
+   * Called when the user clicks a row. The caller shows what the row's request waited for, or goes back to the row's
+   * action.
+   */
   readonly onChoose?: (row: PairActionRow) => void;
   /** Opens one cluster alone at a cell's request. */
   readonly onOpenAlone?: ((side: number, cell: PairResultCell) => void) | undefined;
-  /** Follows the last row. */
+  /** Content to render below the last row. */
   readonly children?: ReactNode;
 }
 
@@ -119,7 +128,8 @@ export const ActionTable = ({
     void newest;
     const { current } = scroller;
     if (current === null) return;
-    // The observer also reports the present size.
+    // Scroll to the newest row whenever the table resizes. The observer also fires once at the start, so no separate
+    // call is needed.
     const observer = new ResizeObserver(() => {
       current.scrollTop = current.scrollHeight;
       current.querySelector('[data-row]:focus-visible')?.scrollIntoView({ block: 'nearest' });

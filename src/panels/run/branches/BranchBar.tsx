@@ -24,7 +24,8 @@ const BranchBar = () => {
     const { offsetLeft, offsetWidth } = shown;
     row.scrollLeft = offsetLeft - row.offsetLeft - (row.clientWidth - offsetWidth) / 2;
   }, [tree]);
-  // The strip above the stage leads back from a temporary branch.
+  // Hide the bar while an indistinguishable run is shown. That run is a temporary branch, and the strip above the stage
+  // has the button that leaves it.
   if (indistinguishableRunBranchOf(tree)) return null;
   return (
     <nav

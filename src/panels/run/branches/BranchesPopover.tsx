@@ -28,7 +28,8 @@ const onUndoKey = (event: KeyboardEvent): void => {
 };
 
 const showCurrent = (list: HTMLElement | null): void => {
-  // Some browsers return a promise, which an effect must not.
+  // The braces discard the result. In some browsers `scrollIntoView` returns a promise, which a React effect must not
+  // return.
   list?.querySelector('[aria-current="true"]')?.scrollIntoView({ block: 'nearest' });
 };
 
@@ -135,7 +136,7 @@ const BranchesPopover = () => {
 
 interface RowProps {
   readonly branch: BranchWithDepth['branch'];
-  /** Describes its parent and fork time. */
+  /** A description of where the branch came from, such as `forks from main at 1.275 s`. */
   readonly origin: string;
   readonly isCurrent: boolean;
   readonly isOnly: boolean;
@@ -194,7 +195,7 @@ const NameForm = ({ branch, onDone }: NameFormProps) => {
   return (
     <form className={styles['row']} onSubmit={submit}>
       <input
-        // The user has just asked to rename the branch.
+        // `autoFocus` is appropriate here, because the user has just asked to rename the branch.
         // biome-ignore lint/a11y/noAutofocus: see above
         autoFocus
         name="name"

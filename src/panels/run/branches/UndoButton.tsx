@@ -5,8 +5,9 @@ import { Button } from '../../../ui/Button.tsx';
 import styles from './UndoButton.module.css';
 
 /**
- * Takes back the last action or edit. It keeps its place when there is none. Redo appears on its left,
- * because both stand at the right of their line, and a second click on Undo must not land on Redo.
+ * The Undo button, which takes back the last action or edit. It stays visible, but disabled, if there is nothing to
+ * undo. Redo appears on its left: the buttons are right-aligned, so Undo does not move and a second click cannot land
+ * on Redo.
  */
 export const UndoButton = () => {
   const undoButton = useRef<HTMLButtonElement>(null);

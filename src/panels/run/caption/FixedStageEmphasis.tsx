@@ -2,7 +2,10 @@ import { useLayoutEffect } from 'react';
 import type { StopSubject } from '../../../scenario/stories/subject.ts';
 import { useContextSession } from '../../../session/store.ts';
 
-/** Tells the stage the subject of a caption that was prepared in advance, as in a comparison or on paper. */
+/**
+ * Sets the stage's subject (what the caption is about, which the stage highlights) to a fixed value. Used for captions
+ * that were prepared in advance, as in a comparison or in print.
+ */
 export const FixedStageEmphasis = ({
   subject,
 }: {

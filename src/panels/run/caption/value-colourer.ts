@@ -4,7 +4,10 @@ import { findMentions } from '../../../session/view/mentions.ts';
 import { cssColour } from '../../../ui/epoch.ts';
 import { type MentionColourInputs, valueColoursOf } from './mention-colours.ts';
 
-/** Returns a function that gives the colour of the first value in a label, or null if colours follow epochs. */
+/**
+ * Returns a function that gives the stage's colour for the first value mentioned in a label. That function returns null
+ * if there is no such value, or if values are coloured by epoch (term, view or ballot).
+ */
 export const createValueColourer = (
   state: MentionColourInputs,
 ): ((label: string) => string | null) => {

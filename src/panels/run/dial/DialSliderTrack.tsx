@@ -24,7 +24,7 @@ const KEY_STEPS: Readonly<Record<string, number>> = {
   End: Number.POSITIVE_INFINITY,
 };
 
-/** About this many characters fit below a snap point on a phone. */
+/** About how many characters fit in the width of one snap point on a phone. */
 const BRIEF_SNAP_POINT_CHARACTERS = 6;
 
 const SAMPLE = `This is a sample of ${SEEDS_PER_DIAL_STRENGTH} runs at each step`;
@@ -36,19 +36,25 @@ interface DialSliderTrackProps {
   readonly run: Run;
   readonly dial: NetworkFaultDial;
   readonly band: DialResultBand;
-  /** The handle's strength, its snap point and its zone. A story's strength may lie between two snap points. */
+  /**
+   * The loss or delay that the handle is set to. `snapPoint` is the index of its snap point, and `zone` is the part of
+   * the band that contains it. A value set by a story may lie between two snap points.
+   */
   readonly value: number;
   readonly snapPoint: number;
   readonly zone: DialResultZone | undefined;
   readonly isBrief: boolean;
   readonly takesFocus: boolean;
-  /** Moves the handle. Null puts it back. */
+  /** Moves the handle to a value during a drag. Null cancels the drag and returns the handle to the applied value. */
   readonly onMove: (strength: number | null) => void;
   readonly onRelease: () => void;
   readonly onDone: () => void;
 }
 
-/** The slider of a dial: the timeout's mark, the snap points and the band. */
+/**
+ * The network dial's slider. It shows its snap points, a marker at the protocol's timeout, and the band of sampled
+ * results.
+ */
 export const DialSliderTrack = (props: DialSliderTrackProps) => {
   const {
     band,

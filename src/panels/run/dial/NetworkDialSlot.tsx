@@ -7,6 +7,6 @@ const NetworkDial = lazyComponent<NetworkDialProps>(
   ({ children }) => children,
 );
 
-/** Shows an open dial in place of its children. */
+/** Shows the network dial (the slider for message loss or delay) while it is open, and its children otherwise. */
 export const NetworkDialSlot = (props: NetworkDialProps) =>
   useNetworkDial() ? <NetworkDial {...props} /> : props.children;

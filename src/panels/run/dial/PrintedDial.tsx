@@ -12,7 +12,10 @@ import { useDialResultBand } from './use-dial-result-band.ts';
 
 const ignore = (): void => {};
 
-/** The dial of the surrounding session on paper. */
+/**
+ * A non-interactive network dial (the slider for message loss or delay) for print, showing the run of the session in
+ * context.
+ */
 export const PrintedDial = ({ dial }: { readonly dial: NetworkFaultDial }) => {
   const band = useDialResultBand(dial);
   const run = useSession((state) => state.run);

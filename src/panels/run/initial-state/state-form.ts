@@ -50,7 +50,10 @@ const withoutPath = (message: string): string =>
 const messageOf = (error: unknown): string =>
   withoutPath(error instanceof Error ? error.message : String(error));
 
-/** Returns the field that an error names first, or else the last that is filled in. */
+/**
+ * Returns the name of the field on which to show an error: the first field that the message mentions, or else the last
+ * field that is filled in.
+ */
 const fieldAtFault = (
   fields: readonly DiskField[],
   given: Readonly<Record<string, unknown>>,
@@ -62,7 +65,10 @@ const fieldAtFault = (
 
 type Errors = Readonly<Record<string, string>>;
 
-/** Parses one server's row. Its JSON is undefined if the row is blank. Unedited text keeps the JSON that it came from. */
+/**
+ * Parses one server's row of the form. `json` is undefined if the row is blank. A field that the user has not edited
+ * keeps its original value, and is not parsed again.
+ */
 const parseRow = (
   protocol: ProtocolWithStateForm,
   scenario: Scenario,
@@ -102,7 +108,7 @@ const parseRow = (
 /** The result of parsing the form. `disks` is valid only if there are no errors. */
 interface ParsedState {
   readonly disks: NonNullable<Scenario['disks']>;
-  /** By the name of the control. */
+  /** The error messages, keyed by the name of the form control. */
   readonly errors: Errors;
   /** Why no run could reach the state, if that is known. */
   readonly unreachable: string | null;

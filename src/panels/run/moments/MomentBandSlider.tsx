@@ -16,7 +16,10 @@ interface MomentBandSliderProps {
   readonly isWide: boolean;
 }
 
-/** A slider over the moments of a request, with the result of each. The ruler around it handles its keys. */
+/**
+ * The slider for moving an action to another moment of a request. It shows the run's result for each moment. Its keys
+ * are handled by the enclosing `MoveActionRuler`.
+ */
 export const MomentBandSlider = ({
   held,
   isWide,
@@ -24,7 +27,8 @@ export const MomentBandSlider = ({
 }: MomentBandSliderProps) => {
   const snapPoints = band.flatMap((cell) => cell.snapPoints);
   const widths = snapPointWidthsOf(band, isWide);
-  // A drag that began on the action's label arrives with its button already down.
+  // Follow any movement with the button down, not only after a press here, because a drag can begin on the action's
+  // label on the timeline.
   const follow = ({ buttons, clientX, currentTarget, pointerId }: PointerEvent): void => {
     if (buttons !== 1) return;
     currentTarget.setPointerCapture(pointerId);

@@ -14,7 +14,10 @@ import { MomentBandSlider } from './MomentBandSlider.tsx';
 import styles from './MoveActionRuler.module.css';
 import { type MoveActionRulerViewModel, moveActionRulerViewModelOf } from './ruler-view.ts';
 
-/** Without the focus, an arrow pressed during the wait would step the run. */
+/**
+ * Focuses the ruler as soon as it appears. Otherwise an arrow key pressed while the ruler is still being computed would
+ * step the run.
+ */
 const takeFocus = (element: HTMLElement | null): void => {
   if (!element?.contains(document.activeElement)) element?.focus();
 };
@@ -25,7 +28,7 @@ const handleKey = (
   view: MoveActionRulerViewModel | null,
 ): void => {
   const { altKey, ctrlKey, currentTarget, key, metaKey, target } = event;
-  // The menu's keys bubble here through its portal.
+  // Ignore modified keys, and keys pressed in the menu of actions, which bubble here through its React portal.
   if (altKey || ctrlKey || metaKey || !currentTarget.contains(target as Node)) return;
   const index = snapPointAfterKey(view?.band ?? [], held.index, event);
   if (index !== null) held.moveTo(index);
@@ -35,7 +38,10 @@ const handleKey = (
   event.preventDefault();
 };
 
-/** The held action's name. Among several it is a menu, which also reaches those without a label on the timeline. */
+/**
+ * Shows the name of the action being moved. If several actions can be moved, the name is a menu of all of them,
+ * including those that have no label on the timeline.
+ */
 const ActionChooser = ({ held: { action, shown } }: { readonly held: ActionBeingMoved }) => {
   const movable = useSession((state) => state.movable);
   const name = <b>{capitalised(action.name)}</b>;
@@ -114,13 +120,19 @@ const HeldRuler = ({
   );
 };
 
-/** The held action, the band of its moments, and the buttons that end the hold. */
+/**
+ * The ruler, which is the control for moving an action in time. It shows the action's name, a band with the run's
+ * result for each possible moment, and the Remove and Done buttons.
+ */
 export const MoveActionRuler = ({ isWide }: { readonly isWide: boolean }) => {
   const held = useSession((state) => state.held);
   return held && <HeldRuler key={held.action.index} held={held} isWide={isWide} />;
 };
 
-/** Picks up the fault whose moment decides the result. */
+/**
+ * A button that invites the user to move a fault whose timing decides the run's result. Clicking it opens the ruler for
+ * that fault.
+ */
 export const MoveFaultButton = () => {
   const movable = useSession((state) => state.movable);
   return (

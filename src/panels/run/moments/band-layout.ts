@@ -5,18 +5,27 @@ import {
 } from '../../../narration/moments.ts';
 import { clamp } from '../../../sim/data/arithmetic.ts';
 
-/** A snap point is about as wide as a character of a cell, or two of a phase. */
+/**
+ * Widths in the band are relative. One unit is the width of a snap point, of one character of a cell's text, or of this
+ * many characters of a phase's name.
+ */
 const CHARACTERS_PER_SNAP_POINT = 2;
 const CELL_CHARACTERS = { least: 7, most: 22 } as const;
 
-/** Returns the room that a cell needs, so that a brief window can be read and hit. A narrow band wraps at each word. */
+/**
+ * Returns the width, in characters, that a cell needs for its text, so that even a cell for a very short period can be
+ * read and clicked. In a narrow band the text wraps at every word.
+ */
 const textWidthOf = ({ detail, label }: MomentBandCell, isWide: boolean): number => {
   const lines = isWide ? [label, detail] : `${label} ${detail}`.split(' ');
   const longest = Math.max(...lines.map(({ length }) => length));
   return clamp(longest, CELL_CHARACTERS.least, CELL_CHARACTERS.most);
 };
 
-/** Returns the relative width of each snap point. A wide band also gives each phase room for its name. */
+/**
+ * Returns the relative width of each snap point (a moment to which the action can be moved). A wide band also gives
+ * each phase room for its name.
+ */
 export const snapPointWidthsOf = (
   band: readonly MomentBandCell[],
   isWide: boolean,
@@ -35,7 +44,10 @@ export const snapPointWidthsOf = (
   });
 };
 
-/** Returns the snap point at a position from 0 to 1, or the nearer end. */
+/**
+ * Returns the index of the snap point at a position from 0 to 1 along the band. A position outside that range gives the
+ * nearer end.
+ */
 export const snapPointAtFraction = (widths: readonly number[], share: number): number => {
   let rest = share * widths.reduce((sum, width) => sum + width);
   for (const [index, width] of widths.entries()) {
@@ -45,7 +57,10 @@ export const snapPointAtFraction = (widths: readonly number[], share: number): n
   return widths.length - 1;
 };
 
-/** Returns the snap point to which a key moves the handle: an arrow by cell, or with Shift by snap point. Null for any other key. */
+/**
+ * Returns the index of the snap point to which a key moves the handle, or null if the key does not move it. An arrow
+ * key moves to the adjacent cell, or with Shift to the adjacent snap point.
+ */
 export const snapPointAfterKey = (
   band: readonly MomentBandCell[],
   index: number,

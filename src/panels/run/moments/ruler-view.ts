@@ -10,12 +10,18 @@ import { formatSummaryInSentence } from '../../../narration/results.ts';
 import { capitalised } from '../../../scenario/wording.ts';
 import type { ActionBeingMoved } from '../../../session/moments/state.ts';
 
-/** The cells and the words of a ruler, with the handle at one snap point. */
+/**
+ * What the ruler (the control for moving an action in time) displays with its handle at one snap point: the band's
+ * cells and the accompanying text.
+ */
 export interface MoveActionRulerViewModel {
   readonly band: readonly MomentBandCell[];
   readonly ownIndex: number;
   readonly when: string;
-  /** The line below the action's name. A narrow band leaves its details to this. */
+  /**
+   * The line below the action's name, which is a warning or a description of the band. On a narrow screen it gives the
+   * selected cell's full result, which the band has no room for.
+   */
   readonly note: string;
   readonly isWarning: boolean;
   readonly spoken: string;
@@ -26,7 +32,10 @@ const warnOf = ({ kind }: MovableAction, { busyClient, omitted }: JudgedSnapPoin
   return kind === 'request' && busyClient ? `Waits for ${busyClient}’s earlier request` : '';
 };
 
-/** Returns what the ruler of a held action shows, or null until it is filled. */
+/**
+ * Returns what the ruler shows for the action being moved, or null while the results for its moments are still being
+ * computed.
+ */
 export const moveActionRulerViewModelOf = (
   { action, index, ruler }: ActionBeingMoved,
   isWide: boolean,

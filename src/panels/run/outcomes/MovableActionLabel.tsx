@@ -12,7 +12,10 @@ interface MovableActionLabelProps {
   readonly onPickUp: () => void;
 }
 
-/** The label of an action that can be moved. A click picks it up, and so does a drag, which goes on along the band. */
+/**
+ * The timeline label of an action that can be moved in time. Clicking it starts the move. So does dragging it, and the
+ * drag then continues on the band of moments that appears.
+ */
 export const MovableActionLabel = ({
   colour,
   mark: { labelX, outcome },
@@ -32,7 +35,7 @@ export const MovableActionLabel = ({
       {...tipAttributes({ tip: 'Move this action to another moment' })}
       onPointerEnter={preloadMoveActionRuler}
       onPointerDown={(event) => {
-        // The timeline would begin to scrub.
+        // Stop the event here, or the timeline would start scrubbing.
         event.stopPropagation();
         event.currentTarget.setPointerCapture(event.pointerId);
         pressX.current = event.clientX;

@@ -2,10 +2,13 @@ import { type DOMAttributes, useRef } from 'react';
 import { useContextSession } from '../../../session/store.ts';
 import { clamp } from '../../../sim/data/arithmetic.ts';
 
-/** A pointer that moves less than this has clicked. */
+/** The distance that a pointer must move for a press to count as a drag instead of a click. */
 export const DRAG_THRESHOLD_PIXELS = 4;
 
-/** Returns the timeline's handlers that let a drag begin on a mark, which covers the slider. */
+/**
+ * Returns pointer handlers for the timeline that let a scrub start on one of its marks (the dots for outcomes). A mark
+ * covers the slider, so the slider would not get that drag itself.
+ */
 export const useTimelineMarkDrag = (
   microsAt: (share: number) => number,
 ): DOMAttributes<HTMLElement> => {
@@ -25,7 +28,8 @@ export const useTimelineMarkDrag = (
       if (!start.isDrag) {
         if (Math.abs(clientX - start.x) < DRAG_THRESHOLD_PIXELS) return;
         start.isDrag = true;
-        // The mark may disappear, and must not get the click.
+        // Capture the pointer on the timeline, because the mark may disappear during the drag and must not receive a
+        // click at its end.
         currentTarget.setPointerCapture(pointerId);
         session.beginScrub();
       }

@@ -3,7 +3,10 @@ import { findStopAboutOneCluster, preparedPairTourOf } from '../../../narration/
 import { secondClusterOf } from '../../../session/branches/branches.ts';
 import { useSession } from '../../../session/store.ts';
 
-/** Returns the tab of the cluster that a narrow window shows, and its setter. It turns to the one that a new caption describes. */
+/**
+ * Returns which cluster of a pair a narrow window shows ('0' or '1'), and a setter. It switches automatically when a
+ * new caption describes only one of the clusters.
+ */
 export const useShownClusterTab = (): readonly [string, (side: string) => void] => {
   const secondCluster = useSession(({ tree }) => secondClusterOf(tree));
   const [shown, setShown] = useState(secondCluster?.isInFront ? '1' : '0');

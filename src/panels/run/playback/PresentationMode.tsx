@@ -19,7 +19,7 @@ const subscribe = (onChange: () => void): (() => void) => {
   return () => document.removeEventListener('fullscreenchange', onChange);
 };
 
-/** The QR code, full screen where the browser has it, and the way out of a presentation. */
+/** A presentation's buttons: QR code, Full screen (if the browser supports it) and Exit. */
 export const PresentButtons = () => {
   const isFull = useSyncExternalStore(subscribe, () => Boolean(document.fullscreenElement));
   const [showsCode, setShowsCode] = useState(false);
@@ -59,7 +59,10 @@ export const PresentButtons = () => {
   );
 };
 
-/** Runs a presentation while it is mounted, and draws the blank screen over every dialog. */
+/**
+ * Keeps presentation mode running while it is mounted. When the presenter blanks the screen, it renders a black cover
+ * above every dialog.
+ */
 export const PresentationMode = () => {
   useLayoutEffect(startPresentation, []);
   const isBlack = usePageLayout((state) => state.isBlack);

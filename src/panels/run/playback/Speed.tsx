@@ -15,7 +15,7 @@ import styles from './Speed.module.css';
 interface SpeedSliderProps {
   readonly speed: number;
   readonly onChange: (speed: number) => void;
-  /** Goes between the rate and the slider. */
+  /** Content to render between the speed's text and the slider. */
   readonly children?: ReactNode;
 }
 

@@ -2,6 +2,9 @@ import { useVerdicts } from '../../../session/verdicts/verdict-store.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { isSafetyLossExpected } from '../../inspect/verdicts/results.ts';
 
-/** Follows a red result, which alone would suggest a bug, if a broken assumption explains it. */
+/**
+ * Adds " (expected)" after a red result if the run broke one of the protocol's assumptions. Without it, the result
+ * would suggest a bug.
+ */
 export const ExpectedViolationBadge = ({ run }: { readonly run: Run }) =>
   isSafetyLossExpected(run, useVerdicts()) ? ' (expected)' : null;

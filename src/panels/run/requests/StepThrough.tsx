@@ -4,7 +4,7 @@ import type { Micros } from '../../../sim/data/time.ts';
 import { StepThroughIcon } from './history-icons.tsx';
 import styles from './RecentRequestsPanel.module.css';
 
-/** Returns the command that pauses at a time and hands the focus to Next. */
+/** Returns a function that pauses the run at a given time and moves the focus to the Next button. */
 export const useStepThrough = (): ((atMicros: Micros) => void) => {
   const session = useContextSession();
   return (atMicros) => {
@@ -19,7 +19,10 @@ interface StepThroughProps {
   readonly onClick: () => void;
 }
 
-/** The last cell of a row, with the button that leads back to its phases. */
+/**
+ * The last cell of a row in What happened. Its "Step through" button goes back to the row's action, so that Next can
+ * explain each phase.
+ */
 export const StepThroughButtonCell = ({ name, onClick }: StepThroughProps) => (
   <td className={styles['step']}>
     <button type="button" aria-label="Step through" aria-description={name} onClick={onClick}>

@@ -6,7 +6,10 @@ import { useWaitTime } from '../../../session/view/use-wait-time.ts';
 import { requestOfWaitTab } from '../../../session/view/wait-tab.ts';
 import styles from './RecentRequestsPanel.module.css';
 
-/** A row's time, which opens what its client waited for. */
+/**
+ * Shows a request's duration in its row of What happened, as a button that opens the diagram of what the client waited
+ * for.
+ */
 export const WaitBreakdownButton = ({
   row: { name, request },
 }: {

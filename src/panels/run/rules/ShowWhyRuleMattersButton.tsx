@@ -12,7 +12,10 @@ interface ShowWhyRuleMattersButtonProps {
   readonly onLeave?: (() => void) | undefined;
 }
 
-/** The button that plays a story with and without a rule, up to the harm. A rule without a counterexample has none. */
+/**
+ * The "Show why" button, which plays a story with and without a rule, up to the violation. Renders nothing if the rule
+ * has no counterexample.
+ */
 export const ShowWhyRuleMattersButton = ({
   protocol,
   rule,

@@ -13,7 +13,10 @@ const files = import.meta.glob<string>('../../../protocols/*/teaching/show-why.s
   query: '?raw',
 });
 
-/** Loads the stories that Show why prefers. They are not among `ruleScenarios`, whose runs stored figures name by rule. */
+/**
+ * Loads the stories that the "Show why" button prefers to a rule's usual counterexample. They are kept out of
+ * `ruleScenarios`, because stored figures refer to those runs by rule.
+ */
 const loadPreferred = async (protocol: Protocol): Promise<readonly RuleScenario[]> => {
   const text = await files[`../../../protocols/${protocol.id}/teaching/show-why.story`]?.();
   const { storyWords = { settings: {} } } = protocol;
@@ -21,8 +24,8 @@ const loadPreferred = async (protocol: Protocol): Promise<readonly RuleScenario[
 };
 
 /**
- * Returns a rule's story with and without it, ending on the harm, before a repair can hide that. If the harm is that
- * something never happens, the story keeps its end.
+ * Returns a comparison of a rule's story with and without the rule. It ends at the first violation, before a repair can
+ * hide it. If the violation is that something never happens, the story runs to its usual end.
  */
 export const loadRunsWithAndWithoutRule = async (
   protocol: Protocol,

@@ -3,7 +3,10 @@ import { openNetworkDial } from '../../../session/network/open-dial.ts';
 import { useContextSession, useSession } from '../../../session/store.ts';
 import styles from './DegradedNetworkBadge.module.css';
 
-/** Says that links are lossy or slow, for as long as they are, and opens their dial. */
+/**
+ * A tag in the setup line that appears while any link is lossy or slow. Clicking it opens the dial that sets the loss
+ * or delay.
+ */
 export const DegradedNetworkBadge = ({ isWide }: { readonly isWide: boolean }) => {
   const session = useContextSession();
   const run = useSession((state) => state.run);

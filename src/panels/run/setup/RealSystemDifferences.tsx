@@ -7,7 +7,10 @@ import { findSystem } from '../../../scenario/real-systems.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import styles from './SetupRow.module.css';
 
-/** What the model of a real system leaves out, and how it was checked. Other scenarios show nothing. */
+/**
+ * For a scenario that models a real system such as etcd, says what the model leaves out and how it was checked. Renders
+ * nothing for any other scenario.
+ */
 export const RealSystemDifferences = ({ scenario }: { readonly scenario: Scenario }) => {
   const system = findSystem(scenario.protocol, scenario.freePlay?.system);
   if (system === undefined) return null;

@@ -12,7 +12,10 @@ interface RealSystemParameterNameProps {
   readonly parameter: string;
 }
 
-/** Says what the modelled system calls a parameter, and how the two differ. Other scenarios show nothing. */
+/**
+ * In a scenario that models a real system such as etcd, shows that system's name for a parameter, and how its setting
+ * differs from the model's. Renders nothing in other scenarios.
+ */
 export const RealSystemParameterName = ({
   parameter,
   protocol,

@@ -58,7 +58,10 @@ export const LeaderRegionChooser = ({
   </div>
 );
 
-/** Chooses where the servers and clients are: a ready placement, or any other on the map. */
+/**
+ * Lets the user choose the regions of the servers and clients, either from predefined placements or by moving nodes on
+ * the map.
+ */
 export const RegionChooser = ({ protocol, scenario, onChoose }: RegionChooserProps) => {
   const scale = timeoutScaleOf(protocol, scenario);
   const note = explainThreeRegionAdjustment(protocol, scenario);

@@ -6,14 +6,14 @@ import outline from './outline.json' with { type: 'json' };
 interface RegionMapProps extends ComponentProps<'div'> {
   /** A style sheet with the classes `map`, `world` and `site`. */
   readonly classes: Readonly<Record<string, string>>;
-  /** Shapes over the land, in the outline's coordinates. */
+  /** SVG shapes to draw over the land, in the coordinates of `outline.json`. */
   readonly overlay?: ReactNode;
   readonly siteAttributes?: (region: WorldRegion) => ComponentProps<'div'>;
-  /** Returns a region's name and nodes. */
+  /** Renders the content at a region's position, such as its name and its nodes. */
   readonly renderSite: (region: WorldRegion) => ReactNode;
 }
 
-/** The world, with something at each of the seven regions. */
+/** A world map with caller-supplied content at each of the seven regions. */
 export const RegionMap = ({
   children,
   classes,

@@ -5,7 +5,10 @@ import {
 import { useContextSession, useSession } from '../../../session/store.ts';
 import styles from './SetupLine.module.css';
 
-/** Chooses the object whose tools are shown, in a protocol that has several. */
+/**
+ * The Object menu of a protocol that has several data objects, such as the CRDTs. It chooses the object on which the
+ * toolbar acts.
+ */
 export const ReplicatedObjectChooser = () => {
   const session = useContextSession();
   const chosen = useSession(chosenReplicatedObjectOf);

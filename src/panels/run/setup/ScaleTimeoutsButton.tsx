@@ -8,7 +8,10 @@ import { scenarioWithPendingSetupOf } from '../../../session/setup/wanted-scenar
 import { pageSession, useSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 
-/** The button that fits all timeouts to the network. It appears only if one is too short. */
+/**
+ * The "Scale timeouts" button, which adjusts all timeouts to the network's latency. It appears only if some timeout is
+ * too short.
+ */
 export const ScaleTimeoutsButton = ({
   onScale = (changes) => applySetup(pageSession, changes),
 }: {

@@ -8,7 +8,7 @@ import { Popover } from '../../../ui/Popover.tsx';
 import styles from './SecondClusterChooser.module.css';
 
 interface SecondClusterChooserProps {
-  /** The cluster that stays. */
+  /** The cluster that is kept, and with which the chosen design will be compared. */
   readonly kept: Pick<Run, 'protocol' | 'scenario'>;
   readonly anchor: HTMLElement;
   readonly choose?: typeof setSecondCluster;
@@ -16,7 +16,10 @@ interface SecondClusterChooserProps {
   readonly children?: ReactNode;
 }
 
-/** Offers the designs that a cluster can be compared with, led by a few that differ in one idea. */
+/**
+ * A popover that lists the protocols and settings with which a cluster can be compared. It starts with a few that
+ * differ from the cluster in just one idea.
+ */
 export const SecondClusterChooser = ({
   anchor,
   children,

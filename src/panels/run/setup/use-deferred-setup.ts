@@ -4,10 +4,13 @@ import type { ScenarioChanges } from '../../../narration/setup.ts';
 import { applySetup } from '../../../session/setup/apply-setup.ts';
 import { useContextSession } from '../../../session/store.ts';
 
-/** Long enough to type the next digit of a number. */
+/** The debounce delay, which is long enough for the user to type the next digit of a number. */
 const TYPING_MILLIS = 500;
 
-/** Applies the latest change of setup after a pause in typing, or on `flush`. Scheduling null withdraws it, and so does unmounting. */
+/**
+ * Debounces changes to the setup. The latest change passed to `schedule` is applied after a pause in typing, or at once
+ * on `flush`. Scheduling null or unmounting cancels the pending change.
+ */
 export const useDeferredSetup = () => {
   const session = useContextSession();
   const deferred = useMemo(() => {
@@ -15,7 +18,7 @@ export const useDeferredSetup = () => {
     const schedule = debounce((changes: ScenarioChanges | null): void => {
       isAccepted = changes === null || applySetup(session, changes);
     }, TYPING_MILLIS);
-    /** Returns false if the change was refused. */
+    /** Applies the pending change now. Returns false if it was rejected. */
     const flush = (): boolean => {
       isAccepted = true;
       schedule.flush();

@@ -6,7 +6,7 @@ const DRAG_PIXELS = 6;
 /** The callbacks of a token on the map. Points are in window coordinates. */
 export interface MapNodeDragCallbacks {
   readonly onPress: (token: HTMLElement) => void;
-  /** Is given no point once the drag is over, however it ended. */
+  /** Called with the pointer's position during a drag, and without a position when the drag ends for any reason. */
   readonly onDrag?: (point?: readonly [x: number, y: number]) => void;
   readonly onDrop: (x: number, y: number) => void;
 }
@@ -28,7 +28,7 @@ export const useMapNodeDrag = ({
       const [dx, dy] = [clientX - drag.current.x, clientY - drag.current.y];
       drag.current.hasMoved ||= Math.hypot(dx, dy) > DRAG_PIXELS;
       if (!drag.current.hasMoved) return;
-      // Present enlarges the popover.
+      // Divide the movement by the element's zoom, because presentation mode enlarges the popover that contains it.
       const zoom = token.getBoundingClientRect().width / token.offsetWidth;
       token.style.translate = `${dx / zoom}px ${dy / zoom}px`;
       onDrag?.([clientX, clientY]);
@@ -38,7 +38,8 @@ export const useMapNodeDrag = ({
       currentTarget.style.removeProperty('translate');
       onDrag?.();
     },
-    // A key's click has no count, and never ends a drag.
+    // A click that ends a drag is not a press. A click from the keyboard (`detail` is 0) always is one, even if the
+    // last pointer gesture was a drag.
     onClick: ({ currentTarget, detail }) =>
       (detail === 0 || !drag.current.hasMoved) && onPress(currentTarget),
   };

@@ -28,7 +28,10 @@ const dropMenu = (session: Session): MenuGroups => {
   ];
 };
 
-/** The line below the caption while time stands still. */
+/**
+ * The line below the caption in By hand mode, in which time stands still. It has the number of waiting messages and the
+ * mode's controls.
+ */
 export const ByHandStatusLine = () => {
   const session = useContextSession();
   const switchId = useId();

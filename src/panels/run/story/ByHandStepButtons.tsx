@@ -6,7 +6,10 @@ import { useContextSession, useSession } from '../../../session/store.ts';
 import { StepButton } from './StepButton.tsx';
 import { BACK_BUTTON, NEXT_BUTTON } from './step-choices.ts';
 
-/** Back, Deliver all and the next move. Children go before the last. */
+/**
+ * The buttons beside the caption in By hand mode: Back, Deliver all, and the main button for the next move. Children
+ * are rendered before the main button.
+ */
 export const ByHandStepButtons = ({ children }: { readonly children?: ReactNode }) => {
   const session = useContextSession();
   const hasWaiting = useSession(({ run }) => run !== null && listWaitingMessages(run).length > 0);

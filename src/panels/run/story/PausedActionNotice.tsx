@@ -1,6 +1,9 @@
 import styles from './StoryBand.module.css';
 
-/** Says why an action has had no effect yet. It names Next only while the main button does. */
+/**
+ * Tells the user that an action has had no effect yet because playback is paused. It mentions Next only if `hasNext` is
+ * set, which means that the main button currently reads "Next".
+ */
 export const PausedActionNotice = ({ hasNext }: { readonly hasNext: boolean }) => (
   <div className={styles['paused']} data-unspoken>
     <span data-spoken="once">

@@ -3,7 +3,10 @@ import { useSession } from '../../../session/store.ts';
 import type { Prediction } from '../../../sim/scenario/scenario.ts';
 import styles from './QuestionStrip.module.css';
 
-/** An author may begin a reply with the verdict, which the strip already shows. */
+/**
+ * Matches "Correct" or "Not quite" at the start of an author's feedback. It is removed, because the page already shows
+ * that verdict.
+ */
 export const LEADING_VERDICT_PATTERN = /^(Correct|Not quite)[.:!] */;
 
 const longest = (texts: readonly string[]): string =>
@@ -41,7 +44,10 @@ const FeedbackSpacer = ({ ask: { options, question } }: { readonly ask: Predicti
   </div>
 );
 
-/** Invisible copies of each stop's feedback and question, which make their room as high as the longest. CSS draws their text, so that nothing finds it. */
+/**
+ * Renders invisible copies of every question and its feedback in a story, so that the question area is as tall as the
+ * longest. Their text is drawn by CSS from `data-text`, so that searches and screen readers do not find it.
+ */
 export const QuestionHeightSpacers = () => {
   const question = useItemQuestion();
   const captions = useSession(({ run }) => run?.scenario.captions);

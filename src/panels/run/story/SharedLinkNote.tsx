@@ -7,7 +7,10 @@ import { fitCaption } from './fit-caption.ts';
 import styles from './SharedLinkNote.module.css';
 import band from './StoryBand.module.css';
 
-/** A link's note in the caption's place. The words are someone else's, so they get no colours, terms or links. */
+/**
+ * Shows the note from a shared link in place of the caption. Someone else wrote it, so it gets none of a caption's
+ * colours, glossary terms or links.
+ */
 export const SharedLinkNote = ({ status, text }: LinkNote) => (
   <p ref={fitCaption} className={`${band['text']} ${styles['note']}`}>
     <small>

@@ -2,11 +2,11 @@ import { Button } from '../../../ui/Button.tsx';
 import styles from './CaptionStepButtons.module.css';
 import type { StepButtonSpec } from './step-choices.ts';
 
-/** A longer label takes two lines of smaller type. */
+/** The longest label that fits on one line. A longer label takes two lines of smaller type. */
 const MAX_LINE_CHARACTERS = 20;
-/** On a desktop, this many fit in two lines of full size. */
+/** The longest label that fits in two lines of full-size type on a desktop. */
 const MAX_FULL_SIZE_CHARACTERS = 32;
-/** A longer one may need a third line. */
+/** The longest label that always fits in two lines. A longer label may need a third. */
 const MAX_TWO_LINE_CHARACTERS = 42;
 
 /** A button beside the caption. */

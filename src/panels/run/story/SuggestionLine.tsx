@@ -21,7 +21,7 @@ const ByHandLine = screenPart(
   async () => (await import('./ByHandStatusLine.tsx')).ByHandStatusLine,
 );
 
-/** Further messages appear as these are delivered. */
+/** The most held messages that the Deliver menu lists. Further messages appear in it as these are delivered. */
 const MAX_LISTED = 40;
 
 const deliveryMenu = (session: Session): MenuGroups => {
@@ -55,7 +55,11 @@ const RolePlaySuggestion = () => {
   );
 };
 
-/** The line below the caption that offers a way on: after a correction or an election, by hand, with held messages, or with a queued request. */
+/**
+ * The line below the caption that suggests how to continue. It can have the By hand controls, "Repeat my later actions"
+ * after a correction, "Add a client" for a queued request, a link to a role play after an election, or a menu of held
+ * messages.
+ */
 export const SuggestionLine = ({
   suggestions,
 }: {

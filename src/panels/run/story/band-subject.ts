@@ -4,7 +4,10 @@ import { freePlayStepOfCaption } from '../../../session/story/story-state.ts';
 import type { CaptionSubjectSource } from '../../../session/view/follow-subject.ts';
 import { captionBandContentOf } from './band-content.ts';
 
-/** Returns the subject of the band's caption. In a drag, the last one stays until the next moment is reached. */
+/**
+ * Returns the subject of the caption above the stage, that is, what the stage should highlight for it. While the user
+ * drags the timeline, the previous subject stays until the seek has finished.
+ */
 export const captionBandSubjectOf: CaptionSubjectSource = (state) => {
   const { mode, pendingSeek, run, subject } = state;
   if (mode === 'scrubbing' && pendingSeek !== null) return subject;

@@ -14,12 +14,12 @@ export const splitAtStoryTitles = (
   { id, scenarios }: Pick<Protocol, 'id' | 'scenarios'>,
 ): readonly TextPart[] =>
   [...text.matchAll(/“[^“”]*”|“?[^“]+|“/g)].map(({ 0: part, index: start }) => {
-    // Reading a title parses its story.
+    // Search the stories only for a quoted part, because reading a story's title parses the whole story.
     const candidates = part.startsWith('“') ? scenarios : [];
     const story = candidates.find(({ scenario }) => `“${scenario.title}”` === part);
     return { text: part, start, address: story === undefined ? null : storyAddress(id, story.id) };
   });
 
-/** Names the next story after a closing text, unless that text quotes it. */
+/** Appends "Next story: “title”" to a story's closing text, unless `title` is null or the text already quotes it. */
 export const withNextStoryMention = (text: string, title: string | null): string =>
   title === null || text.includes(`“${title}”`) ? text : `${text} Next story: “${title}”`;

@@ -5,7 +5,10 @@ import { pageSession, useSession } from '../../../session/store.ts';
 import { isWaitingForUser } from '../../../session/story/story-state.ts';
 import type { StepButtonSpec } from './step-choices.ts';
 
-/** Returns the link's note while it takes the caption's place. It gives way to an answer to Why?, and to a story's question on the way. */
+/**
+ * Returns the note from a shared link while it should replace the caption, and otherwise undefined. An answer to Why?
+ * takes priority, and so does a story's question that is reached while the link's run replays.
+ */
 export const useSharedLinkNote = (): LinkNote | undefined =>
   useSession((state) => {
     const { answers, aside, run } = state;
@@ -14,7 +17,10 @@ export const useSharedLinkNote = (): LinkNote | undefined =>
     return question && !isWaitingForUser(run, answers) ? question : linkNoteAtCurrentMoment(state);
   });
 
-/** Returns the main and the middle button at a note's moment, and none elsewhere. */
+/**
+ * Returns the main and the middle button to show beside a shared link's note. Returns an empty list if the run is not
+ * at the note's moment.
+ */
 export const useLinkNoteButtons = (): readonly StepButtonSpec[] => {
   const shared = useSession((state) => linkNoteAtCurrentMoment(state) && state.sharedRun);
   if (!shared) return [];

@@ -5,7 +5,10 @@ import { isStory, stopBefore } from '../../../session/story/story-state.ts';
 import { whenIdle } from '../../../ui/when-idle.ts';
 import { useAsyncAction } from '../../common/use-async.ts';
 
-/** An ordinary story that rests at its first stop can be drawn before the checkers are downloaded. */
+/**
+ * Returns whether the story's commentary is needed now. It is not needed while a story with all rules on is paused at
+ * its first stop, which can be drawn before the checkers are downloaded.
+ */
 const isUrgent = (): boolean => {
   const { mode, run } = pageSession.store.getState();
   return Boolean(run && (run.scenario.rulesOff?.length || mode !== 'paused' || stopBefore(run)));
@@ -17,7 +20,7 @@ export const useStoryCommentary = (): void => {
   const { run, cancel } = useAsyncAction();
   useEffect(() => {
     if (scenario === null) return;
-    // A second press of Next can come before the first has been rendered.
+    // Watch the store directly, because a second press of Next can come before React has rendered the first.
     const unsubscribe = pageSession.store.subscribe(() => isUrgent() && load());
     const stopWaiting = (): void => {
       unsubscribe();

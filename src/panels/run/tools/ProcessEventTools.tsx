@@ -8,7 +8,10 @@ import { ToolIcon } from './tool-icons.tsx';
 
 const NOBODY = 'No process is running';
 
-/** The tools of processes that act without clients. A process's menu offers the other receivers. */
+/**
+ * The Send and Local event buttons, for protocols whose processes act on their own, without clients. Send uses a
+ * default receiver, and a process's own menu lists the others.
+ */
 export const ProcessEventTools = ({ run }: { readonly run: Run }) => {
   const session = useContextSession();
   useSession((state) => state.selection);

@@ -5,8 +5,8 @@ interface ToolbarButtonProps extends ButtonProps {
 }
 
 /**
- * A toolbar's button. It acts once on a double click, whose second click would hit another server. When
- * disabled it can still be reached, because its tooltip says why.
+ * A toolbar button. It ignores the second click of a double click, which would act on another server. When disabled it
+ * stays focusable, because its tooltip explains why it is disabled.
  */
 export const ToolbarButton = ({ onClick, disabled = false, ...button }: ToolbarButtonProps) => (
   <Button

@@ -14,7 +14,10 @@ import type { MenuGroups } from '../../../ui/Menu.tsx';
 const USUAL_KEYS = ['x', 'y'];
 const MAX_KEYS = 3;
 
-/** Returns the keys to offer: those that the run reads or writes one at a time, and the usual ones. */
+/**
+ * Returns the keys to list in a client's step menu: those that the run's single-key steps have used, plus the
+ * protocol's usual keys, up to `MAX_KEYS`.
+ */
 const keysOf = (run: Run, steps: readonly NamedOperation[]): readonly string[] => {
   const used = run.scenario.script.flatMap(({ intervention: action }) =>
     action.kind === 'operation' &&
@@ -26,7 +29,10 @@ const keysOf = (run: Run, steps: readonly NamedOperation[]): readonly string[] =
   return [...new Set([...used, ...usual])].slice(0, MAX_KEYS).sort();
 };
 
-/** Offers a client's next step: those with a key, those without, and forms for other arguments. */
+/**
+ * Returns the menu of a client's possible next transaction steps. It lists the steps that take a key, then those that
+ * do not, and then an item that opens a form for other arguments.
+ */
 export const transactionStepMenu = (run: Run, client: NodeId): MenuGroups => {
   const steps = namedOperationsOf(run.protocol).filter(({ isStep }) => isStep);
   const asked = { client, server: null };

@@ -5,7 +5,10 @@ import { behaviourNames } from '../../../sim/protocol/parts/byzantine.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { argumentText } from './menus.ts';
 
-/** Widths in average letters. `button` is its icon and padding, `argument` the longest shown, and `usual` is the whole toolbar of a store. */
+/**
+ * Widths, measured in average letters. `button` is a button's icon and padding, and `argument` is the longest argument
+ * shown on a button. `usual` is the whole toolbar of a typical key-value store.
+ */
 const LETTERS = {
   button: 6,
   argument: 13,
@@ -15,19 +18,22 @@ const LETTERS = {
   usual: 100,
 } as const;
 
-/** A field's letters are wider than a label's. */
+/** How much wider the monospaced letters of a text field are than the letters of a label. */
 const MONO_FACTOR = 1.2;
 
-/** Returns the width of an operation's field, in its own letters. */
+/** Returns the width of an operation's text field, in monospaced characters. */
 export const fieldWidthInCharacters = ({ kind }: NamedOperation): number =>
   kind === 'transaction' ? 15 : 12;
 
-/** Estimates the toolbar's full width, as a multiple of the usual one. The first frame is drawn without measuring. */
+/**
+ * Estimates the toolbar's full width, as a multiple of the usual width. It is an estimate because the prerendered first
+ * frame cannot measure the DOM.
+ */
 export const relativeToolbarWidth = (run: Run, { buttons, field }: ToolbarArrangement): number => {
   const { protocol } = run;
   const dataLetters = (named: NamedOperation): number => {
     if (named === field) return MONO_FACTOR * fieldWidthInCharacters(named);
-    // A number that grows must not rearrange the toolbar.
+    // Count every number as two digits, so that the toolbar is not rearranged as a number grows.
     const { length } = argumentText(operationForButton(run, named, null), named).replace(
       /\d+/g,
       '00',

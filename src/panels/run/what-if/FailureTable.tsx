@@ -12,7 +12,10 @@ interface FailureTableProps extends Pick<Run, 'protocol' | 'scenario'> {
   readonly onPlay: (trial: WhatIfTrial) => void;
 }
 
-/** The table of a placed store's failures, without the other questions. It needs no open run. */
+/**
+ * The What if table of server and region failures for a cluster that is placed in regions. It offers no other
+ * questions, and works without an open run.
+ */
 export const FailureTable = ({ onPlay, ...props }: FailureTableProps) => {
   const [job] = useState(createWhatIfTableJob);
   return (

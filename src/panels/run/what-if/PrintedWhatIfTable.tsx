@@ -23,11 +23,14 @@ import cases from './WhatIfCases.module.css';
 import { WhatIfGrid } from './WhatIfGrid.tsx';
 
 interface PrintedWhatIfTableProps extends Pick<Run, 'protocol' | 'scenario'> {
-  /** Draws the table once or more, with only some cells revealed. By default it is drawn with all its answers. */
+  /**
+   * Renders the table, possibly several times, by calling `tableWith` with the cells to reveal. By default the table is
+   * rendered once, with all its answers.
+   */
   readonly children?: (tableWith: (revealed?: readonly number[]) => ReactNode) => ReactNode;
 }
 
-/** A What if table on paper. Each answer links to its run. */
+/** A What if table for print. Each answer links to its run. */
 export const PrintedWhatIfTable = ({ children, protocol, scenario }: PrintedWhatIfTableProps) => {
   const [job] = useState(createWhatIfTableJob);
   const loaded = useAsync(useCallback(() => loadWhatIfTables(protocol), [protocol]));

@@ -4,7 +4,7 @@ import type { Run } from '../../../sim/run/run.ts';
 import { StaticRegionMap } from '../setup/StaticRegionMap.tsx';
 import styles from './WhatIfPlacementMap.module.css';
 
-/** The map of the placement that a table tests, with its first leader. */
+/** A world map of the regions in which a What if table's cluster is placed, with its first leader marked. */
 export const WhatIfPlacementMap = ({ protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>) => {
   const figure = useMemo(() => mapOfScenario(protocol, scenario), [protocol, scenario]);
   return (

@@ -23,7 +23,7 @@ interface QuestionWordMenuProps {
   readonly onAsk: (question: WhatIfQuestion) => void;
 }
 
-/** Blue words whose menu leads to other questions. */
+/** An editable part of a What if question, shown in blue. Clicking it opens a menu of other questions. */
 export const QuestionWordMenu = ({ children, groups, onAsk, tip }: QuestionWordMenuProps) => {
   const items = groups
     .filter((choices) => choices.length > 0)
@@ -43,12 +43,18 @@ interface WhatIfQuestionLineProps extends Pick<QuestionWordMenuProps, 'onAsk'> {
   readonly tables: Tables;
   readonly role: string;
   readonly roles: readonly string[];
-  /** Whether the cluster answers the questions about failures, and whether it is asked no others. */
+  /**
+   * True if the cluster supports the questions about a server or region failing. If `hasOneQuestion` is true, the menu
+   * of other questions is omitted.
+   */
   readonly hasFailures: boolean;
   readonly hasOneQuestion: boolean;
 }
 
-/** A table's question as one sentence. Its last words lead to all the others. */
+/**
+ * A What if table's question, as one sentence with editable words. Its last words open a menu of all the other
+ * questions.
+ */
 export const WhatIfQuestionLine = (props: WhatIfQuestionLineProps) => {
   const { hasFailures, hasOneQuestion, onAsk, question, role, roles, tables } = props;
   const scope = failureScopeOf(question);

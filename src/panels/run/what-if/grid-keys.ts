@@ -10,7 +10,7 @@ export const moveFocusInGrid = (event: KeyboardEvent<HTMLTableElement>): void =>
   const all = controlsIn(event.currentTarget);
   const from = all.find((each) => each === event.target);
   if (step === undefined || from === undefined || event.altKey || event.metaKey) return;
-  // The arrows otherwise step through the run.
+  // Stop the event, or the page's shortcuts would also step through the run.
   event.preventDefault();
   event.stopPropagation();
   const column = from.closest('td')?.cellIndex ?? 0;

@@ -6,7 +6,10 @@ import { recoverLostFocus } from './keep-focus.ts';
 import { LiveRegionAnnouncer } from './LiveRegionAnnouncer.tsx';
 import { blurDisabledControls } from './spent-controls.ts';
 
-/** What every page gets once it has loaded: speech, a focus that is never lost, and tooltips. */
+/**
+ * The aids that every page gets once it has loaded: screen-reader announcements, recovery of lost keyboard focus, and
+ * tooltips.
+ */
 export const AccessibilitySupport = () => {
   useEffect(recoverLostFocus, []);
   useEffect(blurDisabledControls, []);

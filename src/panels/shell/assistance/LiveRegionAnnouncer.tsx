@@ -10,17 +10,25 @@ import {
   withEarlierHints,
 } from './speech.ts';
 
-/** Text is spoken once it has been shown for this long, so that a caption and its question come together. */
+/**
+ * How long the page's text must stay unchanged before it is spoken, so that a caption and its question are spoken
+ * together.
+ */
 const SETTLE_MILLIS = 150;
 
-/** A busy screen reader loses a message that is replaced sooner than this. */
+/** The minimum time between two spoken messages. A busy screen reader loses a message that is replaced sooner. */
 const HOLD_MILLIS = 700;
 
-/** The announcement of a playing run changes all the time, but is never spoken. */
+/**
+ * Returns a string that changes whenever the page's speakable text does. It ignores the announcement during playback,
+ * which changes constantly but is never spoken.
+ */
 const signatureOf = ({ parts, announcement, mode }: SpokenPageText): string =>
   [mode === 'playing' ? '' : announcement, ...parts.map(({ text }) => text)].join('\n');
 
-/** Calls `speak` whenever the page settles on something new. Returns a function that stops it. */
+/**
+ * Calls `speak` whenever the page's text has changed and then settled. Returns a function that stops watching the page.
+ */
 const followPage = (speak: (text: string) => void): (() => void) => {
   let spoken = EMPTY_SPOKEN_PAGE;
   let signature: string | null = null;
@@ -56,7 +64,7 @@ const followPage = (speak: (text: string) => void): (() => void) => {
   };
 };
 
-/** The page's live region. It speaks what is shown, however the user got there. */
+/** The page's live region for screen readers. It speaks the text that the page shows, however the user got there. */
 export const LiveRegionAnnouncer = () => {
   const [{ text, count }, setSpeech] = useState({ text: '', count: 0 });
   useEffect(
@@ -65,7 +73,7 @@ export const LiveRegionAnnouncer = () => {
   );
   return (
     <div role="status" aria-live="polite" className="unseen">
-      {/* A new element makes a screen reader repeat the same text. */}
+      {/* The key creates a new element for each message, so that a screen reader speaks it even if the text is the same as before. */}
       <p key={count}>
         <SentenceWithValues text={text} />
       </p>

@@ -7,7 +7,7 @@ const GROUPS =
 
 const RESULTS = '[data-takes-focus="always"]';
 
-/** Dialogs, menus and forms get this long to move the focus themselves. */
+/** How long to wait before restoring a lost focus, which gives dialogs, menus and forms time to move it themselves. */
 const WAIT_MILLIS = 100;
 
 /** Whether the last input was a key, pressed while a control had the focus. */
@@ -23,7 +23,11 @@ const firstShown = (scope: ParentNode, selector: string): HTMLElement | undefine
 const ancestorsOf = ({ parentElement: parent }: Element): readonly HTMLElement[] =>
   parent === null ? [] : [parent, ...ancestorsOf(parent)];
 
-/** Returns a control of the same group, or else the page's main button, its question or result, a nearby control or its heading. It is never disabled. */
+/**
+ * Returns the element that should get the focus after the focused control has been lost. In order of preference: a
+ * control in the same group, the page's main button, a question or result, a nearby control, or the page's heading. The
+ * result is never a disabled control.
+ */
 const successorIn = (ancestors: readonly HTMLElement[]): HTMLElement | undefined => {
   const remaining = ancestors.filter(({ isConnected }) => isConnected);
   const controlIn = (scopes: readonly HTMLElement[]) =>
@@ -40,9 +44,9 @@ const successorIn = (ancestors: readonly HTMLElement[]): HTMLElement | undefined
 };
 
 /**
- * Returns an element marked `data-takes-focus` that has just appeared in answer to the focused control: a
- * question after Next, which a second Enter would otherwise skip, or the way on after an option. With the value
- * `always`, it answers any control.
+ * Returns an element marked `data-takes-focus` that has just appeared in response to the focused control, and so should
+ * get the focus. Examples are a question after Next, which a second Enter would otherwise skip, and the button that
+ * continues after an option is chosen. With the value `always`, the element takes the focus whichever control had it.
  */
 const claimantAmong = (records: readonly MutationRecord[]): HTMLElement | undefined => {
   const { activeElement: active } = document;
@@ -55,8 +59,8 @@ const claimantAmong = (records: readonly MutationRecord[]): HTMLElement | undefi
 };
 
 /**
- * Moves the focus on when the control that has it is removed or disabled, as browsers would drop it on the body.
- * A mouse or a finger needs no focus, so it is left alone after they act. Returns a function that stops this.
+ * Moves the focus to a suitable element when the focused control is removed or disabled, where browsers would drop it
+ * on the body. It does nothing after mouse or touch input, which needs no focus. Returns a function that stops this.
  */
 export const recoverLostFocus = (): (() => void) => {
   let focused: { readonly element: Element; readonly ancestors: readonly HTMLElement[] } | null =
@@ -79,7 +83,8 @@ export const recoverLostFocus = (): (() => void) => {
     if (isLost()) timer ||= window.setTimeout(restore, WAIT_MILLIS);
   };
   const observer = new MutationObserver((records) => {
-    // The page around an embed keeps the focus.
+    // Claim the focus only if this document already has it, so that an embed does not steal it from the surrounding
+    // page.
     if (!isPointing && (focused !== null || document.hasFocus()))
       claimantAmong(records)?.focus({ preventScroll: focused === null });
     restoreLater();
@@ -90,7 +95,7 @@ export const recoverLostFocus = (): (() => void) => {
     attributeFilter: ['disabled'],
   });
   const listening = new AbortController();
-  // On the window, where a remote's keys stop.
+  // Listen on the window in the capture phase, because the keys of a presenter's remote control are stopped there.
   const options = { capture: true, signal: listening.signal };
   const noteFocus = (): void => {
     const element = document.activeElement;
@@ -100,14 +105,15 @@ export const recoverLostFocus = (): (() => void) => {
   if (document.activeElement === document.body && document.hasFocus())
     firstShown(document, RESULTS)?.focus({ preventScroll: true });
   noteFocus();
-  // An element outside the page stands for the control that an earlier key removed.
+  // A key pressed before this code loaded may have removed its control. A detached button represents that control, so
+  // that the focus counts as lost and is restored.
   if (wasLastInputKeyOnControl())
     focused ??= { element: document.createElement('button'), ancestors: [] };
   restoreLater();
   window.addEventListener('focusin', noteFocus, options);
   window.addEventListener(
     'pointerdown',
-    // A screen reader's click has no pressure.
+    // A click simulated by a screen reader has zero pressure, and is treated like keyboard input.
     ({ pressure, pointerType }) => {
       isPointing = pressure > 0 || pointerType === 'touch';
     },
@@ -116,7 +122,8 @@ export const recoverLostFocus = (): (() => void) => {
   window.addEventListener(
     'keydown',
     ({ target }) => {
-      // A shortcut may already have removed the control that had the focus.
+      // Record the focused element when switching from pointer to keyboard, unless it is this key's target: a shortcut
+      // may already have removed that control, and its record is needed to restore the focus.
       if (isPointing && target !== focused?.element) noteFocus();
       isPointing = false;
       restoreLater();

@@ -23,7 +23,8 @@ export const readSpokenPageText = (state: SessionState): SpokenPageText => {
   const { actionError, announcement, ended, mode, note } = state;
   const alerts = actionError === null ? [] : [...document.querySelectorAll('[role="alert"]')];
   const isAlerted = alerts.some(({ textContent }) => textContent === actionError?.text);
-  // Like the captions that it replaces, an announcement would answer a link's question.
+  // While a link's note or question replaces the caption, suppress the announcement too, because it would give away the
+  // answer.
   const hasNote = linkNoteAtCurrentMoment(state) ?? replayedQuestion(state);
   return {
     announcement: isAlerted || hasNote ? '' : announcement,

@@ -4,9 +4,15 @@ import type { SessionState } from '../../../session/state.ts';
 export interface SpokenElement {
   readonly element: object;
   readonly text: string;
-  /** Whether it is silent until it changes, like a figure that scrolls into view. */
+  /**
+   * True if the element is not spoken when it first appears, but only when its text changes. A figure that scrolls into
+   * view is an example.
+   */
   readonly waitsForChange: boolean;
-  /** Whether its figure has the focus. The user may then have changed it before it was first read. */
+  /**
+   * True if the focus is in the element's figure. The element is then spoken even when it is new, because the user may
+   * have changed it before it was first read.
+   */
   readonly isInUse?: boolean;
   /** Whether it is a hint, which is spoken only the first time that it appears. */
   readonly isHint?: boolean;
@@ -28,7 +34,10 @@ export const EMPTY_SPOKEN_PAGE: SpokenPageText = {
   ended: false,
 };
 
-/** Returns a page as it has been heard: it keeps the earlier hints, so that they are never new again. */
+/**
+ * Returns `now` plus the hints from `before` that have disappeared. Remembering those hints stops them from being
+ * spoken again if they return.
+ */
 export const withEarlierHints = (before: SpokenPageText, now: SpokenPageText): SpokenPageText => ({
   ...now,
   parts: [

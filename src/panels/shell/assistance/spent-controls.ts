@@ -1,20 +1,23 @@
 import { wasLastInputKeyOnControl } from './keep-focus.ts';
 
-/** A busy control will work again in a moment. */
+/** Matches a disabled control, unless it is only busy and so will work again in a moment. */
 const SPENT = '[aria-disabled="true"]:not([aria-busy="true"])';
 
 const NAMED_GROUPS = ':is([role="toolbar"], [role="group"], section)[aria-label], [role="dialog"]';
 
-/** A result or a question gets this long to take the focus first. */
+/** How long to wait before moving the focus, which gives a new result or question time to take it first. */
 const WAIT_MILLIS = 100;
 
-/** Returns where the focus can rest. A neighbouring button would act on a key that is pressed once too often. */
+/**
+ * Returns the element that gets the focus from a disabled control, which is the control's group. A neighbouring button
+ * would be unsafe, because one key press too many would activate it.
+ */
 const restFor = (control: HTMLElement): HTMLElement | null =>
   control.parentElement?.closest<HTMLElement>(NAMED_GROUPS) ?? control.parentElement;
 
 /**
- * Takes the focus off a control that a key has disabled, such as Heal or the last Undo. It rests on the control's
- * group, and Tab goes on from the control. Returns a function that stops this.
+ * Moves the focus off a control that has been disabled by its own key press, such as Heal or the last Undo. The focus
+ * goes to the control's group, and Tab continues from the control. Returns a function that stops this.
  */
 export const blurDisabledControls = (): (() => void) => {
   const { activeElement } = document;
@@ -50,7 +53,8 @@ export const blurDisabledControls = (): (() => void) => {
   );
   window.addEventListener(
     'click',
-    // A screen reader presses a button without a key, and a mouse needs no focus.
+    // Also track a click with `detail` 0, which is how a screen reader presses a button without a key. Ignore mouse
+    // clicks, which need no focus.
     ({ detail, target }) => {
       used = detail === 0 && target instanceof HTMLElement ? target : null;
     },

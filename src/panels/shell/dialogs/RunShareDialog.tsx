@@ -5,7 +5,7 @@ import SharePopover from '../../author/share/SharePopover.tsx';
 
 const FileMenu = () => {
   const { input, open, save } = useRunFileActions();
-  // A file would give away an assignment's answers.
+  // An assignment's run cannot be saved, because the file would give away its answers.
   const canSave = !useCourseContext(isAssignedItem);
   return (
     <>
@@ -25,5 +25,8 @@ const FileMenu = () => {
   );
 };
 
-/** The Share of the page's run. Its File menu is passed in, because a file can open pages that have a Share too. */
+/**
+ * The Share dialog of the page's run. Its File menu is passed as a prop to avoid an import cycle: a file can open pages
+ * that have a Share dialog too.
+ */
 export const RunShareDialog = () => <SharePopover fileMenu={<FileMenu />} />;

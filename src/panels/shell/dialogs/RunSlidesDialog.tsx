@@ -6,7 +6,7 @@ const Inspector = lazyComponent(
   async () => (await import('../../inspect/inspector/Inspector.tsx')).Inspector,
 );
 
-// One element, so that the memoized pages are not redrawn.
+// Create this element once, so that the memoized pages get the same prop on every render and do not re-render.
 const inspector = <Inspector />;
 
 const StillDial = lazyComponent(
@@ -16,7 +16,10 @@ const CasesStill = lazyComponent(
   async () => (await import('../../run/what-if/PrintedWhatIfTable.tsx')).PrintedWhatIfTable,
 );
 
-/** The slides of the page's run. The panel is passed in, because it leads to comparisons, which have slides too. */
+/**
+ * The print preview of the page's run as slides. The selection's panel is passed as a prop to avoid an import cycle:
+ * that panel leads to comparisons, which have slides too.
+ */
 export const RunSlidesDialog = (views: PrintViews) => (
   <PrintPreview {...{ CasesStill, StillDial }} {...views} inspector={inspector} />
 );

@@ -5,7 +5,7 @@ import styles from './Failure.module.css';
 
 const reload = (): void => location.reload();
 
-/** Shown instead of a blank page after an uncaught rendering error. Another address starts the page afresh. */
+/** Shown instead of a blank page after an uncaught rendering error. Navigating to another address reloads the page. */
 export const PageErrorFallback = ({ message }: { readonly message: string }) => {
   useEffect(() => {
     window.addEventListener('hashchange', reload);

@@ -18,7 +18,10 @@ const introductionAddress = ({ id, scenarios }: CatalogueProtocol): string =>
     (scenarios.find((each) => each.id === INTRODUCTION_STORY_ID) ?? scenarios[0])?.id ?? '',
   );
 
-/** Explains why a link cannot be opened, and offers every protocol and the stories of the first. */
+/**
+ * The page for a link that cannot be opened. It explains why, and links to every protocol and to the stories of the
+ * first protocol.
+ */
 const ProblemPage = ({ problem }: { readonly problem: LinkProblem }) => (
   <div className={styles['frame']}>
     <TopBar />

@@ -12,7 +12,7 @@ const hasStudied = (): boolean =>
   useCourseContext.getState().scope === '' &&
   readWorkTable('results').size + readWorkTable('unfinished').size > 0;
 
-/** Offers Continue to a returning student. A first visit loads none of the course. */
+/** Shows a returning student the card that continues the course. A first visit loads none of the course's code. */
 export const ContinueCourseSlot = () => {
   const [isReturning] = useState(hasStudied);
   const hasAudience = useIsPresentedOrEmbedded();

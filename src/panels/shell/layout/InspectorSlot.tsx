@@ -3,7 +3,10 @@ import type { InspectorProps } from '../../inspect/inspector/Inspector.tsx';
 import { PanelErrorBoundary } from '../errors/PanelErrorBoundary.tsx';
 import styles from './InspectorSlot.module.css';
 
-/** The selection's panel, without its slot. */
+/**
+ * The lazily loaded panel of the selected server, client, link or message. `InspectorSlot` adds its container and error
+ * boundary.
+ */
 export const LazyInspector = lazyComponent(
   async () => (await import('../../inspect/inspector/Inspector.tsx')).Inspector,
 );

@@ -7,7 +7,8 @@ const SideView = screenPart(
   async () => (await import('../../inspect/figure/SideView.tsx')).SideView,
 );
 
-// One element, so that the memoized list is not redrawn.
+// Create this element once, so that the memoized Try this list gets the same prop on every render and does not
+// re-render.
 const courseEntry = <ContinueCourseSlot />;
 
 /** The side view, which loads after the stage. */

@@ -11,7 +11,7 @@ const prefetch = async (protocol: Protocol | undefined, signal: AbortSignal): Pr
   if (protocol === undefined || standalone) return;
   await whenSettled();
   if (signal.aborted || mayBeMetered()) return;
-  // The panel shows a failure when it opens.
+  // Ignore failed downloads here, because the panel reports them when it opens.
   await Promise.allSettled([
     LazyInspector.preload(),
     import('../../inspect/inspector/Inspector.tsx').then(({ loadPanelData }) =>
@@ -20,7 +20,10 @@ const prefetch = async (protocol: Protocol | undefined, signal: AbortSignal): Pr
   ]);
 };
 
-/** Downloads a server's panel once the page has settled, where one click opens it. That click would wait for two downloads in turn. */
+/**
+ * Prefetches the code and data of a server's panel once the page has settled, in layouts where a single click opens
+ * that panel. Otherwise the click would wait for two downloads in sequence.
+ */
 export const useInspectorPrefetch = (): void => {
   const protocol = useSession(({ inspectorPlace, route, run }) =>
     inspectorPlace === 'column' && route.kind === 'run' ? run?.protocol : undefined,

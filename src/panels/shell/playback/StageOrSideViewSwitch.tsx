@@ -9,7 +9,7 @@ interface StageOrSideViewSwitchProps {
   readonly onChange: (pictures: VisibleViews) => void;
 }
 
-/** Present's choice between the stage, the view beside it and both. */
+/** The buttons in a presentation that choose whether to show the stage, the view beside it, or both. */
 export const StageOrSideViewSwitch = ({ labels, onChange, shown }: StageOrSideViewSwitchProps) => (
   <div className={styles['buttons']} role="group" aria-label="Show">
     {VISIBLE_VIEW_CHOICES.map((each) => (

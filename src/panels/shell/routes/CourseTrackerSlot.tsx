@@ -11,7 +11,10 @@ const AssignmentReminder = lazyComponent(
   async () => (await import('../../learn/course/AssignmentReminder.tsx')).AssignmentReminder,
 );
 
-/** Loads the code that follows a course or lesson once one has been opened. It must directly precede the shell. */
+/**
+ * Loads the code that tracks a course or lesson, once one has been opened. Outside a course, it shows a reminder of the
+ * last assignment, if any. It must be rendered directly before `Shell`.
+ */
 export const CourseTrackerSlot = () => {
   const isInCourse = useCourseContext(({ course, lesson }) => (course ?? lesson) !== null);
   if (standalone) return null;

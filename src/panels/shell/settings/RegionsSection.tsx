@@ -41,7 +41,10 @@ const CustomRegions = ({ form: { farMicros, regions }, change }: SetupEditor) =>
   </>
 );
 
-/** The map and the first leader's region, above regions with a latency of the user's own. */
+/**
+ * The Regions tab of Setup. It has the world map and the first leader's region, followed by custom regions with a
+ * latency that the user sets.
+ */
 export const RegionsSection = (editor: SetupEditor) => {
   const { protocol, scenario, settings } = editor;
   if (!supportsRegionPlacement(protocol, scenario)) return <CustomRegions {...editor} />;

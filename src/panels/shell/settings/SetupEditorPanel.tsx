@@ -51,9 +51,11 @@ const SECTIONS: Readonly<
 export interface SetupEditorPanelProps {
   /** The cluster's name in a pair. */
   readonly name?: string | undefined;
-  /** Controls of the page whose place it has taken. */
+  /**
+   * Extra controls for Setup's header. A layout passes the controls that Setup hides while it is open, such as Undo.
+   */
   readonly children?: ReactNode;
-  /** Set on a page without a side column. */
+  /** True to show Setup as a sheet, on a page that has no side column. */
   readonly isSheet?: boolean;
 }
 
@@ -75,7 +77,10 @@ const Warning = ({ onChoose, problem, protocol, scenario }: SetupEditor) => {
   );
 };
 
-/** However Setup closes, an edit that it has refused would vanish with its reason, so the page repeats that. */
+/**
+ * When Setup closes, for any reason, shows a page notice for each edit that it had rejected. Otherwise the edit and its
+ * error message would vanish unnoticed.
+ */
 const useRefusalNotice = (
   panel: RefObject<HTMLElement | null>,
   protocol: Run['protocol'],
@@ -123,14 +128,16 @@ const SetupOfRun = ({
     session.dismissError();
     pageLayoutActions.closeSetup();
     if (opener instanceof HTMLElement) opener.focus();
-    // On a phone, Setup has taken the place of the line that opened it.
+    // On a phone, Setup replaces the setup line that opened it, so `opener` no longer exists. Focus the new line once
+    // it has rendered.
     if (document.activeElement !== opener)
       requestAnimationFrame(() =>
         document.querySelector<HTMLElement>('[data-setup-line]')?.focus(),
       );
   };
   const onKeyDown = (event: KeyboardEvent): void => {
-    // React also passes on the keys of an open list or dialog, whose Escape closes only that.
+    // React also bubbles key events from the portal of an open list or dialog. Ignore those, because their Escape
+    // should close only that list or dialog.
     const isInside = event.target instanceof Node && event.currentTarget.contains(event.target);
     if (event.key !== 'Escape' || event.defaultPrevented || !isInside) return;
     event.preventDefault();
@@ -182,7 +189,7 @@ const SetupOfRun = ({
   );
 };
 
-/** Every setting and rule, beside the stage. Each valid change takes effect in place. */
+/** The Setup panel, with every setting and rule. Each valid change is applied to the open run at once. */
 export const SetupEditorPanel = (props: SetupEditorPanelProps) => {
   const run = useSession((state) => state.run);
   return run && <SetupOfRun key={run.protocol.id} {...props} run={run} />;

@@ -18,7 +18,9 @@ import {
 
 /** The values that Setup shows, and the ways to change them. */
 export interface SetupEditor extends Pick<Run, 'protocol' | 'scenario'> {
-  /** The settings of the setup line, and a real system's main ones. */
+  /**
+   * The settings shown in the setup line, plus the main settings of the real system that the scenario models, if any.
+   */
   readonly settings: readonly ShownSetting[];
   readonly form: SettingsFormValues;
   /** Why the last edit has not taken effect. */

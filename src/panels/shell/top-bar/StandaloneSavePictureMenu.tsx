@@ -5,7 +5,10 @@ import { SavePictureMenu } from '../../common/SavePictureMenu.tsx';
 import { savablePicturesOnScreen } from '../../common/shown-pictures.ts';
 import { useAsyncAction } from '../../common/use-async.ts';
 
-/** Saves the open views' pictures in an exported file, which has no Share. */
+/**
+ * The "Save picture" menu in an exported HTML file, which has no Share dialog. It saves the pictures of the views on
+ * screen.
+ */
 export const StandaloneSavePictureMenu = () => {
   const { error, run } = useAsyncAction();
   const hasPictures = useStore(savablePicturesOnScreen, ({ length }) => length > 0);

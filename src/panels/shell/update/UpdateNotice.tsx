@@ -27,7 +27,10 @@ interface UpdateNoticeProps {
   readonly stalls: StoreApi<StalledDownload | null>;
 }
 
-/** Reports a new version, or a load that has failed or stalled. It is in the first chunk, since later ones may be missing. */
+/**
+ * A notice about a new version of Quorate, or about a download that has failed or stalled. This component is bundled in
+ * the first chunk, because later chunks may be the ones that are missing.
+ */
 export const UpdateNotice = ({ stalls, updates }: UpdateNoticeProps) => {
   const status = useStore(updates);
   const stall = useStore(stalls);

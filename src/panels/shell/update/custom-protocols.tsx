@@ -7,13 +7,16 @@ import { CustomProtocolError } from './CustomProtocolError.tsx';
 
 const POLL_INTERVAL_MILLIS = 500;
 
-/** Returns null while the server is stopped. */
+/** Fetches the status of the `quorate serve` server. Returns null while that server is stopped. */
 const fetchStatus = (url: string): Promise<ServedProtocolStatus | null> =>
   fetch(url)
     .then((response) => response.json())
     .catch(() => null);
 
-/** Polls, because a browser allows only six open streams per server and students open many tabs. */
+/**
+ * Reloads the page when the user's protocol has been rebuilt, and shows any build error. It polls instead of keeping a
+ * stream open, because a browser allows only six open streams per server and students open many tabs.
+ */
 const reloadOnSave = async (
   statusUrl: string,
   loadedUrl: string,

@@ -3,16 +3,16 @@ import { useReturnToPreviousPage } from '../../../session/routing/opening.ts';
 import { pageSession } from '../../../session/store.ts';
 import { countPending } from '../../../ui/pending.ts';
 
-/** A link or a panel that has kept the user waiting. */
+/** A link or a panel that has been loading for too long. */
 export interface StalledDownload {
-  /** Whether giving up returns to the page before. */
+  /** True if giving up returns to the previous page. Otherwise it closes any open dialog. */
   readonly leadsBack: boolean;
   readonly giveUp: () => void;
 }
 
 const CHECK_MILLIS = 500;
 
-/** A wait is reported after this many checks. */
+/** A load is reported as stalled after this many consecutive checks. */
 const MAX_CHECKS = 7;
 
 /** Returns the set of the page's files that are downloading. Every lazy import adds a preload link for each. */
@@ -32,14 +32,20 @@ const watchDownloads = (): ReadonlySet<Node> => {
   return downloads;
 };
 
-/** Reports a link, or a part that waits for a download, after a few seconds. Esc gives it up. */
+/**
+ * Returns a store that reports a stall when a link, or a part of the page, has been waiting for a download for a few
+ * seconds. Pressing Escape gives up on it.
+ */
 export const watchForStalledDownloads = (): StoreApi<StalledDownload | null> => {
   const stall = createStore<StalledDownload | null>(() => null);
   const downloads = watchDownloads();
   let checks = 0;
-  /** The waits that the user has given up, but which go on. */
+  /** The number of loads that the user has given up on, but which are still pending. */
   let ignoredCount = 0;
-  /** Whether the wait began with a link. A page opens before its own code has arrived. */
+  /**
+   * True if the current wait began with opening a link. The link can count as opened before the new page's code has
+   * arrived.
+   */
   let isSinceLink = false;
 
   const report = (leadsBack: boolean): StalledDownload => ({
@@ -47,7 +53,7 @@ export const watchForStalledDownloads = (): StoreApi<StalledDownload | null> => 
     giveUp: () => {
       if (leadsBack) useReturnToPreviousPage.getState()?.goBack();
       else pageSession.closeDialog();
-      // The next check lowers this to the waits that are left.
+      // Ignore all current loads. The next check lowers this count to the number that are still pending.
       ignoredCount = Number.POSITIVE_INFINITY;
       checks = 0;
       stall.setState(null, true);
@@ -73,13 +79,14 @@ export const watchForStalledDownloads = (): StoreApi<StalledDownload | null> => 
     checks = 0;
     ignoredCount = Math.min(ignoredCount, countPending());
   });
-  // This listener precedes those of the page, which ignores keys while a link opens.
+  // Listen in the capture phase, ahead of the page's own listeners, because the page ignores keys while a link opens.
   window.addEventListener(
     'keydown',
     (event) => {
       const shown = stall.getState();
       if (event.key !== 'Escape' || shown === null) return;
-      // Otherwise the page closes whatever else is open, such as Setup.
+      // Stop the event if this Escape has a job of its own, or the page would also close whatever else is open, such as
+      // Setup.
       if (shown.leadsBack || pageSession.store.getState().dialog !== null)
         event.stopImmediatePropagation();
       shown.giveUp();

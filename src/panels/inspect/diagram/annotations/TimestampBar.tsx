@@ -37,7 +37,10 @@ const statusOf = ({
   return describeCausalOrder(picked, clock, sheet.lanes.ids);
 };
 
-/** Chooses the kind of timestamp, picks events without a pointer, and says how they are ordered. */
+/**
+ * The bar above the space-time diagram while timestamps are shown. It switches between Lamport and vector timestamps,
+ * lets the user pick two events by keyboard, and says how those events are ordered.
+ */
 export const TimestampBar = (props: TimestampBarProps) => {
   const {
     state: { events, cursor, moveCursor, pick },

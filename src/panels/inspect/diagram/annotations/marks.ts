@@ -21,11 +21,11 @@ export interface DiagramAnnotations {
   readonly clock: LogicalClockKind | null;
   readonly events: readonly StampedEvent[];
   readonly picked: readonly StampedEvent[];
-  /** The event that the keyboard is on. */
+  /** The event that the keyboard cursor is on, which is circled in the diagram. */
   readonly cursor: StampedEvent | undefined;
 }
 
-/** More events than this in one sheet are not drawn. */
+/** The most events that get a dot and a timestamp. If the painted time range has more, none is drawn. */
 export const MAX_DRAWN_EVENTS = 1_500;
 const CHARACTER_WIDTH = 6.5;
 const LABEL_HEIGHT = 15;

@@ -15,7 +15,7 @@ const createClocks = (): LogicalClocks => new LogicalClocks();
 type CutReader = ((input: FigureInput) => readonly Cut[]) | undefined;
 
 const useCutReader = (protocol: Protocol): CutReader => {
-  // The figure panel reports a module that fails to load.
+  // Ignore a failure to load the figures' module, because the side view already reports it.
   const { value } = useAsync(
     useCallback(async () => protocol.loadFigure?.().catch(() => undefined), [protocol]),
   );
@@ -25,7 +25,10 @@ const useCutReader = (protocol: Protocol): CutReader => {
 /** The annotations at the moment shown, and the actions that pick events. */
 export interface AnnotationState extends DiagramAnnotations {
   readonly isComputing: boolean;
-  /** Picks A, then B, then a new A. Picking a picked event releases it. */
+  /**
+   * Picks an event for the happens-before comparison. The first pick is A, the second is B, and a third starts again
+   * with a new A. Picking an event that is already picked deselects it.
+   */
   readonly pick: (event: StampedEvent) => void;
   readonly moveCursor: (event: StampedEvent) => void;
 }
@@ -43,7 +46,8 @@ export const useAnnotations = (
   const clocks = clock === null ? null : input.observe(createClocks);
   const shown = new Set(nodes);
   const events = clocks?.events.filter(({ node }) => shown.has(node)) ?? [];
-  // After a rewind or an edit, a choice counts only if its event is still there.
+  // Finds a previously chosen event among the current ones. After a rewind or an edit it may no longer exist, and the
+  // choice is then dropped.
   const find = (old: StampedEvent | undefined) =>
     events.find(
       ({ index, node, atMicros }) =>

@@ -20,7 +20,7 @@ export const ExportProgress = ({ name, events, allEvents, onCancel }: ExportProg
         max={allEvents}
         value={events}
       />
-      {/* The previously focused element is gone. */}
+      {/* Cancel takes the focus, because this view has replaced the button that had it. */}
       <Button onClick={onCancel} autoFocus>
         Cancel
       </Button>

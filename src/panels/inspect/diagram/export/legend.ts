@@ -171,7 +171,7 @@ export const extendsPastCurrentTime = ({
   nowMicros >= window.startMicros &&
   nowMicros < window.startMicros + window.spanMicros;
 
-/** From few messages to many. */
+/** Returns the legend's symbol for a density plot: three shades, from few messages to many. */
 const shades = (fill: string): string =>
   [0.1, 0.5, 1]
     .map((share, place) =>

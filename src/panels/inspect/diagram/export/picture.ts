@@ -21,7 +21,7 @@ export interface DiagramPicture extends SpaceTimePlot {
   /** Cuts and timestamps, as SVG markup. */
   readonly overlay?: string;
   readonly flags: readonly EventFlag[];
-  /** The protocol's name for an epoch. */
+  /** The protocol's word for an epoch, such as "term", "view" or "ballot". */
   readonly epochWord: string;
   /** Returns the protocol's name for the role of an event's node after the event, or null. */
   readonly roleAfter: (event: number) => string | null;

@@ -15,7 +15,8 @@ export const dataUrlOf = (blob: Blob): Promise<string> =>
 /** Renders an SVG document to PNG in the browser. Rejects on failure. */
 export const pngOf = async ({ svg, width, height }: SvgDrawing): Promise<Blob> => {
   const image = new Image(width, height);
-  // An SVG that contains HTML would taint the canvas if it came from a blob's URL.
+  // Use a data URL. An SVG that contains HTML would taint the canvas, and so block the export, if it were loaded from a
+  // blob URL.
   image.src = await dataUrlOf(new Blob([svg], { type: 'image/svg+xml' }));
   await image.decode();
   const canvas = document.createElement('canvas');

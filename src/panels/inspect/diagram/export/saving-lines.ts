@@ -18,7 +18,7 @@ export interface FileOfLinesOptions {
   readonly nextFrame?: () => Promise<void>;
 }
 
-/** A hidden page gets no frames, which pauses the export as intended. */
+/** Resolves at the next animation frame. A hidden page gets no frames, so the export deliberately pauses there. */
 const systemFrame = (): Promise<void> =>
   new Promise((resolve) => requestAnimationFrame(() => resolve()));
 

@@ -3,7 +3,10 @@ import { isServerId } from '../../../../sim/data/identifiers.ts';
 import { lifelinePieces } from '../lifeline-pieces.ts';
 import type { DiagramPicture } from './picture.ts';
 
-/** A colour used for servers without an epoch, and the roles it represents. */
+/**
+ * A tone that occurs in an image, with the roles that it represents. A tone is the colour of a server that has no epoch
+ * (term, view or ballot).
+ */
 export interface RoleColourInUse {
   readonly tone: LifelineAppearance['tone'];
   readonly roles: readonly string[];
@@ -11,7 +14,7 @@ export interface RoleColourInUse {
 
 const tones: readonly LifelineAppearance['tone'][] = ['active', 'done', undefined];
 
-/** Returns the tones of the running servers without an epoch in an image. */
+/** Returns the tones that running servers without an epoch have in an exported image, for its legend. */
 export const roleColoursIn = ({
   window,
   lanes,

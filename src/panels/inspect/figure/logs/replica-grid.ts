@@ -103,11 +103,17 @@ interface Server {
   readonly heading: FigureHeading;
   readonly logs: readonly HeldLog[];
   readonly values: ReadonlyMap<string, readonly Copy[]>;
-  /** Returns whether it should have a copy in the place of another server's. */
+  /**
+   * Returns whether this server is expected to store its own version of `copy`, which another server stores. If so, its
+   * empty cell is drawn as missing.
+   */
   readonly shares: (copy: Copy) => boolean;
 }
 
-/** A crashed server has only what is on its disk, as on the stage. */
+/**
+ * Returns the table row of each server. For a crashed server, the row shows only what is on its disk, as the stage
+ * does.
+ */
 const serversOf = (run: Run, input: FigureInput): readonly Server[] =>
   input.nodes.map(({ id, state: last, status }) => {
     const { protocol } = run;
@@ -141,7 +147,10 @@ const entryBox = (log: HeldLog | undefined, index: number): FigureBox | null => 
   };
 };
 
-/** Aligns the logs with one name. Every server's last entries have columns, however far it lags. */
+/**
+ * Returns a grid that aligns, by index, the servers' logs that have the given name. Every server's last entries get
+ * columns, however far behind that server is.
+ */
 const entryGrid = (servers: readonly Server[], name: string): GridDiagram => {
   const logs = servers.map((server) => server.logs.find((log) => (log.name ?? '') === name));
   const indices = [
@@ -170,7 +179,7 @@ const entryGrid = (servers: readonly Server[], name: string): GridDiagram => {
 
 const valueText = ({ isVariable, label, note, place, state, value }: Copy): string => {
   if (isVariable) return label;
-  // A pending operation keeps its label, because its value need not be the key's next one.
+  // Show a pending operation's label instead of its value, because that value need not become the key's next one.
   if (state !== 'applied') return `${label} (${note ?? state})`;
   return place.kind === 'key' ? value || label : label;
 };
@@ -207,7 +216,10 @@ const valueGrid = (servers: readonly Server[]): GridDiagram => {
   };
 };
 
-/** Returns the tables of a run's copies: each log by index with the leaders' progress, and the values by key or slot. */
+/**
+ * Returns tables of the data that the servers store: one for each log, by index and with the leaders' replication
+ * progress, and one of the values, by key or slot.
+ */
 export const replicaGrids = (run: Run): readonly GridDiagram[] => {
   const { protocol } = run;
   const input = figureInput(run);

@@ -1,9 +1,9 @@
 import { type UIEvent, useLayoutEffect, useRef, useState } from 'react';
 
-/** Between two columns. */
+/** The gap between two columns. */
 const GAP_PIXELS = 2;
 
-/** The width of a column that shows only epochs. */
+/** The width of a narrowed column, which shows only each entry's epoch (term, view or ballot). */
 const NARROW_PIXELS = 24;
 
 /** Within this distance, the table counts as scrolled to its end. */
@@ -50,11 +50,15 @@ const measureFirstWhole = (scroller: HTMLElement): number => {
   delete scroller.dataset['measured'];
   const narrow = NARROW_PIXELS + GAP_PIXELS;
   const room = scroller.clientWidth - first.offsetLeft;
-  // The entries' contents matter more than the leaders' next and match columns, which can scroll.
+  // `room` leaves no space for the leaders' next and match columns. The entries' contents matter more, and the user can
+  // scroll to those columns.
   return firstExpandedColumn(widths, narrow, room);
 };
 
-/** Narrows a table's earliest log columns until it fits its scroller, and follows its last one. */
+/**
+ * Narrows a log table's earliest columns until the table fits its scrolling container, and keeps the last log column in
+ * view.
+ */
 export const useFittedColumns = (lastColumn: string | undefined) => {
   const scroller = useRef<HTMLDivElement>(null);
   const isAtEnd = useRef(true);

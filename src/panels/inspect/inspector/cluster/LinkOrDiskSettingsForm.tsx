@@ -98,7 +98,7 @@ export const LinkOrDiskSettingsForm = <Settings extends { readonly latencyMicros
 interface PercentFieldProps {
   readonly label: string;
   readonly whose: string;
-  /** From 0 to 1. */
+  /** The probability, from 0 to 1. */
   readonly share: number;
   readonly onChange: (share: number) => void;
 }

@@ -7,7 +7,7 @@ import { SentenceWithValues } from '../../../common/SentenceWithValues.tsx';
 import { InspectorSection } from '../InspectorSection.tsx';
 import styles from './HeldMessages.module.css';
 
-/** Further messages appear as these are delivered. */
+/** The most held messages that are listed. Further messages appear as these are delivered. */
 const MAX_SHOWN = 40;
 
 /** The held messages, each with a button that delivers it. */

@@ -17,7 +17,10 @@ import { NameValueList } from '../server/NameValueList.tsx';
 import { EventLink } from './EventLink.tsx';
 import styles from './MessageRawFields.module.css';
 
-/** A message's name in scripts, and all of its fields. */
+/**
+ * The "All fields" page of a message's panel. It shows the ID by which scripts refer to the message, its delivery
+ * details and its whole payload.
+ */
 export const MessageRawFields = ({
   run,
   listing,
@@ -63,7 +66,7 @@ const servedText = ({ operations }: Run, id: OperationId): string => {
   return served === undefined ? id : `${operationText(served.operation)} (${id})`;
 };
 
-/** Delays a message in flight by any time. */
+/** A form that delays a message in flight by a number of milliseconds that the user enters. */
 export const DelayForm = ({ id }: { readonly id: MessageId }) => {
   const session = useContextSession();
   const [delay, setDelay] = useState(50);

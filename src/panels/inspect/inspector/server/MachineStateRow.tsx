@@ -12,12 +12,15 @@ const showChart = (index: number): void => {
 
 interface Props {
   readonly parts: readonly ServerChartPosition[];
-  /** The server's colour, which its own state has too. */
+  /** The server's colour on the stage, which is used as the background of its current state. */
   readonly colour: string;
   readonly linksToChart: boolean;
 }
 
-/** One line: the transition that the shown step took, or else all states if they fit, or else the present one. */
+/**
+ * The one-line State row of a server's panel. It shows the transition that the displayed step took, if any. Otherwise
+ * it lists all states if they fit, or only the current state.
+ */
 export const MachineStateRow = ({ parts, colour, linksToChart }: Props) => {
   const { chartIndex = -1, left } = parts.at(-1) ?? {};
   const list = useRef<HTMLUListElement>(null);

@@ -5,7 +5,10 @@ import type { NodePanelProps } from '../panel-props.ts';
 import { FieldTree } from './FieldTree.tsx';
 import { NameValueList } from './NameValueList.tsx';
 
-/** A server as authors need it: the fields that a story can ask about, and the state of its machine. */
+/**
+ * The "Fields and XState snapshot" page of a server's panel, for authors. It lists the fields that a story can refer
+ * to, and the state of the server's machine.
+ */
 export const ServerAuthoringDetails = ({ run, node: { state, status } }: NodePanelProps) => {
   const { fields } = nodeDescriptionOf(run.protocol, withCurrentRules(run, state));
   const aside = status === 'down' ? 'before the crash' : undefined;

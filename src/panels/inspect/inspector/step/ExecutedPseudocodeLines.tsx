@@ -7,7 +7,9 @@ import styles from './NodeStepView.module.css';
 interface Props {
   readonly code: StepPseudocode;
   readonly changes: Scenario['changes'];
-  /** Lines of a later rank are left out. */
+  /**
+   * The highest rank of line to show. A line's rank is its priority for space, and lines with higher ranks are hidden.
+   */
   readonly lastRank: number;
   readonly opensAlgorithm: boolean;
 }

@@ -59,7 +59,10 @@ const Diagram = ({ run }: { readonly run: Run }) => {
   );
 };
 
-/** The message diagram, which follows the run. Where a question may come, it never shows a later moment. */
+/**
+ * The message diagram in Whole run, which follows the run. If the story may ask a question, the diagram never shows
+ * events after the current moment, even after a rewind.
+ */
 export const LiveDiagram = () => {
   const run = useShownRun();
   return run && <Diagram run={run} />;

@@ -13,7 +13,9 @@ import styles from './LiveDiagram.module.css';
 
 const SCROLL_BAR_PIXELS = 16;
 
-/** Moves the focus among the columns, which are one stop for Tab. */
+/**
+ * Moves the focus between the columns with the arrow keys, Home and End. Together the columns are a single tab stop.
+ */
 const moveFocus = (event: KeyboardEvent<HTMLElement>): void => {
   const buttons = [...event.currentTarget.querySelectorAll('button')];
   const index = buttons.findIndex((each) => each.matches(':focus'));

@@ -3,7 +3,10 @@ import type { Session } from '../../../../session/store.ts';
 import { stopAfter } from '../../../../session/story/story-state.ts';
 import type { RunDiagram } from '../model.ts';
 
-/** Goes to a round's stop if it has one, and otherwise to its start. */
+/**
+ * Seeks to a column of the message diagram. If the column contains a stop (a moment at which Next pauses), seeks to
+ * that stop, and otherwise to the column's first event.
+ */
 export const goToColumn = (
   session: Session,
   { columns, endEvent }: RunDiagram,
@@ -20,7 +23,10 @@ export const goToColumn = (
   if (run.events.countUntil(stopMicros) <= nextEvent) session.seekTo(stopMicros);
 };
 
-/** Returns a diagram without its boxes and omissions. They state conclusions, which could answer an open question. */
+/**
+ * Returns a diagram without its text boxes and its list of omissions. Both state conclusions, which could give away the
+ * answer to an open question.
+ */
 export const withoutBoxesAndOmissions = (diagram: RunDiagram): RunDiagram => ({
   ...diagram,
   columns: diagram.columns.map((column) => ({

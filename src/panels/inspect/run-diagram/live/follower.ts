@@ -22,7 +22,10 @@ export class IncrementalDiagramBuilder {
       })
     | undefined;
 
-  /** If it `keepsFuture`, going back keeps the later columns, so that a click can return to them. */
+  /**
+   * If `keepsFuture` is true, the diagram keeps its later columns when the user rewinds, so that a click on one can
+   * return to it.
+   */
   constructor(run: Run, keepsFuture: boolean) {
     this.#run = run;
     this.#keepsFuture = keepsFuture;
@@ -55,7 +58,10 @@ export class IncrementalDiagramBuilder {
     return this.#isCurrent();
   }
 
-  /** An action in the past replaces the events after it. */
+  /**
+   * Returns whether a diagram built up to this position may still be shown. It may not if an action in the past has
+   * replaced some of its events, or, without `keepsFuture`, if the run has been rewound to before it.
+   */
   #isValid({ eventCount, revision }: Position): boolean {
     return (
       this.#run.records.keptSince(revision) >= eventCount &&
