@@ -96,11 +96,16 @@ it('reports the very guards, transitions and actions that ran, in random machine
     for (const record of run.records) {
       const ran = record.effects.flatMap(({ data, id }) => (id === 'ran' ? data.text : []));
       const { isIgnored, visits } = createTracer(protocol.machine)(record);
-      const reported = visits.filter(({ kind }) => kind !== 'ignored');
+      const reported = visits.filter(({ kind }) => kind !== 'ignored' && kind !== 'true');
       expect(reported.map(({ kind, path }) => `${kind} ${path}`)).toEqual(ran);
       expect(isIgnored).toBe(record.kind !== 'start' && !ran.join().includes('taken'));
+      const guarded = reported.filter(({ kind, path }) => kind === 'taken' && path[0] !== 'after');
+      const held = visits.filter(({ kind }) => kind === 'true');
+      expect([
+        ...new Set(held.map(({ path }) => `${path.slice(0, path.indexOf('guard'))}`)),
+      ]).toEqual(guarded.map(({ path }) => `${path}`));
       for (const { kind } of visits) kinds.add(kind);
     }
   }
-  expect([...kinds].sort()).toEqual(['false', 'ignored', 'ran', 'taken']);
+  expect([...kinds].sort()).toEqual(['false', 'ignored', 'ran', 'taken', 'true']);
 });

@@ -12,12 +12,13 @@ export interface QuorumCount {
 }
 
 /** The kinds of `Visit`. */
-export const VISIT_KINDS = ['taken', 'false', 'ran', 'action', 'ignored'] as const;
+export const VISIT_KINDS = ['taken', 'true', 'false', 'ran', 'action', 'ignored'] as const;
 
 /** One part of a definition, and what a step did there. */
 export interface Visit {
   /**
    * - `taken`: a transition, or the handler that ran.
+   * - `true`: a guard of a transition that was taken. Each operand of an `and` is a visit of its own.
    * - `false`: a false guard. Of an `and`, this is only the operand that decided.
    * - `ran`: entry or exit actions, or the functions `start` and `enter` of handlers.
    * - `action`: a named action.
@@ -26,15 +27,15 @@ export interface Visit {
   readonly kind: (typeof VISIT_KINDS)[number];
   /** It starts at the machine's configuration, or at the definition of handlers. A named action's is empty. */
   readonly path: Path;
-  /** The name of a false guard (`not first`), an action or an ignoring state (`backup.trusting`). Null if it has none. */
+  /** The name of a guard (`not first`), an action or an ignoring state (`backup.trusting`). Null if it has none. */
   readonly name: string | null;
   /** Where a named guard or action is defined, in the argument of `setup`: `guards`, `newerTerm`. */
   readonly definition: Path | null;
-  /** The `quorum` guards that made a guard false, or that let a transition be taken. */
+  /** The `quorum` guards that decided a guard's result. */
   readonly quorums: readonly QuorumCount[];
   /** The event that a `when` guard tests, if the guard was false because the event was another. */
   readonly expectedEvent: string | null;
-  /** The formatted values that a false guard read, of those variables that also had another value during the step. */
+  /** The formatted values that a guard read, of those variables that also had another value during the step. */
   readonly read: Readonly<Record<string, string>>;
 }
 

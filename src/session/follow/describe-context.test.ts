@@ -67,3 +67,21 @@ it('counts the members of a long value that has not changed, and keeps them for 
     },
   ]);
 });
+
+it('shows no change between equal values, and never the same text on both sides', () => {
+  const create = () => ({ map: new Map(), set: new Set([1]), nested: { map: new Map([[1, 2]]) } });
+  expect(list(create(), create()).map((text) => text.split(' ')[1])).toEqual([
+    'none',
+    'none',
+    'none',
+  ]);
+  expect(list({ x: entries(1, 2, 3, 4) }, { x: entries(5, 6, 7, 8) })).toEqual(['x set [4 items]']);
+});
+
+it('shows the fields of a small object', () => {
+  const latest = { time: 1, writer: 'n2', value: 'apple' };
+  expect(list({ latest, job: null }, { latest, job: latest })).toEqual([
+    'job set null {time: 1, writer: n2, value: apple}',
+    'latest none {time: 1, writer: n2, value: apple}',
+  ]);
+});

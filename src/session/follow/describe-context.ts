@@ -1,6 +1,6 @@
 /* Formats a server's variables after a step, briefly enough for a few lines. */
+import { isDeepEqual } from '../../kit/node/values.ts';
 import { formatValue } from '../../sim/data/format-value.ts';
-import { isSameValue } from '../../sim/data/same-value.ts';
 import { isMap } from '../../sim/data/shared-map.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { variablesOf } from './step-changes.ts';
@@ -19,6 +19,8 @@ const MAX_VALUE_CHARACTERS = { none: MAX_CHARACTERS, set: 40, removed: 40, added
  * The most changed members that are listed for one variable. If more have changed, the variable is shown as a whole.
  */
 const MAX_CHANGED_MEMBERS = 3;
+/** An object is written out up to this length, because a count of its fields says nothing about it. */
+const MAX_OBJECT_CHARACTERS = 64;
 const MAX_TIP_ITEMS = 12;
 
 /** A variable, or a member of one that has changed. */
@@ -28,7 +30,7 @@ export interface ContextVariableItem {
   /** How the step changed it. For `added` and `removed`, `value` is the member that was added or removed. */
   readonly change: 'none' | 'set' | 'added' | 'removed';
   readonly value: string;
-  /** The old value, if the change is `set`. */
+  /** The old value, if the change is `set` and the old value does not read like the new. */
   readonly before?: string;
   /** The longer form of a value that has been shortened. */
   readonly detail?: string;
@@ -56,9 +58,11 @@ const membersOf = (value: unknown): Members | null => {
 
 /** Formats a value, or counts its members if it is long: `[12 items]`. */
 const formatBrief = (value: unknown, change: ContextVariableItem['change']): string => {
-  const count = isShort(value, MAX_VALUE_CHARACTERS[change]) ? undefined : membersOf(value)?.size;
+  const isList = Array.isArray(value) || value instanceof Set;
+  const limit = Math.max(MAX_VALUE_CHARACTERS[change], isList ? 0 : MAX_OBJECT_CHARACTERS);
+  const count = isShort(value, limit) ? undefined : membersOf(value)?.size;
   if (count === undefined) return formatValue(value);
-  return Array.isArray(value) || value instanceof Set
+  return isList
     ? `[${count} ${count === 1 ? 'item' : 'items'}]`
     : `{${count} ${count === 1 ? 'entry' : 'entries'}}`;
 };
@@ -77,21 +81,22 @@ const toItem = (
 const withoutCommonEnd = (old: unknown, now: unknown): readonly unknown[] => {
   if (!Array.isArray(old) || !Array.isArray(now) || old.length === now.length) return [old, now];
   const [shorter = [], longer = []] = old.length < now.length ? [old, now] : [now, old];
-  if (isSameValue(shorter, longer.slice(0, shorter.length))) return [old, now];
+  if (isDeepEqual(shorter, longer.slice(0, shorter.length))) return [old, now];
   let count = 0;
-  while (count < shorter.length && isSameValue(old.at(-1 - count), now.at(-1 - count))) count++;
+  while (count < shorter.length && isDeepEqual(old.at(-1 - count), now.at(-1 - count))) count++;
   return [old.slice(0, old.length - count), now.slice(0, now.length - count)];
 };
 
 const listChanges = (name: string, old: unknown, now: unknown): readonly ContextVariableItem[] => {
-  const whole = [{ ...toItem(name, 'set', now), before: formatBrief(old, 'set') }];
+  const [item, before] = [toItem(name, 'set', now), formatBrief(old, 'set')];
+  const whole = [before === item.value ? item : { ...item, before }];
   const [was, is] = withoutCommonEnd(old, now).map(membersOf);
   if ((isShort(old) && isShort(now)) || !was || !is) return whole;
   const members = [...new Set([...was.keys(), ...is.keys()])].flatMap((key) => {
     const member = now instanceof Set ? name : name + key;
     if (!was.has(key)) return toItem(member, 'added', is.get(key));
     if (!is.has(key)) return toItem(member, 'removed', was.get(key));
-    return isSameValue(was.get(key), is.get(key))
+    return isDeepEqual(was.get(key), is.get(key))
       ? []
       : listChanges(member, was.get(key), is.get(key));
   });
@@ -105,7 +110,7 @@ export const describeServerVariables = ({
 }: Pick<EventRecord, 'before' | 'after'>): readonly ContextVariableItem[] => {
   const old = before?.context ? new Map(variablesOf(before)) : null;
   const items = (after ? variablesOf(after) : []).flatMap(([name, value]) =>
-    old && !isSameValue(old.get(name), value)
+    old && !isDeepEqual(old.get(name), value)
       ? listChanges(name, old.get(name), value)
       : toItem(name, 'none', value),
   );

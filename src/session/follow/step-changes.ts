@@ -1,4 +1,5 @@
 /* Compares a server before and after a step. */
+import { isDeepEqual } from '../../kit/node/values.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import { SNAPSHOT_FIELDS, stateValueOf } from '../../sim/machine/statechart.ts';
 import type { EventRecord, NodeState } from '../../sim/run/record.ts';
@@ -23,6 +24,6 @@ export const changesStateOrVariable = (record: EventRecord): boolean => {
     changesStateValue(record) ||
     (before !== null &&
       after !== null &&
-      variablesOf(after).some(([name, value]) => !isSameValue(Object(before.context)[name], value)))
+      variablesOf(after).some(([name, value]) => !isDeepEqual(Object(before.context)[name], value)))
   );
 };

@@ -37,24 +37,24 @@ export const listVisits = (
 ): readonly Visit[] => {
   const { after, before } = record;
   const visits = new Map<string, Visit>();
-  const enabled = new Map<string, Visit>();
   const keyOf = ({ definition, kind, path }: Visit): string =>
-    JSON.stringify([kind, kind === 'action' ? definition : path]);
+    JSON.stringify([kind, path, kind !== 'false' && definition]);
   for (const [index, report] of reports.entries()) {
-    if (report.enabled) enabled.set(keyOf(report.enabled), report.enabled);
     // An event that is unhandled after a transition was raised by that transition.
     const isIgnored =
       report.isUnhandled && reports.slice(0, index).every(({ visit }) => visit?.kind !== 'taken');
     const found = isIgnored && before ? listIgnoring(before) : [report.visit ?? []].flat();
-    for (const each of found) visits.set(keyOf(each), enabled.get(keyOf(each)) ?? each);
+    for (const each of found) visits.set(keyOf(each), each);
   }
   const taken = [...visits.values()].filter(({ kind }) => kind === 'taken');
   const isUnchanged = isSameValue(before?.context, after?.context);
-  // An `always` is tried again after it was taken, and after every event. Its false guard would bury the real reason.
-  const isNoise = ({ kind, path }: Visit): boolean =>
-    kind === 'false' &&
-    (taken.some((each) => startsWith(path, each.path)) ||
-      (isUnchanged && sectionOf(path) === 'always'));
+  const isNoise = ({ kind, path }: Visit): boolean => {
+    const isTaken = taken.some((each) => startsWith(path, each.path));
+    // A transition whose guard held may still lose to a conflicting transition.
+    if (kind === 'true') return !isTaken;
+    // An `always` is tried again after it was taken, and after every event. Its false guard would bury the real reason.
+    return kind === 'false' && (isTaken || (isUnchanged && sectionOf(path) === 'always'));
+  };
   return [...visits.values()]
     .filter((each) => !isNoise(each))
     .map((each) => withChangedReads(each, record));

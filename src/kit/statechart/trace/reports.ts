@@ -22,8 +22,6 @@ export interface TraceReport {
   /** The path of a state, such as `backup.trusting`. Only innermost states report that they were entered. */
   readonly entered?: string;
   readonly left?: string;
-  /** A transition whose guard held, with the quorums in that guard. It may still lose to a conflicting transition. */
-  readonly enabled?: Visit;
   /** Set if no transition took an event, which may be a raised one. */
   readonly isUnhandled?: boolean;
   /** The keys of the statements that began, in the user's code. */
@@ -85,13 +83,10 @@ const toVisit = (given: Visit): Visit =>
  */
 export const readReports = (effects: readonly AnyEffect[]): readonly TraceReport[] =>
   effects.filter(isReport).map(({ data }) => {
-    const { enabled, statements, visit, ...words }: TraceReport = JSON.parse(
-      String(data?.['report']),
-    );
+    const { statements, visit, ...words }: TraceReport = JSON.parse(String(data?.['report']));
     return {
       ...mapValues(words, (value) => (typeof value === 'boolean' ? value : String(value))),
       ...(visit && { visit: toVisit(visit) }),
-      ...(enabled && { enabled: toVisit(enabled) }),
       ...(statements && { statements: statements.map(String) }),
     } as TraceReport; // `Trace` only tests the flags, and converts the words again
   });

@@ -1,4 +1,4 @@
-/* Evaluates a guard as XState would, and reports why it was false. */
+/* Evaluates a guard as XState would, and reports the parts that decided its result. */
 import { type AnyEventObject, type AnyMachineSnapshot, and, type MachineContext } from 'xstate';
 import { countQuorum, nameQuorum, quorumRuleOf } from '../quorum.ts';
 import { combinationOf, formatGuard, nameOf } from '../references.ts';
@@ -21,6 +21,8 @@ interface Verdict extends Partial<Pick<Visit, 'definition' | 'expectedEvent' | '
   /** The guard at `operands`. */
   readonly guard: unknown;
   readonly quorums: Visit['quorums'];
+  /** The operands that made an unnamed combination true, if each is reported by itself. */
+  readonly parts?: readonly Verdict[];
 }
 
 /** Lets XState evaluate a guard, and records the variables that it reads. */
@@ -40,7 +42,7 @@ const evaluate = (guard: unknown, { context, event, snapshot }: Input) => {
     combination,
   );
   const read = Object.keys(context)
-    .filter((name) => !holds && name !== 'node' && names.has(name))
+    .filter((name) => name !== 'node' && names.has(name))
     .map((name) => [name, formatVariable(context[name])]);
   return { holds, read: Object.fromEntries(read) };
 };
@@ -61,25 +63,35 @@ const judgeUntil = (operands: readonly unknown[], decisive: boolean, input: Inpu
   return verdicts;
 };
 
+const partsOf = (verdict: Verdict): readonly Verdict[] => verdict.parts ?? [verdict];
+
+/** Returns the verdict of a whole combination, given those of the operands that decided it. */
+const combine = (guard: unknown, holds: boolean, deciding: readonly Verdict[]): Verdict => ({
+  holds,
+  operands: [],
+  guard,
+  quorums: deciding.flatMap(({ quorums }) => quorums),
+  read: Object.assign({}, ...deciding.map(({ read }) => read)),
+});
+
 const judgeAnd = (guard: unknown, operands: readonly unknown[], input: Input): Verdict => {
   const verdicts = judgeUntil(operands, false, input);
   const last = verdicts.at(-1);
-  return last?.holds === false
-    ? { ...last, operands: [verdicts.length - 1, ...last.operands] }
-    : { holds: true, operands: [], guard, quorums: verdicts.flatMap(({ quorums }) => quorums) };
+  if (last?.holds === false) return { ...last, operands: [verdicts.length - 1, ...last.operands] };
+  const parts = verdicts.flatMap((verdict, index) =>
+    partsOf(verdict).map((part) => ({ ...part, operands: [index, ...part.operands] })),
+  );
+  return { ...combine(guard, true, verdicts), parts };
 };
 
 const judgeOr = (guard: unknown, operands: readonly unknown[], input: Input): Verdict => {
   const verdicts = judgeUntil(operands, true, input);
   const holds = verdicts.at(-1)?.holds === true;
   const deciding = verdicts.filter((each) => each.holds === holds);
-  return {
-    holds,
-    operands: [],
-    guard,
-    quorums: deciding.flatMap(({ quorums }) => quorums),
-    read: Object.assign({}, ...deciding.map(({ read }) => read)),
-  };
+  const whole = combine(guard, holds, deciding);
+  // Paths do not lead into an `or`, so an operand is reported by itself only if it has a definition.
+  const parts = deciding.flatMap(partsOf).map((part) => ({ ...part, operands: [] }));
+  return holds && parts.every(({ definition }) => definition) ? { ...whole, parts } : whole;
 };
 
 /** `guard` may be a name with parameters, and `implementation` is the function that it stands for. */
@@ -96,7 +108,9 @@ const judge = (guard: unknown, input: Input): Verdict => {
   if (name !== null) {
     const defined: unknown = input.snapshot.machine.implementations.guards[name];
     const isComposite = nameOf(defined) !== null || combinationOf(defined) !== null;
-    const inner = isComposite ? judge(defined, input) : judgeSimple(guard, defined, input);
+    const { parts: _, ...inner } = isComposite
+      ? judge(defined, input)
+      : judgeSimple(guard, defined, input);
     const definition = inner.definition ?? ['guards', name, ...inner.operands];
     return { ...inner, operands: [], guard, definition };
   }
@@ -112,19 +126,17 @@ export const nameGuard = (guard: unknown, unnamed: string): string =>
 const hasName = (guard: unknown): boolean =>
   combinationOf(guard)?.operands.some(hasName) ?? (nameOf(guard) ?? nameQuorum(guard)) !== null;
 
-/** Returns a guard with the same result, which reports when it is false. `transition` is the path of its transition. */
+/** Returns a guard with the same result, which reports that result. `transition` is the path of its transition. */
 export const tracedGuard = (original: unknown, transition: Path): unknown => {
   const check = (snapshot: AnyMachineSnapshot, args: Omit<Input, 'snapshot'>): boolean => {
-    const { guard, holds, operands, ...details } = judge(original, { ...args, snapshot });
-    const { node } = args.context;
-    if (!holds) {
+    const verdict = judge(original, { ...args, snapshot });
+    for (const { guard, holds, operands, ...details } of partsOf(verdict)) {
       const name = hasName(guard) ? nameGuard(guard, '…') : null;
       const path = [...transition, 'guard', ...operands];
-      sendReport(node, { visit: createVisit('false', path, { ...details, name }) });
-    } else if (details.quorums.length > 0) {
-      sendReport(node, { enabled: createVisit('taken', transition, { quorums: details.quorums }) });
+      const visit = createVisit(holds ? 'true' : 'false', path, { ...details, name });
+      sendReport(args.context['node'], { visit });
     }
-    return holds;
+    return verdict.holds;
   };
   // The original stays an operand, so that its quorums are still found and noted.
   return Object.assign(and([original as never]), { check });

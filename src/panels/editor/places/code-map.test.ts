@@ -78,7 +78,21 @@ describe('a false guard', () => {
     const { steps } = await follow(machineFile(config, guards), send('go'));
     expect(steps[1].marks).toMatchObject([
       ...cases.map(([, mark]) => ({ kind: 'false', ...mark })),
-      { kind: 'taken', quorums: [{ list: 'votes', have: 2, needed: 2 }] },
+      { kind: 'true', quorums: [{ list: 'votes', have: 2, needed: 2 }] },
+      { kind: 'taken' },
+    ]);
+  });
+
+  it('is followed by each part of the guard that held', async () => {
+    const config = `on: { go: { guard: and(['yes', not('big'), or(['big', 'yes']), or([isBig, () => 1 < 2])]) } }`;
+    const { steps } = await follow(machineFile(config, guards), send('go'));
+    const yes = { kind: 'true', name: 'yes', condition: 'true', defined: 'yes: () => true' };
+    expect(steps[1].marks).toMatchObject([
+      yes,
+      { kind: 'true', name: 'not big', text: "not('big')" },
+      yes,
+      { kind: 'true', name: null, condition: 'context.n > 9 || 1 < 2' },
+      { kind: 'taken' },
     ]);
   });
 
@@ -117,7 +131,11 @@ it('marks a restart with what was on the disk, and named actions at their defini
   const entry = ["ran entry: 'add'", `action ${add}`];
   expect(steps.map(({ brief }) => brief)).toEqual([
     [...entry, 'false guard: ({ context }) => context.n > 1', "taken 'c'"],
-    [...entry, "taken { guard: ({ context }) => context.n > 1, target: 'b' }"],
+    [
+      ...entry,
+      'true guard: ({ context }) => context.n > 1',
+      "taken { guard: ({ context }) => context.n > 1, target: 'b' }",
+    ],
   ]);
   expect(map.actions.map(textOf)).toEqual(["entry: 'add'", add]);
   expect(map.transitions).toHaveLength(2);
@@ -144,7 +162,7 @@ describe('after the run has interfered', () => {
   const go = at(9, { kind: 'processEvent', name: 'go' });
 
   it.each([
-    ['a Byzantine server', { script: [at(1, { kind: 'betray', behaviour: 'mute' }), go] }, 'taken'],
+    ['a Byzantine server', { script: [at(1, { kind: 'betray', behaviour: 'mute' }), go] }, 'true'],
     [
       'a corrupted variable',
       { script: [at(1, { kind: 'corrupt', variable: 'n', value: 7 }), go] },
@@ -200,7 +218,7 @@ it('marks the branch that ran in an action, but not in a guard', async () => {
   const config = `on: { go: { guard: () => { if (Date) return true; }, actions: ['named', assign({ n: () => { if (!Date) return 1; return 2; } })] } }`;
   const actions = 'actions: { named: update((my) => { if (my.n > 0) my.n = 8; }) }';
   const { steps } = await follow(machineFile(config, actions), send('go'));
-  expect(steps[1].brief.slice(2)).toEqual([
+  expect(steps[1].brief.slice(3)).toEqual([
     'branch if (!Date)',
     'branch return 2;',
     'branch if (my.n > 0)',

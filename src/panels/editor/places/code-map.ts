@@ -60,7 +60,10 @@ const createCodeMap = ({ machine }: Protocol, text: string): CodeMap => {
     const { kind, name, path, quorums, read } = visit;
     const definition = (visit.definition && definitionAt(visit.definition)?.place) ?? null;
     const place = kind === 'action' ? definition : (partAt(path)?.place ?? null);
-    const guard = kind === 'false' && { condition: conditionOf(visit), definition };
+    const guard = (kind === 'true' || kind === 'false') && {
+      condition: conditionOf(visit),
+      definition,
+    };
     return { ...PLAIN_MARK, kind, place, name, quorums, read, ...guard };
   };
 

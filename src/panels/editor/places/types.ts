@@ -25,9 +25,9 @@ export interface StepSourceMark extends Pick<Visit, 'name' | 'quorums' | 'read'>
   readonly kind: Visit['kind'] | 'branch';
   /** Where the part is written, or null if it could not be located. A named action's place is its definition. */
   readonly place: SourceMemberRange | null;
-  /** A false guard's condition on one line, such as `term > my.currentTerm`. */
+  /** A guard's condition on one line, such as `term > my.currentTerm`. */
   readonly condition: string | null;
-  /** The definition of a false guard that has a name. */
+  /** The definition of a guard that has a name. */
   readonly definition: SourceMemberRange | null;
 }
 

@@ -1,6 +1,7 @@
 import type { Extension } from '@codemirror/state';
 import { runGutterExtension } from './gutter.ts';
 import { hangingIndent } from './hanging-indent.ts';
+import { highlightField } from './highlight.ts';
 import { stepMarksExtension } from './marks.ts';
 import { pinnedLineExtension } from './pinned-line.ts';
 import { runStateField } from './state.ts';
@@ -11,6 +12,7 @@ import { userActivityExtension } from './user-activity.ts';
 export const runViewExtension: Extension = [
   runStateField,
   stepMarksExtension,
+  highlightField,
   stateTokensExtension,
   runGutterExtension,
   pinnedLineExtension,

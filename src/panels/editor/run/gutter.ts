@@ -13,7 +13,7 @@ import { runShownInEditorOf, runStateField } from './state.ts';
  * The signs, from lowest to highest priority. A line shows only its highest. `idle` is runnable code that did not run
  * in this step.
  */
-const SIGNS = ['idle', 'ran', 'ignored', 'enclosing', 'false', 'taken'] as const;
+const SIGNS = ['idle', 'ran', 'true', 'ignored', 'enclosing', 'false', 'taken'] as const;
 
 /** A sign in the gutter. */
 export type GutterSign = (typeof SIGNS)[number];
@@ -23,6 +23,7 @@ const MEANINGS: Readonly<Record<GutterSign, string>> = {
   ran: 'This ran',
   ignored: 'This state ignored the event',
   enclosing: 'The step used computed code inside this',
+  true: 'This guard was true',
   false: 'This guard was false',
   taken: 'The step took this transition',
 };
@@ -66,7 +67,9 @@ class SignMarker extends GutterMarker {
     const sign = this.#sign;
     const element = drawGutterSign(sign);
     const action =
-      sign === 'ignored' || sign === 'enclosing' ? '' : 'Go to the next time that this line runs';
+      sign === 'true' || sign === 'ignored' || sign === 'enclosing'
+        ? ''
+        : 'Go to the next time that this line runs';
     element.dataset['tip'] = [MEANINGS[sign], action].filter(Boolean).join('. ');
     return element;
   }

@@ -34,7 +34,7 @@ const decorate = (
   const [first, last] = [doc.lineAt(from), doc.lineAt(to)];
   if (!isExact) return decorateText('enclosing', from, Math.min(to, first.to));
   if (kind === 'false' || kind === 'ignored') return decorateText(kind, from, to);
-  const look = kind === 'ran' ? 'ran' : 'taken';
+  const look = kind === 'ran' || kind === 'true' ? 'ran' : 'taken';
   // Where the statements that ran are known, the rest of their function has no fill, because some of it did not run.
   const hasBranches = kind !== 'branch' && branches.some((each) => overlaps(each, mark));
   const bodyLook = hasBranches ? 'entered' : look;

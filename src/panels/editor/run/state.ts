@@ -14,8 +14,9 @@ export interface StepMark extends SourceRange {
   /**
    * `taken` is a transition or handler that was taken, `false` a guard that was false, and `ignored` a state that
    * ignored the event. `ran` is an action, and `branch` is a statement that ran inside an action or a handler.
+   * `true` is the definition of a guard that held.
    */
-  readonly kind: 'taken' | 'false' | 'ignored' | 'ran' | 'branch';
+  readonly kind: 'taken' | 'true' | 'false' | 'ignored' | 'ran' | 'branch';
   /** False if the range only encloses the code that the mark is about. */
   readonly isExact: boolean;
 }
@@ -63,7 +64,8 @@ export interface RunShownInEditor {
   readonly tokens: readonly EditorServerToken[];
 }
 
-const setRun = StateEffect.define<RunShownInEditor | null>();
+/** Replaces the run that the editor draws. */
+export const setRun = StateEffect.define<RunShownInEditor | null>();
 
 /** Holds the latest run, and whether the document is still the code that it runs. */
 export const runStateField = StateField.define<{

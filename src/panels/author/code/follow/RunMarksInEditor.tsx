@@ -1,7 +1,7 @@
 import type { EditorView } from '@codemirror/view';
 import { useCallback } from 'react';
 import { codeMapOf } from '../../../editor/places/code-map.ts';
-import { scrollRangesIntoView } from '../../../editor/run/reveal.ts';
+import { highlight } from '../../../editor/run/highlight.ts';
 import type { SourceRange } from '../../../editor/run/state.ts';
 import { StepStrip } from '../strip/StepStrip.tsx';
 import { useStepShownInCode } from '../strip/use-step-shown-in-code.ts';
@@ -23,10 +23,7 @@ export const RunMarksInEditor = ({ hasErrorLine, isEdited, view }: RunMarksInEdi
   const step = following.status === 'following' ? following : null;
   const code = step && codeMapOf(step.run.protocol);
   const shown = useRunInEditor(view, code, step, !hasErrorLine);
-  const revealRange = useCallback(
-    (range: SourceRange) => scrollRangesIntoView(view, [range]),
-    [view],
-  );
+  const revealRange = useCallback((range: SourceRange) => highlight(view, range), [view]);
   return (
     <>
       <p className="unseen" data-marks>

@@ -5,6 +5,7 @@ import { lineNumberAt } from './go-to-line.ts';
 
 const MEANINGS: Readonly<Record<StepMark['kind'], string>> = {
   taken: 'transition taken',
+  true: 'true guard',
   false: 'false guard',
   ignored: 'state that ignored the event',
   ran: 'action that ran',

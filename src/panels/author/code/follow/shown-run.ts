@@ -34,10 +34,11 @@ export const stateRangesOf = ({ states }: CodeMap): readonly StateRange[] =>
 
 /**
  * Converts a step's marks to editor ranges, leaving out those that could not be located. A state that ignored an event
- * is marked only at its name.
+ * is marked only at its name, and a true guard only at its definition.
  */
 export const stepMarksOf = (marks: readonly StepSourceMark[]): readonly StepMark[] =>
-  marks.flatMap(({ kind, place }) => {
+  marks.flatMap(({ definition, kind, place: used }) => {
+    const place = kind === 'true' ? definition : used;
     if (place === null) return [];
     const { from, isExact, keyTo, to } = place;
     return {
@@ -72,7 +73,14 @@ export const editorTokensOf = (
   });
 
 /** The kinds of mark, in the order in which they matter to a reader of the step. */
-const PRIORITIES: readonly StepMark['kind'][] = ['taken', 'false', 'ignored', 'branch', 'ran'];
+const PRIORITIES: readonly StepMark['kind'][] = [
+  'taken',
+  'false',
+  'ignored',
+  'branch',
+  'ran',
+  'true',
+];
 
 /**
  * Lists the ranges to scroll into view, the most important first. Among several transitions, the last comes first,

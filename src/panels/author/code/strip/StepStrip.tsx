@@ -1,5 +1,5 @@
 import { upperFirst } from 'es-toolkit/string';
-import { type CSSProperties, useEffect, useMemo, useRef } from 'react';
+import { type CSSProperties, useMemo } from 'react';
 import { nodeDescriptionOf } from '../../../../narration/cluster.ts';
 import type {
   FollowedStep,
@@ -13,6 +13,7 @@ import type { Run } from '../../../../sim/run/run.ts';
 import { nodeColour } from '../../../../ui/epoch.ts';
 import type { CodeMap, CodeOffsetRange } from '../../../editor/places/types.ts';
 import tokenStyles from '../../../editor/run/Token.module.css';
+import { ScrollingRows } from './ScrollingRows.tsx';
 import { StepControls } from './StepControls.tsx';
 import styles from './StepStrip.module.css';
 import { EventOrMessageText, StepStripRows } from './StepStripRows.tsx';
@@ -23,7 +24,7 @@ interface StepStripProps {
   readonly following: FollowedStepOrReason;
   /** Maps the run's steps to places in the protocol's source. Null if the protocol was not written in the page. */
   readonly code: CodeMap | null;
-  /** Scrolls the editor to a guard. */
+  /** Shows a guard or an action in the editor. */
   readonly onReveal: (range: CodeOffsetRange) => void;
 }
 
@@ -71,38 +72,33 @@ const Step = ({
 }: Pick<StepStripProps, 'onReveal'> & { readonly code: CodeMap; readonly step: FollowedStep }) => {
   const { record, run, server } = step;
   const isPaused = useSession(({ mode }) => mode === 'paused');
-  const region = useRef<HTMLElement>(null);
   const unsent = record ? unsentEffectsOf(run, record) : [];
   // biome-ignore lint/correctness/useExhaustiveDependencies: a step's unsent messages only become fewer, so their count identifies them
   const content = useMemo(
     () => record && stepStripContentOf(run, code, record, unsent),
     [run, code, record, unsent.length],
   );
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each step is read from its first line
-  useEffect(() => void region.current?.scrollTo({ top: 0 }), [record]);
   return (
-    <section
-      ref={region}
-      className={styles['strip']}
-      aria-label="Step"
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
-      tabIndex={0}
-      data-step-strip
-    >
-      <StepControls step={step} />
-      {record && content ? (
-        <>
+    <section className={styles['strip']} aria-label="Step" data-step-strip>
+      <div>
+        <StepControls step={step} />
+        {record && content ? (
           <p className={styles['input']}>
             <Token record={record} run={run} /> <Input record={record} input={content.step.input} />
           </p>
+        ) : (
+          <p className={styles['input']} data-empty>
+            {server === null
+              ? 'No server has taken a step since the last action.'
+              : `${server} has taken no step lately.`}
+          </p>
+        )}
+      </div>
+      {record && content && (
+        // The key starts each step at its first row.
+        <ScrollingRows key={record.index}>
           <StepStripRows content={content} onReveal={onReveal} />
-        </>
-      ) : (
-        <p className={styles['input']} data-empty>
-          {server === null
-            ? 'No server has taken a step since the last action.'
-            : `${server} has taken no step lately.`}
-        </p>
+        </ScrollingRows>
       )}
       <p hidden data-spoken="on-change">
         {isPaused && content?.speech}

@@ -1,9 +1,9 @@
-import { Fragment, memo } from 'react';
+import { Fragment, memo, type ReactNode } from 'react';
 import type { ContextVariableItem } from '../../../../session/follow/describe-context.ts';
 import type { StepTextPart } from '../../../../session/inspector/describe-step.ts';
 import type { CodeOffsetRange } from '../../../editor/places/types.ts';
 import styles from './StepStrip.module.css';
-import type { FalseGuard, StepStripContent } from './strip-content.ts';
+import type { GuardResult, RanAction, StepStripContent } from './strip-content.ts';
 
 interface StepStripRowsProps {
   readonly content: StepStripContent;
@@ -43,11 +43,27 @@ const Outputs = ({
     </span>
   ));
 
-const Guard = ({
-  guard,
-  onReveal,
-}: { readonly guard: FalseGuard } & Pick<StepStripRowsProps, 'onReveal'>) => {
-  const { condition, name, range, remark } = guard;
+type OnReveal = Pick<StepStripRowsProps, 'onReveal'>;
+
+const Row = ({
+  children,
+  label,
+  look,
+}: {
+  readonly children: ReactNode;
+  readonly label: string;
+  readonly look?: string | undefined;
+}) => (
+  <>
+    <dt>
+      <span className={look && styles[look]}>{label}</span>
+    </dt>
+    <dd>{children}</dd>
+  </>
+);
+
+const Guard = ({ guard, onReveal }: { readonly guard: GuardResult } & OnReveal) => {
+  const { condition, holds, name, range, remark } = guard;
   const text = (
     <>
       {name && <b translate="no">{name} </b>}
@@ -59,15 +75,54 @@ const Guard = ({
     <button
       type="button"
       className={styles['guard']}
+      data-holds={holds}
       data-tip="Show this guard in the code"
       onClick={() => onReveal(range)}
     >
       {text}
     </button>
   ) : (
-    <span className={styles['guard']}>{text}</span>
+    <span className={styles['guard']} data-holds={holds}>
+      {text}
+    </span>
   );
 };
+
+const Guards = ({
+  guards,
+  holds,
+  onReveal,
+}: Pick<StepStripContent, 'guards'> & Pick<GuardResult, 'holds'> & OnReveal) => {
+  const listed = guards.filter((each) => each.holds === holds);
+  return (
+    listed.length > 0 && (
+      <Row label={holds ? 'True' : 'False'} look={holds ? undefined : 'false'}>
+        {listed.map((guard) => (
+          <Guard
+            key={`${guard.name} ${guard.condition} ${guard.remark}`}
+            guard={guard}
+            onReveal={onReveal}
+          />
+        ))}
+      </Row>
+    )
+  );
+};
+
+const Action = ({ name, onReveal, range }: RanAction & OnReveal) =>
+  range ? (
+    <button
+      type="button"
+      className={styles['action']}
+      data-tip="Show this action in the code"
+      translate="no"
+      onClick={() => onReveal(range)}
+    >
+      {name}
+    </button>
+  ) : (
+    <b translate="no">{name}</b>
+  );
 
 const Variable = ({ before, change, detail, name, value }: ContextVariableItem) => (
   <code translate="no" data-change={change} data-tip={detail}>
@@ -78,23 +133,42 @@ const Variable = ({ before, change, detail, name, value }: ContextVariableItem) 
   </code>
 );
 
-/** A step's result, its false guards and the server's variables after it. */
+const Variables = ({
+  items,
+  label,
+}: {
+  readonly items: readonly ContextVariableItem[];
+  readonly label: string;
+}) =>
+  items.length > 0 && (
+    <>
+      <dt>{label}</dt>
+      <dd className={styles['context']}>
+        {items.map((item) => (
+          <Fragment key={`${item.name} ${item.change} ${item.value}`}>
+            <Variable {...item} />{' '}
+          </Fragment>
+        ))}
+      </dd>
+    </>
+  );
+
+/** A step's changes, its result, its guards and the server's other variables. The changes lead, so that they need no scrolling. */
 export const StepStripRows = memo(({ content, onReveal }: StepStripRowsProps) => {
-  const { caveat, context, guards, results, step } = content;
+  const { actions, caveat, changes, context, guards, longFields, results, step } = content;
   const isSilent = step.outputs.length + step.unsent.length === 0;
   return (
     <dl>
+      <Variables
+        label={changes.some(({ change }) => change === 'none') ? 'Context' : 'Changed'}
+        items={changes}
+      />
       {step.ignored !== null && (
-        <>
-          <dt>
-            <span className={styles['ignored']}>Ignored</span>
-          </dt>
-          <dd>
-            <Clause text={step.ignored} />
-          </dd>
-        </>
+        <Row label="Ignored" look="ignored">
+          <Clause text={step.ignored} />
+        </Row>
       )}
-      {(step.ignored === null || results.length > 0 || !isSilent) && (
+      {(step.ignored === null || results.length + actions.length > 0 || !isSilent) && (
         <>
           <dt>Result</dt>
           <dd className={styles['results']}>
@@ -103,43 +177,32 @@ export const StepStripRows = memo(({ content, onReveal }: StepStripRowsProps) =>
                 <Clause text={text} />
               </span>
             ))}
+            {actions.length > 0 && (
+              <span>
+                runs{' '}
+                {actions.map((action, index) => (
+                  <Fragment key={action.name}>
+                    {index > 0 && ', '}
+                    <Action {...action} onReveal={onReveal} />
+                  </Fragment>
+                ))}
+              </span>
+            )}
             <Outputs verb="sends" parts={step.outputs} />
             <Outputs verb="will send" parts={step.unsent} />
             {isSilent && <span>sends nothing</span>}
           </dd>
         </>
       )}
-      {guards.length > 0 && (
-        <>
-          <dt>
-            <span className={styles['false']}>False</span>
-          </dt>
-          <dd>
-            {guards.map((guard, index) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: two guards can be alike
-              <Guard key={index} guard={guard} onReveal={onReveal} />
-            ))}
-          </dd>
-        </>
+      <Guards holds guards={guards} onReveal={onReveal} />
+      <Guards holds={false} guards={guards} onReveal={onReveal} />
+      {longFields && (
+        <Row label="Event">
+          <code translate="no">{longFields}</code>
+        </Row>
       )}
-      {caveat && (
-        <>
-          <dt>Marks</dt>
-          <dd>{caveat}</dd>
-        </>
-      )}
-      {context.length > 0 && (
-        <>
-          <dt>Context</dt>
-          <dd className={styles['context']}>
-            {context.map((item) => (
-              <Fragment key={`${item.name} ${item.change} ${item.value}`}>
-                <Variable {...item} />{' '}
-              </Fragment>
-            ))}
-          </dd>
-        </>
-      )}
+      {caveat && <Row label="Marks">{caveat}</Row>}
+      <Variables label="Context" items={context} />
     </dl>
   );
 });

@@ -1,10 +1,11 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { actionsToStopTime, deliveryActionOf } from '../../../../narration/by-hand.ts';
 import { captionOfStop, currentCaptionStop, loadNarrator } from '../../../../narration/index.ts';
 import { freePlayOf } from '../../../../protocols/free-play.ts';
 import { loadSource } from '../../../../sandbox/protocol/register.ts';
+import { changesStateOrVariable } from '../../../../session/follow/step-changes.ts';
 import { goToStepRunningLine } from '../../../../session/follow/walk-code.ts';
 import { isServerStep } from '../../../../session/inspector/find-step.ts';
 import { usePageLayout } from '../../../../session/page/layout.ts';
@@ -103,7 +104,9 @@ it('says in the caption’s words why a message was ignored, with all its fields
   expect(captionOfStop(currentCaptionStop(run()), run())).toContain(
     'It ignores the message in “asking”, because the guard is false.',
   );
-  expect(strip().textContent).toMatch(/n1 Received Vote granted=false remark=r{80} term=1 from n3/);
+  expect(strip().textContent).toMatch(
+    /n1 Received Vote +from n3.*Eventgranted=false remark=r{80} term=1/,
+  );
   expect(strip().textContent).toContain('Ignoredin asking, because the guard is false');
   fireEvent.click(screen.getByRole('button', { name: 'event.granted' }));
   const [{ from, to }] = onReveal.mock.lastCall;
@@ -113,11 +116,41 @@ it('says in the caption’s words why a message was ignored, with all its fields
 it('shows a quorum’s count and the changed variable first, and speaks only while paused', () => {
   openVotes();
   deliver('n2', 'Vote');
-  expect(strip().textContent).toMatch(/\(1 of the 2 needed\).*Contextvotes=\[\] → \[n2\] term=1/);
+  expect(strip().textContent).toMatch(
+    /Changedvotes=\[\] → \[n2\].*Trueevent.granted.*\(1 of the 2 needed\).*Contextterm=1/,
+  );
   expect(speech()).toMatch(/^n1 receives “Vote.* 1 of the 2 needed\. votes is now \[n2\]\.$/);
   perform(() => pageSession.play());
   expect(speech()).toBe('');
   perform(() => pageSession.pause());
+});
+
+it('holds a step for 1.5 s during Play, and then prefers a change to a later routine step', () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => {
+    perform(() => pageSession.pause());
+    vi.useRealTimers();
+  });
+  const { rerender } = open(1_000);
+  const playUntil = (atMicros: number): void => {
+    act(() => {
+      while (run().nowMicros < atMicros) pageSession.frame(16);
+    });
+    // The session throttles renders by the real clock.
+    rerender(<Strip />);
+  };
+  const wait = (millis: number) => act(() => void vi.advanceTimersByTime(millis));
+  perform(() => pageSession.play());
+  wait(1_500);
+  playUntil(10_001);
+  const held = strip().textContent;
+  expect(held).toContain('goes from idle to asking');
+  playUntil(200_000);
+  wait(1_499);
+  expect(strip().textContent).toBe(held);
+  wait(1);
+  expect(strip().textContent).toContain('Changedvotes=[] → [n2]');
+  expect(changesStateOrVariable([...run().records].findLast(isServerStep))).toBe(false);
 });
 
 it('visits every step with its arrows, in both directions, and the caption tells each', () => {

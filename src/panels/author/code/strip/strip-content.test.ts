@@ -53,3 +53,23 @@ export default defineProtocol({ id: 'mine', machine });`);
     expect.stringContaining('only encloses'),
   ]);
 });
+
+it('lists each guard once with its result, and the named actions, with their definitions', async () => {
+  const source = `import { and } from 'xstate';
+import { defineProtocol, setup } from 'quorate';
+const machine = setup({
+  guards: { no: () => 1 > 2, yes: () => 1 < 2 },
+  actions: { work: () => {} },
+}).createMachine({
+  context: ({ input }) => ({ node: input.node }),
+  after: { 5: [{ guard: and(['no', 'yes']) }, { guard: 'no' }, { guard: 'yes', actions: 'work' }] },
+});
+export default defineProtocol({ id: 'mine', machine });`;
+  const [{ actions, guards }] = await contentsOf(source);
+  const textOf = ({ range }) => source.slice(range.from, range.to);
+  expect(guards.map((guard) => [guard.holds, guard.condition, textOf(guard)])).toEqual([
+    [false, '1 > 2', 'no: () => 1 > 2'],
+    [true, '1 < 2', 'yes: () => 1 < 2'],
+  ]);
+  expect(actions.map(textOf)).toEqual(['work: () => {}']);
+});

@@ -2,6 +2,7 @@
  * Gathers the content of the strip below the editor for one step: the description that a server's panel also uses, and
  * the guards as they are written in the source.
  */
+import { partition, uniqBy } from 'es-toolkit/array';
 import { nounOf } from '../../../../kit/statechart/quorum.ts';
 import type { QuorumCount } from '../../../../kit/statechart/visits.ts';
 import { createVariableReader } from '../../../../narration/variables.ts';
@@ -26,8 +27,18 @@ const UNTRACED = 'This step cannot be repeated, so no line is marked.';
 const ENCLOSING = 'This code is computed, so the dotted mark only encloses it.';
 const UNPLACED = 'Part of this step is computed code, which has no mark.';
 
-/** A guard that was false. */
-export interface FalseGuard {
+/** Longer fields of an event get a row of their own, because the strip's header does not scroll. */
+const MAX_HEADER_FIELD_CHARACTERS = 32;
+
+/** A named action that ran, with its definition if the source shows that. */
+export interface RanAction {
+  readonly name: string;
+  readonly range: CodeOffsetRange | null;
+}
+
+/** A guard that was evaluated. */
+export interface GuardResult {
+  readonly holds: boolean;
   readonly name: string | null;
   readonly condition: string | null;
   /** The values that the guard read, such as `2 of the 3 needed` or `with currentTerm=3`. It may be empty. */
@@ -39,12 +50,15 @@ export interface FalseGuard {
 /** One step, as the strip shows it. */
 export interface StepStripContent {
   readonly step: NodeStepDescription;
-  /**
-   * The step's results other than its messages and notes, such as `goes from “candidate” to “leader”` or `votes: 3 of
-   * the 3 needed`.
-   */
+  /** The event's fields, if they are too long for the header. `step.input` then has none. */
+  readonly longFields: string | null;
+  /** The step's results other than its actions and messages, such as `goes from “candidate” to “leader”`. */
   readonly results: readonly string[];
-  readonly guards: readonly FalseGuard[];
+  readonly actions: readonly RanAction[];
+  readonly guards: readonly GuardResult[];
+  /** The variables that have changed. After a start these are all of them, since the server has just set them. */
+  readonly changes: readonly ContextVariableItem[];
+  /** The other variables. */
   readonly context: readonly ContextVariableItem[];
   /** Explains why the highlights in the code are missing or inexact. Null if they are complete and exact. */
   readonly caveat: string | null;
@@ -56,22 +70,23 @@ const formatCount = ({ have, needed }: QuorumCount): string => `${have} of the $
 
 const nameCount = (count: QuorumCount): string => `${nounOf(count.list)}: ${formatCount(count)}`;
 
-const toFalseGuard = ({
+const toGuardResult = ({
   condition,
   definition,
+  kind,
   name,
   place,
   quorums,
   read,
-}: StepSourceMark): FalseGuard => {
-  const range = definition ?? place;
+}: StepSourceMark): GuardResult => {
+  const guard = { holds: kind === 'true', name, condition, range: definition ?? place };
   if (quorums.length === 0) {
     const values = formatFields(read);
-    return { name, condition, remark: values && `with ${values}`, range };
+    return { ...guard, remark: values && `with ${values}` };
   }
   const remark = quorums.map(quorums.length > 1 ? nameCount : formatCount).join(', ');
-  // An inline `quorum` guard's name only repeats its arguments, which its condition shows, so that name is left out.
-  return { name: definition || !condition ? name : null, condition, remark, range };
+  // An inline `quorum` is named after its arguments, which its condition shows.
+  return { ...guard, name: definition || !condition ? name : null, remark };
 };
 
 const caveatOf = (marks: readonly StepSourceMark[] | null): string | null => {
@@ -80,8 +95,20 @@ const caveatOf = (marks: readonly StepSourceMark[] | null): string | null => {
   return marks.some(({ kind, place }) => kind === 'taken' && place === null) ? UNPLACED : null;
 };
 
-const speakGuard = ({ condition, name, remark }: FalseGuard): string =>
-  `False: ${[name, condition, remark].filter(Boolean).join(', ') || 'an unnamed guard'}.`;
+const speakGuard = ({ condition, holds, name, remark }: GuardResult): string =>
+  `${holds ? 'True' : 'False'}: ${[name, condition, remark].filter(Boolean).join(', ') || 'an unnamed guard'}.`;
+
+/** Lists a step's guards. One that several transitions share is listed once for each result that it had. */
+const listGuards = (marks: readonly StepSourceMark[]): readonly GuardResult[] =>
+  uniqBy(
+    marks.filter(({ kind }) => kind === 'true' || kind === 'false').map(toGuardResult),
+    speakGuard,
+  );
+
+const listActions = (marks: readonly StepSourceMark[]): readonly RanAction[] =>
+  marks.flatMap(({ kind, name, place }) =>
+    kind === 'action' && name ? { name, range: place } : [],
+  );
 
 const speakChange = ({ change, name, value }: ContextVariableItem): readonly string[] => {
   if (change === 'none') return [];
@@ -104,28 +131,38 @@ export const stepStripContentOf = (
   if (isCrash(record))
     return {
       step,
+      longFields: null,
       results: [CRASH_RESULT],
+      actions: [],
+      changes: [],
       guards: [],
       context: [],
       caveat: null,
       speech: sentence,
     };
   const marks = code.marksOf(record);
-  const guards = marks?.filter(({ kind }) => kind === 'false').map(toFalseGuard) ?? [];
-  const counts = marks?.flatMap(({ kind, quorums }) => (kind === 'taken' ? quorums : [])) ?? [];
-  const context = describeServerVariables(statesBeforeAndAfterStep(run, record));
+  const guards = listGuards(marks ?? []);
+  const [changes, context] = partition(
+    describeServerVariables(statesBeforeAndAfterStep(run, record)),
+    ({ change }) => change !== 'none' || record.kind === 'start',
+  );
+  const { fields = '' } = step.input;
+  const longFields = fields.length > MAX_HEADER_FIELD_CHARACTERS ? fields : null;
   const caveat = caveatOf(marks);
   // "stays in …" is left out if the machine has only one state, or if the event was ignored, since the Ignored row
   // already names the state.
   const isStayNews = code.states.length > 1 && step.ignored === null;
   const state = step.move ?? (isStayNews ? `stays in ${step.states}` : null);
   return {
-    step,
-    results: [...(state ? [state] : []), ...counts.map(nameCount)],
+    step: longFields ? { ...step, input: { ...step.input, fields: '' } } : step,
+    longFields,
+    results: state ? [state] : [],
+    actions: listActions(marks ?? []),
     guards,
+    changes,
     context,
     caveat,
-    speech: [sentence, ...guards.map(speakGuard), ...context.flatMap(speakChange), caveat]
+    speech: [sentence, ...guards.map(speakGuard), ...changes.flatMap(speakChange), caveat]
       .filter(Boolean)
       .join(' '),
   };
