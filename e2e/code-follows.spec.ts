@@ -85,7 +85,7 @@ test('the gutter goes to a line’s run, which the editor marks until an edit', 
   await clickGutter(page, TIMEOUT_LINE);
   await expect(captionOf(page)).toContainText(`n1 runs line ${TIMEOUT_LINE}.`);
   await expect(marksOf(page, 'taken')).toHaveText([/100: { guard: 'isFirst'/]);
-  await expect(marksOf(page, 'ran')).toHaveText([/greet: /, /entry: 'greet'/]);
+  await expect(marksOf(page, 'ran')).toHaveText([/isFirst: /, /greet: /, /entry: 'greet'/]);
   await expect(tokensOf(page, 'n1 is in leader')).toBeVisible();
   await expect(tokensOf(page, 'n2 and n3 are in waiting')).toBeVisible();
 

@@ -9,9 +9,10 @@ import { packCode } from '../src/scenario/links/code.ts';
 import samples from '../src/scenario/pins/stored-formats.json' with { type: 'json' };
 import released from '../src/tools/compatibility/released/work-2.0.0.json' with { type: 'json' };
 import { axeViolationsInBothThemes } from './axe.ts';
-import { choose, nodeOf, openLink, shownSeconds, stageOf, toldOf, waitForRun } from './cluster.ts';
+import { choose, nodeOf, openLink, stageOf, toldOf, waitForRun } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 import { openOffline } from './navigation.ts';
+import { captionOf } from './phases.ts';
 
 test.use({ viewport: { width: 1366, height: 657 }, contextOptions: { reducedMotion: 'reduce' } });
 
@@ -196,10 +197,10 @@ test.describe('Present', () => {
     await button(page, /^Crash/)
       .first()
       .click();
+    await expect(captionOf(page)).toContainText('n1 crashes.');
     await editorOf(page).focus();
-    const before = await shownSeconds(page);
     await page.keyboard.press('PageDown');
-    await expect.poll(() => shownSeconds(page)).toBeGreaterThan(before);
+    await expect(captionOf(page)).toContainText('n2 is now the primary');
     await expect(editorOf(page)).not.toBeFocused();
 
     await nodeOf(page, 'n3').click();
