@@ -97,12 +97,13 @@ const TAKEOVER =
 describe('a machine without phases', () => {
   it('tells a takeover with the descriptions of the transitions that its guards chose', async () => {
     const protocol = await load(FAILOVER);
-    expect((await play(protocol, '2 s crash primary')).captions.slice(-2)).toEqual([
+    expect((await play(protocol, '2 s crash primary')).captions.slice(-3)).toEqual([
       'n1, the primary, crashes.',
-      `${TAKEOVER} n1 is down.`,
+      TAKEOVER,
+      'n2 is now the primary. n1 is down.',
     ]);
     const { captions } = await play(protocol, '2 s crash n1 n2');
-    expect(captions.at(-1)).toContain('(is the last resort; needs no votes)');
+    expect(captions.at(-2)).toContain('(is the last resort; needs no votes)');
   });
 
   it('names the lost messages that made it time out', async () => {
