@@ -2,6 +2,7 @@
 import { act, screen, waitFor } from '@testing-library/react';
 import { useEffect, useState } from 'react';
 import { expect, it } from 'vitest';
+import { MenuButton } from '../../../ui/MenuButton.tsx';
 import { mount } from '../../testing/mount.tsx';
 import { ShareDialog } from './ShareDialog.tsx';
 import { SharePageButton } from './SharePageButton.tsx';
@@ -32,7 +33,12 @@ const LateShare = () => {
   useEffect(() => {
     document.addEventListener('link-arrives', () => setLink(LINK), { once: true });
   }, []);
-  const choices = <input aria-label="Note" />;
+  const choices = (
+    <>
+      <input aria-label="Note" />
+      <MenuButton groups={() => [[{ label: 'New lecture', onSelect() {} }]]}>Add to</MenuButton>
+    </>
+  );
   return <ShareDialog title="Share" anchor={document.body} link={link} choices={choices} />;
 };
 
@@ -49,4 +55,14 @@ it.each([
   await screen.findByLabelText(LINK.label);
   await new Promise(requestAnimationFrame);
   await waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText(focused)));
+});
+
+it('leaves a menu open when the link arrives late', async () => {
+  const { user } = mount(<LateShare />);
+  await user.click(await screen.findByRole('button', { name: 'Add to' }));
+  const item = await screen.findByRole('menuitem', { name: 'New lecture' });
+  act(() => void document.dispatchEvent(new Event('link-arrives')));
+  await screen.findByLabelText(LINK.label);
+  await act(() => new Promise(requestAnimationFrame));
+  expect(document.activeElement).toBe(item);
 });
