@@ -31,7 +31,9 @@ export const loadZoneModule = (): Promise<void> =>
 export const useZoneModule = (): LazyZoneModule | null => {
   const loaded = useLoadedZones();
   const onLoad = useContext(LoadListener);
-  useEffect(() => onLoad(loadZoneModule()), [onLoad]);
+  useEffect(() => {
+    onLoad(loadZoneModule());
+  }, [onLoad]);
   return loaded ?? null;
 };
 
