@@ -1,6 +1,7 @@
-/* A run by hand, a user's machine and stored work, in Firefox and WebKit. */
+/* A run by hand, a user's machine, the code that follows its run, and stored work, in Firefox and WebKit. */
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
+import axe from 'axe-core';
 import { courseAddress, readCourseAddress } from '../src/course/address.ts';
 import { assignmentIdOf, createAssignment } from '../src/course/course.ts';
 import { stampedId } from '../src/protocols/stamp.ts';
@@ -56,13 +57,10 @@ const expectAborted = async (tab: Tab): Promise<void> => {
   await eventually(
     tab,
     `[...document.querySelectorAll('[data-by-hand] [aria-label^="Drop"]')].map((each) => each.ariaLabel).sort()`,
-  ).toEqual([
-    'Drop ABORT from n1 to n2',
-    'Drop ABORT from n1 to n3',
-    'Drop ABORT from n1 to n4',
-    'Drop PREPARE d=1 from n1 to n4',
-    'Drop YES from n3 to n1',
-  ]);
+  ).toEqual(['Drop PREPARE d=1 from n1 to n4', 'Drop YES from n3 to n1']);
+  await eventually(tab, `${buttonOf(/messages from/)}.ariaLabel`).toMatch(
+    /^3 messages from n1: ABORT to n2, n3, n4/,
+  );
   await eventually(tab, `document.querySelector('[aria-label^="n3, "]').ariaLabel`).toMatch(
     /prepared/i,
   );
@@ -153,6 +151,51 @@ for (const [name, driver] of Object.entries(drivers))
       await test.step('its file', () => saveAndOpen(tab));
       await test.step('a machine', () => runOwnMachine(tab, `${baseURL}`));
       await test.step('progress', () => importProgress(tab, `${baseURL}`));
+    }));
+
+/** Returns what axe finds serious or critical in a theme, one line each. */
+const axeViolationsIn = async (tab: Tab, theme: string) => {
+  await tab.evaluate(`void (window.axe || (function () { ${axe.source}\n }).call(window))`);
+  await tab.evaluate(`void (document.documentElement.dataset.theme = '${theme}')`);
+  await eventually(
+    tab,
+    'document.getAnimations().some((each) => each instanceof CSSTransition)',
+  ).toBe(false);
+  return tab.evaluate(`axe.run({ resultTypes: ['violations'] }).then(({ violations }) => violations
+    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
+    .map(({ id, nodes }) => id + ': ' + nodes.map(({ html }) => html).join(' ')))`);
+};
+
+for (const [name, driver] of Object.entries(drivers))
+  test(`${name} follows a run in a short machine’s code, by keyboard`, ({ baseURL }, info) =>
+    withBrowser(driver, info.outputPath('profile'), async (tab) => {
+      const editor = `document.querySelector('[aria-label="Your code"]')`;
+      const strip = `document.querySelector('[data-step-strip]').innerText`;
+      await tab.goto(`${baseURL}#/write?open=raft-election`);
+      await eventually(tab, TEXT).toContain('is elected');
+      await press(tab, /^Next step$/);
+      await eventually(tab, strip).toMatch(/Result|Ignored/);
+
+      const line = `[...document.querySelectorAll('.cm-line')].find((each) => each.textContent.includes('quorum(\\'votes\\'),'))`;
+      await focus(tab, editor);
+      await eventually(
+        tab,
+        `(document.querySelector('.cm-scroller').scrollTop = 100 * document.querySelector('.cm-line').offsetHeight, getSelection().collapse(${line}, 1), true)`,
+      ).toBe(true);
+      await untilSettled(tab);
+      await tab.alt(ENTER);
+      await eventually(tab, strip).toMatch(/goes from candidate to leader/);
+      await eventually(tab, `${editor}.querySelector('[data-mark=taken]') !== null`).toBe(true);
+      await eventually(tab, `document.querySelector('[data-marks]').textContent`).toMatch(
+        /n\d is in leader/,
+      );
+      for (const theme of ['dark', 'light'])
+        expect(await axeViolationsIn(tab, theme), theme).toEqual([]);
+
+      await tab.type(' ');
+      await eventually(tab, `${editor}.querySelector('[data-mark]')`).toBeNull();
+      await tab.control('z');
+      await eventually(tab, `${editor}.querySelector('[data-mark]') !== null`).toBe(true);
     }));
 
 const assignmentOn = async (tab: Tab) => {

@@ -21,6 +21,7 @@ const ENTER = '\uE007';
 const LEFT = '\uE012';
 const SHIFT = '\uE008';
 const CONTROL = '\uE009';
+const ALT = '\uE00A';
 
 /** Holds keys down in turn, and releases them. */
 const chord = (...keys: string[]) => [
@@ -165,6 +166,8 @@ const createTab = (send: Send) => {
           /[A-Z]/.test(key) ? chord(CONTROL, SHIFT, key) : chord(CONTROL, key),
         ),
       ),
+    /** Presses Alt with a key. */
+    alt: (key: string) => pressKeys(chord(ALT, key)),
     /** Clicks the button whose text starts with a name. */
     press: (name: string) =>
       retry(async () => {
