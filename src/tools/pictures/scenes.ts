@@ -81,7 +81,9 @@ export const SCENES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     const formula = page.getByRole('region', { name: 'Algorithm' }).getByRole('textbox');
     await formula.fill('term >= currentTerm');
     await formula.press('Enter');
-    await press(page, 'Find a run that breaks it');
+    // A real click waits until the changed algorithm has loaded and the button is enabled.
+    await buttonOf(page, 'Find a run that breaks it').click();
+    await page.mouse.move(0, 0);
     await buttonOf(page, /^Step through the run/).waitFor();
   },
   async code(page) {
