@@ -180,7 +180,7 @@ for (const [name, driver] of Object.entries(drivers))
       await focus(tab, editor);
       await eventually(
         tab,
-        `(document.querySelector('.cm-scroller').scrollTop = 100 * document.querySelector('.cm-line').offsetHeight, getSelection().collapse(${line}, 1), true)`,
+        `(document.querySelector('.cm-scroller').scrollTop = 100 * document.querySelector('.cm-line').offsetHeight, getSelection().collapse(${line}, 1), ${line}.contains(getSelection().anchorNode))`,
       ).toBe(true);
       await untilSettled(tab);
       await tab.alt(ENTER);
