@@ -15,6 +15,7 @@ export const conformance: Conformance = {
     copies: [277_769_370, 277_769_376],
     drawnWalks: [851_619_303],
     quorums: [781_685_183],
+    variables: [850_766_739],
   },
   witnesses: {
     'pbft/valid': (protocol) =>
