@@ -164,9 +164,13 @@ export const checks: SentenceChecks<PaxosNode, Message> = {
     }),
     learned(claim) {
       const { acceptors, proposers, quorum } = claim.state('n1');
+      // Restarting a proposer helps only if it can then reach a quorum.
+      const isWorthRestarting = (id: string): boolean =>
+        claim.run.world.node(id).status === 'down' &&
+        [id, ...connectedTo(claim, id)].filter((each) => acceptors.includes(each)).length >= quorum;
       return {
         states: { value: claim.value },
-        mayState: { down: proposers.find((id) => claim.run.world.node(id).status === 'down') },
+        mayState: { down: proposers.find(isWorthRestarting) },
         saysIf: 2 * quorum > acceptors.length ? {} : { 'any later quorum': false },
       };
     },

@@ -6,7 +6,7 @@ import type { Paxos } from '../algorithm/state.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { drawnWalks: [3_310_007], must: [2] },
+  regressionSeeds: { drawnWalks: [3_310_007, 850_766_731], must: [2] },
   violations: {
     'paxos/chosen-for-good restarts lost-writes': (protocol) =>
       runOf(protocol, withEmptyDisks(ruleStory(protocol, 'paxos/remember-number'))),
