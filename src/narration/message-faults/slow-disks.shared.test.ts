@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { sendOperation } from '../../session/actions/commands.ts';
@@ -92,7 +93,7 @@ export const tests: SharedTests = async (protocol) => {
 
   randomSearch(
     'tells nothing as stored before a slow disk has it, and blames the disk for a failure',
-    { count: 2, cost: 20 },
+    { count: 2, cost: 20, regressions: regressionSeedsOf(protocol, 'slowDisks') },
     async (seeds) => {
       for (const seed of seeds) {
         const micros = seed % 2 === 0 ? 400_000 : LONGEST_WRITE_MICROS;

@@ -40,6 +40,7 @@ export type SeededSearch =
   | 'placements'
   | 'systemWalks'
   | 'setups'
+  | 'slowDisks'
   | 'safeguards'
   | 'editedRuns'
   | 'variables';

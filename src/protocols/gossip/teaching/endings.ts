@@ -43,9 +43,11 @@ export const fate = (request: OperationRecord, cluster: ClusterView<Site>): Fate
       cluster,
       say`${{ server: request.answeredBy ?? '' }} answers from its own copy alone.`,
     );
-  const entry = notesIn(cluster, 'write', 'write-certificate').findLast(
-    ({ operation }) => operation === request.id,
-  )?.data.entry;
+  // Each retry at another site makes an entry of its own. An earlier one can be on disk while the latest is not.
+  const attempts = notesIn(cluster, 'write', 'write-certificate')
+    .filter(({ operation }) => operation === request.id)
+    .map(({ data }) => data.entry);
+  const entry = attempts.findLast((each) => holdersOf(cluster, each).length > 0) ?? attempts.at(-1);
   if (entry === undefined) return null;
   const subject =
     entry.value === null
