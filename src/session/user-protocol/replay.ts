@@ -1,4 +1,5 @@
 /* Carries a run's setup and actions over to another version of its code. */
+import { FOUND_RUN_TITLE } from '../../hunt/found.ts';
 import { advanceIncrementally, type InterruptibleTask } from '../../narration/index.ts';
 import {
   findSetupProblem,
@@ -37,7 +38,13 @@ const carrySetup = (protocol: Protocol, shown: Run) => {
   };
 };
 
-/** Repeats the actions at their original times. Unlike a replay by phase, this does not run the old code. */
+const isFoundRun = ({ scenario }: Run): boolean => scenario.title === FOUND_RUN_TITLE;
+
+/**
+ * Repeats the actions at their original times, and stops at the last. A run that the search found goes on to the moment
+ * that is shown, so that the verdict says whether the edit has removed the violation. Unlike a replay by phase, this
+ * does not run the old code.
+ */
 function* replayByTime(
   protocol: Protocol,
   shown: Run,
@@ -48,7 +55,8 @@ function* replayByTime(
   const stale = yield* findStaleInterventionsIncrementally(protocol, wanted);
   const script = wanted.script.filter((entry) => !stale.includes(entry));
   const run = Run.start(protocol, { ...wanted, script }, runOptions);
-  yield* advanceIncrementally(run, Math.min(shown.nowMicros, script.at(-1)?.atMicros ?? 0));
+  const lastMicros = isFoundRun(shown) ? shown.nowMicros : (script.at(-1)?.atMicros ?? 0);
+  yield* advanceIncrementally(run, Math.min(shown.nowMicros, lastMicros));
   return {
     run,
     atMicros: run.nowMicros,
@@ -61,7 +69,7 @@ function* replayActions(
   shown: Run,
   setup: Scenario,
 ): InterruptibleTask<ReplayOnNewCode> {
-  if (shown.scenario.script.every(isSetupScriptEntry))
+  if (!isFoundRun(shown) && shown.scenario.script.every(isSetupScriptEntry))
     return startRunWithoutActions(protocol, setup);
   try {
     if (isFreePlay(shown.scenario) && shown.records.length <= MAX_REPLAYED_EVENTS)
@@ -76,7 +84,7 @@ function* replayActions(
 
 /**
  * Replays the user's actions on new code, which may have another ID. A story opens again from its new text.
- * @throws ScenarioError if the new code fails before the last action
+ * @throws ScenarioError if the new code fails before the moment to show
  */
 export function* replayActionsOnNewCode(
   protocol: Protocol,
