@@ -52,8 +52,14 @@ interface MessageRoutesProps {
 /** Draws the arrows of By hand mode's messages, and the names of those that have a mark. */
 export const MessageRoutes = ({ arrows, lit, marks }: MessageRoutesProps) => {
   const shown = marks.filter(({ principal }) => principal.state !== 'delivered');
+  // With `data-state` inside a `:has()`, a change of any element's state would restyle whole panels.
+  const hasDelivered = [...arrows, lit].some((each) => each?.principal.state === 'delivered');
   return (
-    <g className={styles['routes']} data-has-lit={lit !== undefined}>
+    <g
+      className={styles['routes']}
+      data-has-lit={lit !== undefined}
+      data-has-delivered={hasDelivered}
+    >
       {[...arrows, ...shown].map((each) => (
         <Route key={each.principal.id} {...each} />
       ))}
