@@ -79,7 +79,8 @@ test('the offline copy reports a failure, resumes, and is checked on later visit
 
   await page.goto(`${host.url}?offline#/labs/unique-ids`);
   await expect(button(page, 'Check')).toBeVisible();
-  await expect(page.getByRole('combobox', { name: 'Language' })).toBeHidden();
+  await page.getByRole('combobox', { name: 'Language' }).click();
+  await expect(page.getByRole('option')).toHaveText(['TypeScript', 'XState machine']);
 });
 
 test('with Save-Data the copy is saved on request, and then kept whole unasked', async ({
