@@ -27,7 +27,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const captionOf = (page: Page) => page.getByRole('region', { name: 'Story' });
 
-const TITLE = '</title><script>alert(1)</script> $& Größe';
+const TITLE = '</title><script>alert(1)</script> $& Größe Łódź';
 const CAPTION = '</script><!-- <img src=x onerror=alert(1)> &amp; $` 日本語';
 const STORY = `# ${TITLE} (ends 3 s)
 on raft
@@ -81,6 +81,11 @@ test('the text of an author’s own story stays text in its file', async ({ page
   await openFile(page, html);
   await expect(page).toHaveTitle(`${TITLE} · Raft · Quorate`);
   await expect(captionOf(page)).toContainText(CAPTION);
+  const facesOfTitle = await page.evaluate(async () => {
+    const { fontFamily } = getComputedStyle(document.body);
+    return (await document.fonts.load(`16px ${fontFamily}`, 'Ł')).length;
+  });
+  expect(facesOfTitle).toBe(1);
   await button(page, 'Present').click();
   await page.getByRole('button', { name: '<i>Yes</i>' }).click();
   await page.keyboard.press('PageDown');

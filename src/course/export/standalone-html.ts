@@ -33,6 +33,10 @@ const gzip = async (text: string): Promise<Uint8Array> => {
 
 const FONT_URL = /url\(\.\/([\w.-]+\.woff2)\)/g;
 
+/** The fonts' faces for letters such as “ł” and “ő” take 40 KB, and Quorate's own text has no such letter. */
+const EXTENDED_FONT_FACE = /@font-face\{[^}]*-latin-ext-[^}]*\}/g;
+const EXTENDED_LETTER = /[\u0100-\u024f\u1e00-\u1eff]/;
+
 const toBase64 = (bytes: Uint8Array): string => btoa(strFromU8(bytes, true));
 
 const filesOf = ({ shared, protocols }: BundleParts, ids: readonly string[]): readonly string[] => [
@@ -49,9 +53,14 @@ const scriptsOf = (parts: BundleParts, ids: readonly string[]): readonly string[
   filesOf(parts, ids).filter((name) => name.endsWith('.js'));
 
 /** Joins style sheets, and inlines their fonts. */
-const readCss = async (source: ExportSource, files: readonly string[]): Promise<string> => {
+const readCss = async (
+  source: ExportSource,
+  files: readonly string[],
+  hasExtendedLetters: boolean,
+): Promise<string> => {
   const sheets = files.filter((name) => name.endsWith('.css'));
   let css = (await readTexts(source, sheets)).map(([, text]) => text).join('\n');
+  if (!hasExtendedLetters) css = css.replace(EXTENDED_FONT_FACE, '');
   for (const [url, name] of [...css.matchAll(FONT_URL)]) {
     const font = toBase64(await source.read(`assets/${name}`));
     css = css.replace(url, `url(data:font/woff2;base64,${font})`);
@@ -115,6 +124,8 @@ export const exportHtml = async (
   const custom = ids.includes(CUSTOM) && source.custom;
   const workerModules = scriptsOf(worker, ids);
   const scripts = new Set([...scriptsOf(page, ids), ...workerModules]);
+  const hasExtendedLetters =
+    ids.includes(CUSTOM) || EXTENDED_LETTER.test(JSON.stringify([opening, sources]));
   const payload: Payload = {
     ...opening,
     sources,
@@ -122,7 +133,7 @@ export const exportHtml = async (
     pageEntry: page.entry,
     workerEntry: worker.entry,
     workerModules,
-    css: await readCss(source, filesOf(page, ids)),
+    css: await readCss(source, filesOf(page, ids), hasExtendedLetters),
     notices: ids.includes(EDITOR) ? noticesWithEditor : notices,
   };
   const scriptSources = `'${loader.hash}' blob:${custom ? ' data:' : ''}${sources.length > 0 ? " 'wasm-unsafe-eval'" : ''}`;
