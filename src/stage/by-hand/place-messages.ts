@@ -36,7 +36,8 @@ export interface ButtonPlacementRequest {
   /** True if the mark is unimportant, and so is the last to get a position and a label. */
   readonly isMinor: boolean;
   /**
-   * True if the page's main button would deliver one of the mark's messages. Such a mark always has its name.
+   * True if the page's main button would deliver one of the mark's messages. Such a mark always has a position, and has
+   * its name unless that would hide an obstacle.
    */
   readonly isNext: boolean;
 }
@@ -125,7 +126,9 @@ const arrange = (
   if (next) {
     const choices = NAMED_PLACES.flatMap((listPlaces) => listPlaces(next));
     const best = minBy(choices, costsFor(next.id, placed, around));
-    if (best) placed.set(next.id, best);
+    // In a grid of servers a long name may fit nowhere. The main button names the message too.
+    const hidesObstacle = best && coveredArea(best.box, around.obstacles, around.size) > 0;
+    if (best && !(hidesObstacle && takeFree(next, unnamed))) placed.set(next.id, best);
   }
   for (const members of listBroadcasts(marks))
     if (!members.some(({ id }) => placed.has(id)))
