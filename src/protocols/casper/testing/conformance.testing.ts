@@ -5,6 +5,7 @@ import { storyRun } from '../../testing/scenario-runs.ts';
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
   regressionSeeds: {
+    safeguards: [70_445_160],
     badNetworks: [7_770_001],
     physics: [47_784_927],
     copies: [914_374_288],

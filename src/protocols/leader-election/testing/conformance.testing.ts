@@ -3,7 +3,11 @@ import type { Conformance } from '../../testing/conformance.ts';
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
   sideProbe: { needsLeader: true },
-  regressionSeeds: { badNetworks: [887_563_404, 7_770_016, 961_739_174], drawnWalks: [8_290_033] },
+  regressionSeeds: {
+    safeguards: [70_445_162],
+    badNetworks: [887_563_404, 7_770_016, 961_739_174],
+    drawnWalks: [8_290_033],
+  },
   rareLines: [
     `# The server that holds the only ID crashes (ends 700 ms)
 with even, algorithm ring
