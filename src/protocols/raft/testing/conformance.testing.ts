@@ -58,6 +58,7 @@ export const conformance: Conformance = {
     quorums: [324_263_249],
     guarantees: [1228265, 1229819],
     drawnWalks: [90_003],
+    longSessions: [408_464_173],
   },
   rareLines: [
     `# A snapshot reaches a deposed leader with a longer log (ends 550 ms)
